@@ -31,7 +31,10 @@ final class BatcherState {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    /** Written under the lock, as is all that follows. */
+    /**
+     * Written under the lock, as is all that follows. Invariant: while nobody has the turn there is nothing to do before {@link
+     * #wakesAtNanos}, but for commits that were brought since, and who brings them looks again after his last.
+     */
     private volatile Holder holder = Holder.CALLED;
 
     /** When the batcher's thread wakes up by itself. */
@@ -253,7 +256,8 @@ final class BatcherState {
     // --- batches --------------------------------------------------------------------------------------------------
 
     /**
-     * In one's turn: puts a batch under way, unless another node leads by now, or nothing may be proposed any more.
+     * In one's turn: puts a batch under way, unless another node leads by now, or nothing may be proposed any more since
+     * something else came back.
      *
      * @param view who leads, as the turn had it
      * @param alone whether nothing else may be under way until it is settled
@@ -261,7 +265,7 @@ final class BatcherState {
     boolean begin(ProposedBatch batch, Leadership.View view, boolean alone) {
         lock.lock();
         try {
-            if (!leadership.equals(view) || paused) {
+            if (!leadership.equals(view) || paused || closed || !window.hasRoom()) {
                 return false;
             }
             window.add(batch);

@@ -116,7 +116,7 @@ final class CommitBatchBuilder {
 
     /** Whether it takes a look into the table to judge what comes next: that may have to wait for the state machine. */
     boolean looksIntoTable(PendingWrite next) {
-        return table.held() > 0 || nearsBound(next, 0) || room.isOutOfMemory();
+        return next instanceof PendingChange || table.held() > 0 || nearsBound(next, 0) || room.isOutOfMemory();
     }
 
     /**

@@ -220,10 +220,9 @@ final class OffsetCommitBatcher implements AutoCloseable {
         List<PendingWrite> again = new ArrayList<>();
         for (ProposedBatch batch : returned) {
             if (state.wasOvertaken(batch)) {
-                StoreFailure busy = new StoreFailure(
-                        FailureKind.BUSY, "the log refused the commit for a moment, nothing was proposed; try again");
-                batch.writes().forEach(write -> write.refuse(busy));
-            } else {
+                batch.refuse(new StoreFailure(
+                        FailureKind.BUSY, "the log refused the commit for a moment, nothing was proposed; try again"));
+            } else if (batch.isAwaited()) {
                 again.addAll(batch.writes());
             }
         }
@@ -271,7 +270,7 @@ final class OffsetCommitBatcher implements AutoCloseable {
 
     private void settled(ProposedBatch batch, ProposedBatch.Outcome outcome) {
         if (!state.settled(batch, outcome)) {
-            batch.writes().forEach(write -> write.refuse(STOPPING));
+            batch.refuse(STOPPING);
         }
         if (outcome == ProposedBatch.Outcome.APPLIED || outcome == ProposedBatch.Outcome.UNKNOWN) {
             observe(batch, outcome == ProposedBatch.Outcome.APPLIED);
@@ -294,9 +293,7 @@ final class OffsetCommitBatcher implements AutoCloseable {
 
     private void refuseAll(BatcherState.Turn turn) {
         turn.overdue().forEach(batch -> batch.lost("this node is stopping"));
-        Stream.concat(turn.returned().stream(), state.end().stream())
-                .flatMap(batch -> batch.writes().stream())
-                .forEach(write -> write.refuse(STOPPING));
+        Stream.concat(turn.returned().stream(), state.end().stream()).forEach(batch -> batch.refuse(STOPPING));
         while (!queue.isEmpty()) {
             queue.take().refuse(STOPPING);
         }

@@ -130,7 +130,7 @@ final class ProposedBatch {
     void overdue() {
         if (awaitsLog) {
             deadlineNanos = Long.MAX_VALUE;
-            tell(lostFailure(whyOverdue));
+            refuse(lostFailure(whyOverdue));
         } else {
             lost(whyOverdue);
         }
@@ -148,10 +148,10 @@ final class ProposedBatch {
         }
     }
 
-    /** It was certainly not proposed, by a refusal that will pass; again it is only when its clients still wait. */
+    /** It was certainly not proposed, by a refusal that will pass. */
     void returned() {
         if (settled.compareAndSet(false, true)) {
-            settledTo.accept(this, told.get() ? Outcome.FAILED : Outcome.RETURNED);
+            settledTo.accept(this, Outcome.RETURNED);
         }
     }
 
@@ -160,19 +160,25 @@ final class ProposedBatch {
         if (writes.size() == 1) {
             failed(failure);
         } else if (settled.compareAndSet(false, true)) {
-            settledTo.accept(this, told.get() ? Outcome.FAILED : Outcome.REFUSED_IN_PART);
+            settledTo.accept(this, Outcome.REFUSED_IN_PART);
         }
     }
 
     /** It was refused for good, or nobody knows ({@link FailureKind#OUTCOME_UNKNOWN}). */
     void failed(StoreFailure failure) {
         if (settled.compareAndSet(false, true)) {
-            tell(failure);
+            refuse(failure);
             settledTo.accept(this, failure.kind() == FailureKind.OUTCOME_UNKNOWN ? Outcome.UNKNOWN : Outcome.FAILED);
         }
     }
 
-    private void tell(StoreFailure failure) {
+    /** Whether its clients wait for an answer. */
+    boolean isAwaited() {
+        return !told.get();
+    }
+
+    /** Tells its clients, if they wait. */
+    void refuse(StoreFailure failure) {
         if (told.compareAndSet(false, true)) {
             for (PendingWrite write : writes) {
                 write.refuse(failure);

@@ -154,6 +154,11 @@ final class ReadIndexGate implements AutoCloseable {
     /** Refuses what waits and ends the thread. */
     @Override
     public void close() {
+        takeNoMore();
+        Threads.joinUninterruptibly(thread);
+    }
+
+    private void takeNoMore() {
         lock.lock();
         try {
             closed = true;
@@ -161,7 +166,6 @@ final class ReadIndexGate implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        Threads.joinUninterruptibly(thread);
     }
 
     private void leadershipChanged() {
@@ -188,6 +192,7 @@ final class ReadIndexGate implements AutoCloseable {
             LOG.error("The read gate failed", fault);
             onFault.accept(fault);
         }
+        takeNoMore();
         refuseWhere(read -> true, stopping());
     }
 

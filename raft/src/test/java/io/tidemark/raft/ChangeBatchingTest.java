@@ -230,6 +230,7 @@ class ChangeBatchingTest {
         await().until(() -> reset.answer().equals("OUTCOME_UNKNOWN"));
 
         one.returned();
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)); // a route that returned something is left alone for a moment
         RecordingCommit late = commit("a", 9);
         ProposedBatch two = next(ownLog);
         assertThat(two.command()).isInstanceOf(CommitOffsets.class);

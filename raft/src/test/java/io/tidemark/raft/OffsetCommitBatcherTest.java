@@ -157,12 +157,13 @@ class OffsetCommitBatcherTest {
     void whoBringsAFewCommitsWhileTheBatcherSleepsProposesThem() throws InterruptedException {
         leadership.lead(1);
         long revision = 0;
-        while (!proposers.contains(Thread.currentThread())) {
+        for (int i = 0; i < 1_000 && !proposers.contains(Thread.currentThread()); i++) {
             // The batcher may have been on its feet.
             RecordingCommit few = commit("few", "a", 1);
             next(ownLog).applied(++revision, 1);
             assertThat(few.answer()).isEqualTo("committed@" + revision);
         }
+        assertThat(proposers).contains(Thread.currentThread());
         proposers.clear();
         for (int i = 0; i < 100; i++) {
             RecordingCommit many = new RecordingCommit("many", queuesOf("a", 65));
