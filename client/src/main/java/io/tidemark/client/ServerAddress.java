@@ -1,5 +1,7 @@
 package io.tidemark.client;
 
+import io.tidemark.core.protocol.HostPort;
+
 /**
  * Where a node listens for clients.
  *
@@ -25,20 +27,14 @@ public record ServerAddress(String host, int port) {
      * @throws IllegalArgumentException tells what was expected
      */
     public static ServerAddress parse(String text) {
-        int colon = text.lastIndexOf(':');
-        String host = text.substring(0, Math.max(colon, 0));
-        if (host.startsWith("[") && host.endsWith("]")) {
-            host = host.substring(1, host.length() - 1);
-        }
-        String port = text.substring(colon + 1);
-        if (host.isEmpty() || !port.matches("[0-9]{1,5}")) {
-            throw new IllegalArgumentException("'" + text + "' is no address, expected host:port");
-        }
-        return new ServerAddress(host, Integer.parseInt(port));
+        HostPort address = HostPort.parse(text)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + text + "' is no address, expected host:port with a port from 1 to " + PORT_MAX));
+        return new ServerAddress(address.host(), address.port());
     }
 
     @Override
     public String toString() {
-        return (host.indexOf(':') < 0 ? host : "[" + host + "]") + ":" + port;
+        return new HostPort(host, port).toString();
     }
 }

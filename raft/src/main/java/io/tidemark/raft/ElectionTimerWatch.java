@@ -2,7 +2,8 @@ package io.tidemark.raft;
 
 /**
  * Watches whether this node lacks an election timer, without which it never stands for election. JRaft starts the timer
- * when the node starts and when a term begins, but not while the node is a learner. Any thread.
+ * when the node starts and when a term begins, but not while the node is a learner. JRaft judges that a moment earlier than
+ * this watch hears of the term: a node that became a voter in between is believed to have a timer. Any thread.
  */
 final class ElectionTimerWatch {
 

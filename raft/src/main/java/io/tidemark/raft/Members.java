@@ -39,7 +39,7 @@ final class Members {
 
     Members(String nodeId, List<MemberAddress> members) {
         for (MemberAddress member : members) {
-            configured.put(new PeerId(member.host(), member.port()), member.nodeId());
+            configured.put(new PeerId(member.endpoint(), 0), member.nodeId());
         }
         self = configured.entrySet().stream()
                 .filter(member -> member.getValue().equals(nodeId))

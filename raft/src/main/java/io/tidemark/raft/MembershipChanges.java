@@ -5,8 +5,10 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.rpc.PeerStateReply;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -26,6 +28,9 @@ final class MembershipChanges {
     private final Function<PeerId, Optional<PeerStateReply>> askPeer;
     private final LearnerPromotion promotion;
     private final LearnerPromotion.HandOver handOver;
+
+    /** Whom this leader was told to take out: another command that still goes on must not bring them back. */
+    private final Set<PeerId> removed = new HashSet<>();
 
     /** @param askPeer asks a node how far it is, blocking for a bounded time; empty when it does not answer */
     MembershipChanges(
@@ -50,7 +55,7 @@ final class MembershipChanges {
             return UNDER_WAY;
         }
         String nodeId = member.nodeId();
-        PeerId peer = new PeerId(member.host(), member.port());
+        PeerId peer = new PeerId(member.endpoint(), 0);
         Optional<PeerStateReply> state = askPeer.apply(peer); // its name is known from now on
         Optional<PeerId> namesake = members.inForce(nodeId);
         if (namesake.isPresent() && !namesake.get().equals(peer)) {
@@ -126,10 +131,11 @@ final class MembershipChanges {
 
     private AdminAnswer remove(String nodeId, PeerId peer) throws InterruptedException {
         if (!members.isMember(peer)) {
+            removed.add(peer);
             return AdminAnswer.done("node=" + nodeId + " is no member");
         }
         if (members.inForce().getLearners().contains(peer)) {
-            return gone(nodeId, group.removeLearner(peer));
+            return gone(nodeId, peer, group.removeLearner(peer));
         }
         Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
@@ -142,14 +148,16 @@ final class MembershipChanges {
                     .orElseGet(() -> AdminAnswer.refused(
                             "node=" + nodeId + " leads, and no other voter could take over in time; try again"));
         }
-        return gone(nodeId, group.removeVoter(peer));
+        return gone(nodeId, peer, group.removeVoter(peer));
     }
 
-    private AdminAnswer gone(String nodeId, Status removed) {
-        return removed.isOk()
-                ? AdminAnswer.done("node=" + nodeId + " is no member any more; stop it. "
-                        + members.inForce().size() + " voters remain")
-                : AdminAnswer.unknown("removing node=" + nodeId + ": " + removed.getErrorMsg());
+    private AdminAnswer gone(String nodeId, PeerId peer, Status outcome) {
+        if (!outcome.isOk()) {
+            return AdminAnswer.unknown("removing node=" + nodeId + ": " + outcome.getErrorMsg());
+        }
+        removed.add(peer);
+        return AdminAnswer.done("node=" + nodeId + " is no member any more; stop it. "
+                + members.inForce().size() + " voters remain");
     }
 
     /** Brings back a voter that lost its disk: voter, (gone), learner, (gone), voter. */
@@ -181,6 +189,9 @@ final class MembershipChanges {
     }
 
     private AdminAnswer putBack(String nodeId, PeerId peer) throws InterruptedException {
+        if (removed.contains(peer)) {
+            return noMember(nodeId, peer);
+        }
         Status added = group.addLearner(peer);
         return added.isOk()
                 ? AdminAnswer.askAgain("node=" + nodeId + " is a learner now; start it if it is not running")
@@ -199,7 +210,14 @@ final class MembershipChanges {
         if (known.isEmpty()) {
             return AdminAnswer.refused(members.unknown(nodeId));
         }
-        return isUnderWay() ? UNDER_WAY : step.take(nodeId, known.get());
+        if (isUnderWay()) {
+            return UNDER_WAY;
+        }
+        PeerId peer = known.get();
+        if (members.isMember(peer)) {
+            removed.remove(peer);
+        }
+        return step.take(nodeId, peer);
     }
 
     private boolean isUnderWay() {

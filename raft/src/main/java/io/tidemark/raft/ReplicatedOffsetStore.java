@@ -205,7 +205,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     static IdentitySettings identitySettings(StoreSettings settings) {
         SortedMap<String, Endpoint> members = new TreeMap<>();
         for (MemberAddress member : settings.members()) {
-            members.put(member.nodeId(), new Endpoint(member.host(), member.port()));
+            members.put(member.nodeId(), member.endpoint());
         }
         return new IdentitySettings(settings.nodeId(), members, settings.form());
     }

@@ -1,5 +1,6 @@
 package io.tidemark.raft;
 
+import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,16 @@ public record StoreSettings(
         members = List.copyOf(members);
     }
 
-    /** One member and where its raft port is. */
-    public record MemberAddress(String nodeId, String host, int port) {}
+    /**
+     * One member and where its raft port is.
+     *
+     * @param host a name or an IP address, without brackets
+     */
+    public record MemberAddress(String nodeId, String host, int port) {
+
+        /** What JRaft calls the place; it reads an IPv6 address back only when that has brackets. */
+        Endpoint endpoint() {
+            return new Endpoint(host.indexOf(':') < 0 ? host : '[' + host + ']', port);
+        }
+    }
 }

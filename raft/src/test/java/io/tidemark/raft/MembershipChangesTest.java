@@ -139,12 +139,26 @@ class MembershipChangesTest {
     @Test
     void aStrangerIsNotPromoted() throws InterruptedException {
         requireRefused(changes.promote("n9"), "node=n9 is not known", "[n1, n2, n3]");
-        changes.remove("n3");
+        group.removeVoter(FakeGroup.peer(3));
         group.isDown(3);
         requireRefused(changes.promote("n3"), "no member", "add it first", "n3=127.0.0.1:3");
         group.runs(3, "n7", 0, false);
         requireRefused(changes.promote("n3"), "no member");
         assertThat(group.changes).containsExactly("-voter n3");
+    }
+
+    /** Each command asks again and again until it is done: one that is still at it must not undo a removal. */
+    @Test
+    void whoWasRemovedIsNotBroughtBackButByAddingIt() throws InterruptedException {
+        group.runs(4);
+        changes.add(member("n4", 4));
+        requireDone(changes.remove("n4"), "no member any more");
+        requireRefused(changes.promote("n4"), "no member", "add it first");
+        requireRefused(changes.replace("n4"), "no member", "add it first");
+        changes.add(member("n4", 4));
+        requireAskAgain(changes.promote("n4"), "is a voter");
+        group.isDown(4);
+        requireAskAgain(changes.replace("n4"), "is a learner now");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.tidemark.client.cli.member;
 
 import io.tidemark.client.BusyException;
+import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.StepAnswer;
@@ -48,6 +49,9 @@ final class MemberSteps {
     /** How the command ends when its time is up: by what the leader was last known to have done. */
     private int unfinished = ExitCode.UNAVAILABLE;
 
+    /** Whether the leader may have changed something already. */
+    private boolean begun;
+
     /** Shows the plan, and asks until it is done if that is wanted; the exit code. */
     int take(Terminal terminal, Consumer<MemberPlan> change, Servers.Question<StepAnswer> step)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
@@ -71,15 +75,16 @@ final class MemberSteps {
         try {
             StepAnswer answer = servers.askLeader(step);
             tell(terminal, answer.remark());
+            begun = true;
             unfinished = ExitCode.FAILED;
             return answer.done();
         } catch (OutcomeUnknownException e) {
             tell(terminal, Objects.toString(e.getMessage()));
+            begun = true;
             unfinished = ExitCode.OUTCOME_UNKNOWN;
             return false;
-        } catch (RefusedException e) {
-            boolean isFirstStep = unfinished == ExitCode.UNAVAILABLE;
-            if (isFirstStep) {
+        } catch (RefusedException | NoPermissionException e) {
+            if (!begun) {
                 throw e;
             }
             throw new CommandFailedException(
