@@ -10,7 +10,6 @@ import io.tidemark.core.tls.Identity;
 import io.tidemark.core.tls.PemException;
 import io.tidemark.core.tls.PemFile;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -71,14 +70,14 @@ final class ClientTls {
     }
 
     /** The handler of one connection, which has to come before all that read and write. */
-    SslHandler newHandler(ByteBufAllocator allocator, ServerAddress server, Duration timeout) {
+    SslHandler newHandler(ByteBufAllocator allocator, ServerAddress server) {
         try {
             context.refresh();
         } catch (PemException e) {
             LOG.warn("{}. What was read before is used on", e.getMessage());
         }
         SslHandler handler = context.current().newHandler(allocator, server.host(), server.port());
-        handler.setHandshakeTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        handler.setHandshakeTimeoutMillis(0); // Connector has a limit for all of it
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         return handler;
     }

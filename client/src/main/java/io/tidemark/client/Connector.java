@@ -81,13 +81,14 @@ final class Connector {
                 .channel(NioSocketChannel.class)
                 .resolver(names)
                 .option(ChannelOption.TCP_NODELAY, true)
-                // Netty's own limit begins when the name has been looked up; the one below is for both.
+                // Netty's own limits are of one part each; the one below is for all: looking the name up, connecting,
+                // TLS.
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
                         if (tls != null) {
-                            channel.pipeline().addLast(tls.newHandler(channel.alloc(), address, timeout));
+                            channel.pipeline().addLast(tls.newHandler(channel.alloc(), address));
                         }
                         if (silenceMax != null) {
                             channel.pipeline().addLast(new SilenceWatch(silenceMax, pending));
@@ -108,8 +109,8 @@ final class Connector {
                 },
                 timeout.toNanos(),
                 TimeUnit.NANOSECONDS);
+        CompletableFuture<RemotingChannel> unused = opened.whenComplete((channel, failure) -> limit.cancel(false));
         connecting.addListener((ChannelFuture connected) -> {
-            limit.cancel(false);
             if (connected.isSuccess()) {
                 agreed(connected.channel()).addListener(agreeing -> {
                     if (agreeing.isSuccess()) {
