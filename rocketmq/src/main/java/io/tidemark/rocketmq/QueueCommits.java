@@ -172,7 +172,7 @@ final class QueueCommits {
                             + " queue now goes on from an older one: {}",
                     group,
                     mq,
-                    attempt.offset(),
+                    queue.offset(),
                     failure.toString());
         }
         return Optional.of(failure);

@@ -42,9 +42,13 @@ final class SentCommits {
     void failed(CommitAttempt attempt) {
         int at = standing.indexOf(attempt);
         if (at >= 0) {
-            standing.remove(at);
             // The cluster may have it all the same: an older offset has to be sent anew should memory go back to that.
-            standing.subList(0, at).removeIf(before -> before.memory() != attempt.memory());
+            int same = at;
+            while (same > 0 && standing.get(same - 1).memory() == attempt.memory()) {
+                same--;
+            }
+            standing.remove(at);
+            standing.subList(0, same).clear();
         }
     }
 

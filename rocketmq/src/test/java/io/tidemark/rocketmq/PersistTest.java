@@ -165,6 +165,21 @@ class PersistTest {
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT0 + 11, COMMIT0 + 11);
     }
 
+    @Test
+    void anOffsetThatComesBackIsSentAgainWhenThatFailedWhileAnotherWasUnderWay() {
+        store.updateOffset(Q0, 10, false);
+        store.persist(Q0);
+        cluster.keepWaiting();
+        store.updateOffset(Q0, 11, false);
+        store.persist(Q0);
+        cluster.refuse(Refusals.busy());
+        store.updateOffset(Q0, 10, false);
+        store.persist(Q0);
+        cluster.answer();
+        store.persist(Q0);
+        assertThat(cluster.table).containsEntry(KEY0, 10L);
+    }
+
     /** What failed may be in the cluster all the same. */
     @Test
     void anOffsetThatComesBackIsSentAgainWhenAnotherHasFailedSince() {
