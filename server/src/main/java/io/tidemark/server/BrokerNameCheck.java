@@ -34,7 +34,7 @@ final class BrokerNameCheck {
     private final CompletableFuture<?> ending;
 
     /** Why the table could not be looked at the last time. */
-    private volatile String lastFailure = "it was not asked yet";
+    private volatile String lastFailure = "no answer yet";
 
     /**
      * @param brokerName the setting, or "" for none, which is always right

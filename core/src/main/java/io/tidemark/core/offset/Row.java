@@ -155,6 +155,11 @@ final class Row implements OffsetRow {
         words[at] = word;
     }
 
+    /** Lets a position go that a reset holds. */
+    void release(int at) {
+        words[at] &= ~HELD;
+    }
+
     /** Adds a position of a new queue, at a time as above. */
     void insert(int at, int queueId, long word, int seconds) {
         moved = seconds;

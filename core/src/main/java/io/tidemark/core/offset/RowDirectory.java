@@ -148,7 +148,11 @@ final class RowDirectory implements OffsetEditor {
     public void release(String row, int queueId) {
         if (held(new PositionKey(row, queueId))) {
             Row target = writable(row);
-            put(row, queueId, target.offset(target.find(queueId)));
+            int at = target.find(queueId);
+            count(target, queueId, target.word(at), -1);
+            target.release(at);
+            count(target, queueId, target.word(at), 1);
+            changed++;
         }
     }
 

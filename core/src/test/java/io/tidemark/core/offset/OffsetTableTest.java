@@ -73,7 +73,8 @@ class OffsetTableTest {
         table.apply(2, 1, 9_999, editor -> editor.put(ROW, 0, 7));
         FrozenOffsets before = table.freeze();
         table.apply(3, 1, 12_000, editor -> editor.put(ROW, 1, 0));
-        table.apply(4, 1, 13_000, editor -> editor.put(ROW, 1, 0));
+        table.apply(4, 1, 13_000, editor -> editor.putHeld(ROW, 1, 0));
+        table.apply(5, 1, 14_000, editor -> editor.release(ROW, 1));
 
         assertThat(times(before)).containsExactly("moved=5 committed=9");
         assertThat(times(table.freeze())).containsExactly("moved=12 committed=13");

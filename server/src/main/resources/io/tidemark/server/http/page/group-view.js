@@ -126,7 +126,7 @@ function rowOf(position) {
 }
 
 function stateOf(position) {
-    // RocketMQ's consumers commit also when there is nothing new.
+    // RocketMQ's consumers commit also when there is nothing new, but for those with TidemarkOffsetStore.
     const silent = position.state === "still" && position.silentMillis >= STILL_MILLIS;
     return silent
         ? {...STATES.still, note: `no commit to its topic for ${ago(position.silentMillis)}`}

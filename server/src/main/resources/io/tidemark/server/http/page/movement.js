@@ -1,6 +1,6 @@
 /**
  * What is remembered of a group's positions while the page looks at them: when each last moved, and whether backwards. The store
- * knows only when each topic last moved. Knows no document and no clock.
+ * knows that only of each topic. Knows no document and no clock.
  */
 
 /** Six times as long as RocketMQ's consumers take from one commit to the next. */
