@@ -126,9 +126,13 @@ final class NodeAdministration implements AutoCloseable {
 
     /** Hands leadership to some other voter, if this node leads; for an orderly stop. */
     boolean handOver() {
+        return handOver(false);
+    }
+
+    private boolean handOver(boolean onlyDrained) {
         try {
             return executor.submit(() -> !leadership.view().isLeader()
-                            || transfer.handOver(false).isPresent())
+                            || transfer.handOver(onlyDrained).isPresent())
                     .get(HAND_OVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -136,6 +140,16 @@ final class NodeAdministration implements AutoCloseable {
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("Leadership could not be handed over", e);
             return false;
+        }
+    }
+
+    /**
+     * As {@link #handOver()}, but only when what is under way gets committed. Where this node's disk stalls, that shows that
+     * those of the others do not: when all stand, another leader is no better.
+     */
+    void handOverForStall() {
+        if (leadership.view().isLeader() && handOver(true)) {
+            LOG.warn("Leadership was handed over, since a write to this node's log did not return");
         }
     }
 

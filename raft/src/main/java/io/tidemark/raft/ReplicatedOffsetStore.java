@@ -28,6 +28,7 @@ import io.tidemark.raft.storage.DirectoryLock;
 import io.tidemark.raft.storage.DiskSpace;
 import io.tidemark.raft.storage.SnapshotTables;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -179,6 +180,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
                         () -> nodeIdentity.standing(identity, members.addresses()),
                         troubles))
                 .start();
+        closing.add(new LogStallWatch(
+                        snapshots.serviceFactory()::logWriteUnderWay,
+                        replica.administration()::handOverForStall,
+                        troubles,
+                        directory.log()))
+                .start(Duration.ofMillis(settings.electionTimeoutMillis()));
         snapshots.start();
         faults.pass();
         return new ReplicatedOffsetStore(

@@ -24,6 +24,7 @@ public final class FaultCatalog {
                 new UnsteadyLinks(),
                 new NodeReturns(),
                 new SlowDisk(),
+                new HungDisk(),
                 new FsyncError(),
                 new FullDisk(),
                 new PowerCut(true),

@@ -37,6 +37,7 @@ final class MixedFaults implements Fault {
                 new OneWayCuts(),
                 new UnsteadyLinks(),
                 new SlowDisk(),
+                new HungDisk(),
                 new WipedNode(),
                 new WipedRaft(),
                 new SwappedOffsets(),

@@ -10,18 +10,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * F10: each fsync of the leader or of a follower takes 10 ms, 100 ms or a second longer, or does not return at all for ten
- * seconds. The others are a majority, so commits go on.
+ * F10: each fsync of the leader or of a follower takes 10 ms, 100 ms or a second longer. The others are a majority, so
+ * commits go on.
  */
 final class SlowDisk implements Fault {
 
-    /** Longer than any round: a call that hangs returns when strace leaves the process. */
-    private static final Duration HUNG = Duration.ofHours(1);
-
-    private static final Duration HUNG_FOR = Duration.ofSeconds(10);
-
     private static final List<Duration> DELAYS =
-            List.of(Duration.ofMillis(10), Duration.ofMillis(100), Duration.ofSeconds(1), HUNG);
+            List.of(Duration.ofMillis(10), Duration.ofMillis(100), Duration.ofSeconds(1));
 
     private static final int COMMITS = 100;
 
@@ -35,7 +30,7 @@ final class SlowDisk implements Fault {
 
     @Override
     public String title() {
-        return "fsync slow or hung, of the leader or a follower";
+        return "fsync slow, of the leader or a follower";
     }
 
     @Override
@@ -58,17 +53,13 @@ final class SlowDisk implements Fault {
                 round.requireWithin(
                         before.multipliedBy(SLOWER_MAX), beside, COMMITS + " commits beside a slow follower");
             }
-            round.goOn(delay.equals(HUNG) ? round.holdAtLeast(HUNG_FOR) : round.hold());
+            round.goOn(round.hold());
             round.load().awaitAcknowledged(1);
             int begun = injection.begun();
             round.require(begun > 0, "no fsync of " + slow + " was slow");
             if (begun > 0) {
-                round.prove("%d fsyncs of %s (%s) %s"
-                        .formatted(
-                                begun,
-                                slow,
-                                isLeader ? "leader" : "follower",
-                                delay.equals(HUNG) ? "hung" : "took " + delay.toMillis() + " ms longer"));
+                round.prove("%d fsyncs of %s (%s) took %d ms longer"
+                        .formatted(begun, slow, isLeader ? "leader" : "follower", delay.toMillis()));
             }
         }
         round.healed();

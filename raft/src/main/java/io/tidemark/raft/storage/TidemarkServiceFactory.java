@@ -70,6 +70,12 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
         }
     }
 
+    /** The number of the write to the log that has not returned yet, from 1 on; 0 when there is none. Waits for nothing. */
+    public long logWriteUnderWay() {
+        VerifiedLogStorage present = log;
+        return present == null ? 0 : present.writeUnderWay();
+    }
+
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions raftOptions) {
         requireArgument(uri.equals(directory.log().toString()), "logUri=" + uri + ", expected " + directory.log());

@@ -70,6 +70,11 @@ final class VerifiedLogStorage implements LogStorage {
     /** The last entry, or 0 when there is none. Written by the log's thread. */
     private volatile long lastIndex;
 
+    /** How many writes were begun. Of the log's thread. */
+    private long writes;
+
+    private volatile long writeUnderWay;
+
     /**
      * @param sync whether an entry is on the disk when it counts as appended
      * @param logged told how many nanoseconds each write of entries took
@@ -336,9 +341,15 @@ final class VerifiedLogStorage implements LogStorage {
         return new LogEnd.Place(index, entry == null ? 0 : entry.getId().getTerm());
     }
 
+    /** The number of the write that has not returned yet, from 1 on; 0 when there is none. Waits for nothing. */
+    long writeUnderWay() {
+        return writeUnderWay;
+    }
+
     private boolean change(String what, Change change) {
         open.readLock().lock();
         try {
+            writeUnderWay = ++writes;
             if (log == null || end == null) {
                 LOG.warn("cannot {}: the log is closed directory={}", what, directory.log());
                 return false;
@@ -350,6 +361,7 @@ final class VerifiedLogStorage implements LogStorage {
             LOG.error("cannot {} directory={}", what, directory.log(), e);
             return false;
         } finally {
+            writeUnderWay = 0;
             open.readLock().unlock();
         }
     }
