@@ -179,14 +179,15 @@ public final class SnapshotScheduler implements AutoCloseable {
     /**
      * Takes a snapshot now, if there is anything to save, and waits for it: for an ordered stop.
      *
-     * @return whether everything that is applied is saved
+     * @return whether everything is saved that was applied before; the node may apply more meanwhile
      */
     public boolean saveNow(Duration longest) throws InterruptedException {
         long deadline = System.nanoTime() + longest.toNanos();
+        long wanted = appliedIndex.getAsLong();
         await(deadline);
         Outcome outcome = begin(true);
         await(deadline);
-        return outcome == Outcome.NOTHING_NEW || isSaved();
+        return outcome == Outcome.NOTHING_NEW || isSaved(wanted);
     }
 
     /**
@@ -336,9 +337,9 @@ public final class SnapshotScheduler implements AutoCloseable {
         troubles.report(TROUBLE, line);
     }
 
-    private boolean isSaved() {
+    private boolean isSaved(long index) {
         try {
-            return appliedIndex.getAsLong() <= savedIndex();
+            return index <= savedIndex();
         } catch (IOException e) {
             LOG.warn("cannot tell what is saved directory={}", directory.snapshots(), e);
             return false;

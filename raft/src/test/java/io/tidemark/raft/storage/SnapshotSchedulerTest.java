@@ -228,6 +228,7 @@ class SnapshotSchedulerTest {
         followers.opened();
         Thread jraft = new Thread(() -> {
             await().atMost(20, TimeUnit.SECONDS).until(() -> !taking.isEmpty());
+            applied = 8; // it follows the next leader meanwhile
             try {
                 saved(7);
             } catch (IOException e) {
@@ -237,7 +238,6 @@ class SnapshotSchedulerTest {
         jraft.start();
         assertThat(scheduler.saveNow(Duration.ofSeconds(20))).isTrue();
         jraft.join();
-        applied = 8;
         assertThat(scheduler.saveNow(Duration.ofMillis(1))).as("never ends").isFalse();
     }
 
