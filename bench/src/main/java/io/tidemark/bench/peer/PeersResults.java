@@ -57,13 +57,13 @@ record PeersResults(String command, String commit, String machine, String ended,
             return !durability.equals(Contestant.NOTHING_STORED);
         }
 
-        /** The round whose speed is the median of this work. */
+        /** The round whose speed is the median of this work; of two in the middle the slower. */
         Optional<Speed> median(Work work) {
             List<Speed> speeds = rounds.stream()
                     .flatMap(round -> Optional.ofNullable(round.speeds().get(work.title())).stream())
                     .sorted(Comparator.comparingDouble(Speed::perSecond))
                     .toList();
-            return speeds.isEmpty() ? Optional.empty() : Optional.of(speeds.get(speeds.size() / 2));
+            return speeds.isEmpty() ? Optional.empty() : Optional.of(speeds.get((speeds.size() - 1) / 2));
         }
     }
 
@@ -125,7 +125,7 @@ record PeersResults(String command, String commit, String machine, String ended,
                 .forEach(row -> lines.add("| %s |".formatted(row.title()) + cells(work -> ratio(ours, row, work))));
     }
 
-    /** Each round is compared with itself: what the machine did meanwhile, it did to both. */
+    /** Each round is compared with itself: what the machine did meanwhile, it did to both. Of two in the middle, the worse for us counts. */
     private static String ratio(Row us, Row them, Work work) {
         double[] speeds = ratios(us, them, work, Speed::perSecond);
         double[] latencies = ratios(us, them, work, Speed::p50Millis);
@@ -134,7 +134,7 @@ record PeersResults(String command, String commit, String machine, String ended,
                 : String.format(
                         Locale.ROOT,
                         "%.2f (%.2f to %.2f), p50 %.2f",
-                        speeds[speeds.length / 2],
+                        speeds[(speeds.length - 1) / 2],
                         speeds[0],
                         speeds[speeds.length - 1],
                         latencies[latencies.length / 2]);

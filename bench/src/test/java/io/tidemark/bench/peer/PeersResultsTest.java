@@ -34,6 +34,19 @@ class PeersResultsTest {
     }
 
     @Test
+    void ofTwoRoundsTellsTheOneThatIsWorseForOurs() throws IOException {
+        PeersResults two = new PeersResults(
+                "scripts/peers",
+                "abc",
+                "2 processors",
+                "today",
+                List.of(row("Tidemark x", "", 300, 100), row("Theirs", "", 50, 50)));
+
+        assertThat(Files.readString(two.write(directory)))
+                .contains("| Tidemark x | somewhere | 100 (", "| Theirs | 2.00 (2.00 to 6.00)");
+    }
+
+    @Test
     void keepsEachRoundForOthersToJudge() throws IOException {
         var unused = results.write(directory);
 
