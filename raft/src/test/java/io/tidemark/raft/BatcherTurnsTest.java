@@ -12,14 +12,18 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 
 /** Many threads that bring commits, and so take turns with the batcher's own; replay with {@code -Dtidemark.test.seed=N}. */
 class BatcherTurnsTest {
@@ -80,10 +84,12 @@ class BatcherTurnsTest {
                             LockSupport.parkNanos(pauses.nextInt(4) == 0 ? pauses.nextInt(100_000) : 0);
                         })));
             }
-            while (clients.stream().anyMatch(Thread::isAlive)) {
-                batcher.pause(Duration.ofMillis(random.nextInt(3)));
-                batcher.resume();
-                clients.get(0).join(1 + random.nextInt(10));
+            for (Thread client : clients) {
+                while (client.isAlive()) {
+                    batcher.pause(Duration.ofMillis(random.nextInt(3)));
+                    batcher.resume();
+                    client.join(1 + random.nextInt(10));
+                }
             }
             await().untilAsserted(() -> assertThat(commits)
                     .allSatisfy(own ->
@@ -97,6 +103,35 @@ class BatcherTurnsTest {
                 .allSatisfy((row, offsets) -> assertThat(offsets).isSorted().doesNotHaveDuplicates());
     }
 
+    /** Each round ends in silence, so no later commit wakes the batcher for one that it has overlooked. */
+    @Test
+    void noCommitIsLeftWaitingWhenNothingComesBehindIt() throws Exception {
+        leadership.lead(1);
+        ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
+        try (OffsetCommitBatcher batcher = start(1)) {
+            long revision = 0;
+            for (int round = 0; round < COMMITS; round++) {
+                for (int client = 0; client < CLIENTS; client++) {
+                    RecordingCommit commit = new RecordingCommit("", position("topic" + client, 0, round));
+                    clients.execute(() -> batcher.submit(commit.pending(batcher.deadlineFromNow())));
+                }
+                int waiting = CLIENTS;
+                while (waiting > 0) {
+                    ProposedBatch batch = nextProposed();
+                    waiting -= batch.positions();
+                    batch.applied(++revision, batch.positions());
+                }
+            }
+        } finally {
+            clients.shutdown();
+        }
+        assertThat(faults).isEmpty();
+    }
+
+    private ProposedBatch nextProposed() throws InterruptedException {
+        return Objects.requireNonNull(proposed.poll(30, TimeUnit.SECONDS), "nothing was proposed");
+    }
+
     private Thread begin(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setUncaughtExceptionHandler((failed, why) -> faults.add(why));
@@ -108,10 +143,7 @@ class BatcherTurnsTest {
     private void settle(Random random) {
         try {
             for (long revision = 1; ; revision++) {
-                ProposedBatch batch = proposed.poll(1, TimeUnit.MINUTES);
-                if (batch == null) {
-                    throw new AssertionError("nothing was proposed for a minute");
-                }
+                ProposedBatch batch = nextProposed();
                 if (random.nextInt(20) == 0) {
                     batch.returned();
                 } else {

@@ -104,6 +104,25 @@ public final class Browser implements AutoCloseable {
         return ask("POST", session + "/execute/sync", Map.of("script", script, "args", arguments));
     }
 
+    /**
+     * Shows pages from now on as another device does.
+     *
+     * @param width in CSS pixels; 0 for that of the window
+     * @param colours which its user prefers, "light" or "dark"
+     */
+    public void emulate(int width, String colours) throws IOException {
+        devTools(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", 0, "deviceScaleFactor", 0, "mobile", false));
+        devTools(
+                "Emulation.setEmulatedMedia",
+                Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", colours))));
+    }
+
+    private void devTools(String command, Map<String, ?> parameters) throws IOException {
+        ask("POST", session + "/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
+    }
+
     /** Presses keys one after the other, wherever the focus is. */
     public void type(String keys) throws IOException {
         List<Map<String, String>> actions = keys.codePoints()

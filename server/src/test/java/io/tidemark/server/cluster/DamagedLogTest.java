@@ -1,7 +1,12 @@
 package io.tidemark.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.UnavailableException;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.protocol.Consistency;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
@@ -81,6 +86,25 @@ class DamagedLogTest {
             }
         }
         cluster.awaitEqualReplicas();
+    }
+
+    @Test
+    void aDamagedMajorityRefusesToStartAndTheOneThatIsLeftTellsNoOffsets() throws Exception {
+        Random random = new Random(TestSeed.next(DamagedLogTest.class));
+        LocalCluster cluster = clusters.create(directory, 3);
+        ClusterNode whole = cluster.form();
+        try (LedgerWriter writer = LedgerWriter.start("before-the-damage", cluster.nodes())) {
+            writer.awaitAcknowledged(100);
+        }
+        for (ClusterNode damaged : cluster.others(whole)) {
+            assertThat(damaged.stop()).isZero();
+            requireRefused(damaged, cutShort(newestFile(damaged.raftLog()), random), TOO_SHORT);
+        }
+        try (TidemarkConnection connection = whole.connect()) {
+            assertThatThrownBy(() ->
+                            connection.query(PositionKey.of("", "orders", "billing", 0), Consistency.LINEARIZABLE))
+                    .isInstanceOf(UnavailableException.class);
+        }
     }
 
     private static void requireRefused(ClusterNode damaged, String damage, String said) {

@@ -130,6 +130,27 @@ class WebPageTest {
     }
 
     @Test
+    void onAPhoneInDarkColoursThePageAndItsChartsFitTheScreen() throws Exception {
+        commit(CommitOffsetsBody.builder().add("", "orders", "billing", 3, 1_000));
+        String red = "return parseInt(getComputedStyle(document.body).color.match(/[0-9]+/)[0])";
+        browser.emulate(375, "dark");
+        try {
+            show("#group=billing");
+            browser.awaitText("#group", "1,000");
+            assertThat(browser.evaluate("return document.querySelectorAll('.chart canvas').length")
+                            .asInt())
+                    .isEqualTo(2);
+            assertThat(browser.evaluate("return document.documentElement.scrollWidth")
+                            .asInt())
+                    .isLessThanOrEqualTo(375);
+            assertThat(browser.evaluate(red).asInt()).as("light letters").isGreaterThan(192);
+        } finally {
+            browser.emulate(0, "light");
+        }
+        assertThat(browser.evaluate(red).asInt()).as("dark letters").isLessThan(64);
+    }
+
+    @Test
     void anEmptyTableIsSaid() throws Exception {
         show("");
         browser.awaitText("#groups", "No group has committed an offset yet.");
