@@ -81,8 +81,7 @@ final class Connector {
                 .channel(NioSocketChannel.class)
                 .resolver(names)
                 .option(ChannelOption.TCP_NODELAY, true)
-                // Netty's own limits are of one part each; the one below is for all: looking the name up, connecting,
-                // TLS.
+                // Netty's own limits are of one part each; the one below is for name, connection and TLS together.
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
                 .handler(new ChannelInitializer<>() {
                     @Override
@@ -104,7 +103,8 @@ final class Connector {
         ScheduledFuture<?> limit = loop.schedule(
                 () -> {
                     Throwable late = new ConnectTimeoutException("not within " + timeout.toMillis() + " ms");
-                    opened.completeExceptionally(notConnected(address, late));
+                    opened.completeExceptionally(
+                            connecting.isSuccess() ? notAgreed(address, late) : notConnected(address, late));
                     ChannelFuture unusedClosing = connecting.channel().close();
                 },
                 timeout.toNanos(),
@@ -116,9 +116,7 @@ final class Connector {
                     if (agreeing.isSuccess()) {
                         opened.complete(new RemotingChannel(address, connected.channel(), pending));
                     } else {
-                        opened.completeExceptionally(new UnavailableException(
-                                "cannot agree on TLS with " + address + " (" + reason(agreeing.cause()) + ")",
-                                agreeing.cause()));
+                        opened.completeExceptionally(notAgreed(address, agreeing.cause()));
                     }
                 });
             } else {
@@ -130,6 +128,10 @@ final class Connector {
 
     private static UnavailableException notConnected(ServerAddress address, Throwable why) {
         return new UnavailableException("cannot connect to " + address + " (" + reason(why) + ")", why);
+    }
+
+    private static UnavailableException notAgreed(ServerAddress address, Throwable why) {
+        return new UnavailableException("cannot agree on TLS with " + address + " (" + reason(why) + ")", why);
     }
 
     /** Done when the node may be sent requests. */

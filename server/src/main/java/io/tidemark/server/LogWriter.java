@@ -4,6 +4,8 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The thread that may wait for the disk of the node's log files. That disk may stand still while clients are served, so whoever
@@ -11,12 +13,23 @@ import java.util.concurrent.TimeUnit;
  */
 final class LogWriter implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
+
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("tidemark-log-writer", true));
 
     /** Runs a task again and again, with so many seconds between. */
     void every(int seconds, Runnable task) {
-        var unused = thread.scheduleWithFixedDelay(task, seconds, seconds, TimeUnit.SECONDS);
+        var unused = thread.scheduleWithFixedDelay(() -> runOnce(task), seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    /** The executor would never run a task again that has thrown, and tell nobody. */
+    private static void runOnce(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            LOG.error("a task of the log's writer has failed, it will be run again", e);
+        }
     }
 
     /** Begins no task any more, and does not wait for one that waits for the disk. */

@@ -15,11 +15,9 @@ final class BoltProperties {
         setDefault("bolt.channel_write_buf_high_water_mark", "8388608");
         // JRaft's replication pipeline needs a connection's messages in their order.
         setDefault("bolt.rpc.dispatch-msg-list-in-default-executor", "false");
-        // JRaft keeps the buffers of requests that are over: 256 for each thread that sends, which grow to the largest
-        // entries
-        // they ever held. After half an hour of full load that was 130 MB of a leader's heap, and making new ones costs
-        // nothing
-        // that can be measured.
+        // JRaft keeps the buffers of requests that are over: 256 for each thread that sends, which grow to the
+        // largest entries they ever held. After half an hour of full load that was 130 MB of a leader's heap, and
+        // making new ones costs nothing that can be measured.
         setDefault("jraft.max_collector_size_per_thread", "0");
         // bolt would write log files of its own under the home directory; this way it logs where we do.
         setDefault("sofa.middleware.log.disable", "true");
