@@ -49,7 +49,7 @@ groups:
         expr: >-
           sum by (instance, reason) (rate(tidemark_errors_total{reason=~"unavailable|outcome_unknown|internal"}[2m])) > 0
           or sum by (instance, reason) (rate(tidemark_errors_total{reason="no_space"}[2m]))
-          - on (instance) group_left () sum by (instance) (rate(tidemark_limit_refusals_total{limit="ACCOUNT.positionsMax"}[2m])) > 0.01
+          - on (instance) group_left () sum by (instance) (rate(tidemark_limit_refusals_total{limit=~"ACCOUNT.positionsMax|newPositionsPerHourPerAddressMax"}[2m])) > 0.01
           or sum by (instance, reason) (rate(tidemark_errors_total{reason="busy"}[2m]))
           - on (instance) group_left () sum by (instance) (rate(tidemark_limit_refusals_total{limit=~".*(Second|Account).*"}[2m])) > 0.01
         for: 2m

@@ -134,7 +134,9 @@ tests:
       - series: 'tidemark_errors_total{job="tidemark", instance="n1", reason="no_space"}'
         values: '0+10x20 300+30x40'
       - series: 'tidemark_limit_refusals_total{job="tidemark", instance="n1", limit="ACCOUNT.positionsMax"}'
-        values: '0+10x60'
+        values: '0+5x60'
+      - series: 'tidemark_limit_refusals_total{job="tidemark", instance="n1", limit="newPositionsPerHourPerAddressMax"}'
+        values: '0+5x60'
       - series: 'tidemark_limit_refusals_total{job="tidemark", instance="n1", limit="positionsReserved"}'
         values: '0x20 90+20x40'
     alert_rule_test:

@@ -31,7 +31,7 @@ public record OffsetCommit(List<Position> positions) {
     }
 
     /** How many of its positions the table does not hold. */
-    private int addedTo(OffsetView table) {
+    public int addedTo(OffsetView table) {
         Set<PositionKey> added = new HashSet<>();
         for (Position position : positions) {
             if (table.offset(position.key()) == OffsetView.NONE) {

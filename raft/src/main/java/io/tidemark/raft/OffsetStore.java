@@ -15,6 +15,9 @@ public interface OffsetStore {
      */
     boolean addsBeyond(OffsetCommit commit, long positions);
 
+    /** How many positions of a commit the table does not hold; likewise. */
+    int newPositions(OffsetCommit commit);
+
     /**
      * Changes the table on behalf of an operator: all of the change in one log entry, or nothing. It keeps its place
      * among the commits.

@@ -243,6 +243,11 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         return commit.addsBeyond(table, positions);
     }
 
+    @Override
+    public int newPositions(OffsetCommit commit) {
+        return table.read(commit::addedTo);
+    }
+
     private static StoreFailure tooLarge(int positions, int encodedBytes) {
         return new StoreFailure(
                 FailureKind.TOO_LARGE,

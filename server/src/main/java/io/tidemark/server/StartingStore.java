@@ -78,6 +78,11 @@ final class StartingStore implements OffsetStore {
     }
 
     @Override
+    public int newPositions(OffsetCommit commit) {
+        return trusted.newPositions(commit);
+    }
+
+    @Override
     public void change(TableChange change, ChangeListener listener) {
         trusted.change(change, listener);
     }
@@ -133,6 +138,11 @@ final class StartingStore implements OffsetStore {
         @Override
         public boolean addsBeyond(OffsetCommit commit, long positions) {
             return false; // it is refused for another reason
+        }
+
+        @Override
+        public int newPositions(OffsetCommit commit) {
+            return 0;
         }
 
         @Override

@@ -10,6 +10,7 @@ public enum ClientLimit {
     ADDRESS_COMMITS("commitsPerSecondPerAddressMax"),
     ACCOUNT_COMMITS("commitsPerSecondPerAccountMax"),
     NEW_POSITIONS("positionsReserved"),
+    ADDRESS_POSITIONS("newPositionsPerHourPerAddressMax"),
     ACCOUNT_POSITIONS("ACCOUNT.positionsMax");
 
     private final String setting;

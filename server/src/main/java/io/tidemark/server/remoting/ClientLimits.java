@@ -156,10 +156,11 @@ final class ClientLimits implements AutoCloseable {
 
         /** Answers a commit that is more than its sender may; whether it did. */
         boolean refuse(OffsetCommit commit, RequestExchange exchange) {
-            // The rate comes last: others at the address shall not pay for what finds no room.
+            // What is counted comes last: others at the address shall not pay for what finds no room.
             return refuseToAddForAccount(commit, exchange)
                     || refuseToAdd(commit, exchange)
-                    || refuseTooFast(commit.positions().size(), exchange);
+                    || refuseTooFast(commit.positions().size(), exchange)
+                    || refuseToAddForAddress(commit, exchange);
         }
 
         /** Answers a request that sets more positions than its sender may at a time; whether it did. */
@@ -232,6 +233,23 @@ final class ClientLimits implements AutoCloseable {
                     "account=" + name + " may commit to " + present + " positions and creates none beyond " + limit
                             + ", nothing was proposed; delete groups that are gone, or raise the limit in the"
                             + " accounts' file",
+                    exchange);
+            return true;
+        }
+
+        private boolean refuseToAddForAddress(OffsetCommit commit, RequestExchange exchange) {
+            int perHourMax = settings.newPositionsPerHourPerAddressMax();
+            int added = perHourMax == 0 ? 0 : store.newPositions(commit);
+            if (added == 0 || address.created().add(added, perHourMax, nanoClock.getAsLong())) {
+                return false;
+            }
+            refuse(
+                    ClientLimit.ADDRESS_POSITIONS,
+                    ErrorKind.NO_SPACE,
+                    "address=" + address.client() + " would create more than " + ClientLimit.ADDRESS_POSITIONS.setting()
+                            + '=' + perHourMax
+                            + " positions in an hour, nothing was proposed; wait, or have an operator create the"
+                            + " positions by a reset",
                     exchange);
             return true;
         }

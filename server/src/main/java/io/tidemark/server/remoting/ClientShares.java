@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What each client has of this node, by its address or by its account. Any thread; connections come and go under a
- * lock, commits take none.
+ * lock, commits to known positions take none.
  */
 final class ClientShares {
 
@@ -24,6 +24,7 @@ final class ClientShares {
 
         private final String client;
         private final CommitRate commits;
+        private final CreatedPositions created = new CreatedPositions();
 
         /** Guarded by the {@link ClientShares}. */
         private int connections;
@@ -39,6 +40,10 @@ final class ClientShares {
 
         CommitRate commits() {
             return commits;
+        }
+
+        CreatedPositions created() {
+            return created;
         }
     }
 
@@ -71,7 +76,8 @@ final class ClientShares {
     /** Forgets clients without a connection that have committed too little of late for it to matter. */
     synchronized void tidy() {
         long now = nanoClock.getAsLong();
-        shares.values().removeIf(share -> share.connections == 0 && share.commits.isFull(now));
+        shares.values()
+                .removeIf(share -> share.connections == 0 && share.commits.isFull(now) && share.created.isEmpty(now));
     }
 
     /** How many clients are remembered. */

@@ -67,6 +67,7 @@ final class Keys {
     final Setting<Integer> connectionsPerAccountMax = limit("connectionsPerAccountMax", "connections");
     final Setting<Integer> commitsPerSecondPerAddressMax = limit("commitsPerSecondPerAddressMax", "positions");
     final Setting<Integer> commitsPerSecondPerAccountMax = limit("commitsPerSecondPerAccountMax", "positions");
+    final Setting<Integer> newPositionsPerHourPerAddressMax = limit("newPositionsPerHourPerAddressMax", "positions");
     final Setting<Integer> connectionIdleSeconds = number("connectionIdleSeconds", 120, "seconds", 1, 86_400);
     final Setting<Integer> connectionRequestsMax = number("connectionRequestsMax", 16_384, "requests", 1, 1_000_000);
     final Setting<Integer> connectionRequestBytesMax =

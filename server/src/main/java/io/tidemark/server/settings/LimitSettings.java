@@ -7,6 +7,7 @@ package io.tidemark.server.settings;
  * @param connectionsPerAccountMax connections on which one account has signed a request
  * @param commitsPerSecondPerAddressMax positions that are committed from one IP address
  * @param commitsPerSecondPerAccountMax positions that one account commits
+ * @param newPositionsPerHourPerAddressMax positions that commits from one IP address create
  * @param positionsMax positions in the table
  * @param positionsReserved the last of them, in which not everybody may create new ones
  */
@@ -15,9 +16,10 @@ public record LimitSettings(
         int connectionsPerAccountMax,
         int commitsPerSecondPerAddressMax,
         int commitsPerSecondPerAccountMax,
+        int newPositionsPerHourPerAddressMax,
         long positionsMax,
         long positionsReserved) {
 
     /** No limit at all. */
-    public static final LimitSettings NONE = new LimitSettings(0, 0, 0, 0, Long.MAX_VALUE, 0);
+    public static final LimitSettings NONE = new LimitSettings(0, 0, 0, 0, 0, Long.MAX_VALUE, 0);
 }

@@ -169,6 +169,7 @@ final class SettingsLoader {
                 value(keys.connectionsPerAccountMax),
                 value(keys.commitsPerSecondPerAddressMax),
                 value(keys.commitsPerSecondPerAccountMax),
+                value(keys.newPositionsPerHourPerAddressMax),
                 value(keys.positionsMax),
                 value(keys.positionsReserved));
     }

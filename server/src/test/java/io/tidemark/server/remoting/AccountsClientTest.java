@@ -110,7 +110,7 @@ class AccountsClientTest {
 
     @Test
     void anAccountWithTooManyConnectionsHearsItAndKeepsThoseItHas() throws Exception {
-        LimitSettings limits = new LimitSettings(0, 1, 0, 0, Long.MAX_VALUE, 0);
+        LimitSettings limits = new LimitSettings(0, 1, 0, 0, 0, Long.MAX_VALUE, 0);
         Path accounts = directory.resolve("accounts.conf");
         try (ServedStore limited = new ServedStore(
                 ServedStore.settings(10, limits, Duration.ofMinutes(2)), AccessControl.by(accounts, new Troubles()))) {

@@ -42,7 +42,7 @@ class ClientLimitsTest {
     @Test
     void oneAddressDoesNotGetTheConnectionsOfAll() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
-                ServedStore served = served(new LimitSettings(3, 0, 0, 0, 100, 0))) {
+                ServedStore served = served(new LimitSettings(3, 0, 0, 0, 0, 100, 0))) {
             List<RawClient> greedy = new ArrayList<>();
             for (int i = 0; i < 3; i++) {
                 greedy.add(served.connect());
@@ -74,7 +74,7 @@ class ClientLimitsTest {
         // Ten at once, and then one a second: the test would have to take minutes for all to be let through.
         int commits = 1_000;
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
-                ServedStore served = served(new LimitSettings(0, 0, 1, 0, 100, 0));
+                ServedStore served = served(new LimitSettings(0, 0, 1, 0, 0, 100, 0));
                 RawClient other = connectFromElsewhere(served)) {
             RawClient greedy = served.connect();
             ByteArrayOutputStream frames = new ByteArrayOutputStream();
@@ -115,7 +115,7 @@ class ClientLimitsTest {
         for (int i = 0; i < 1_000; i++) {
             batch.add("", "topic", "group", i, 1);
         }
-        try (ServedStore served = served(new LimitSettings(0, 0, 1, 0, Long.MAX_VALUE, 0))) {
+        try (ServedStore served = served(new LimitSettings(0, 0, 1, 0, 0, Long.MAX_VALUE, 0))) {
             RawClient client = served.connect();
             assertThat(client.call(served.commitBatch(batch)).code()).isZero();
 
@@ -133,7 +133,7 @@ class ClientLimitsTest {
             positions.add("", "topic", "group", i, 1);
         }
         byte[] body = positions.build().encode();
-        try (ServedStore served = served(new LimitSettings(0, 0, 1, 0, Long.MAX_VALUE, 0))) {
+        try (ServedStore served = served(new LimitSettings(0, 0, 1, 0, 0, Long.MAX_VALUE, 0))) {
             RawClient client = served.connect();
             assertThat(client.call(served.request(RESET_OFFSETS, ExtFields.EMPTY, body))
                             .code())
@@ -148,7 +148,7 @@ class ClientLimitsTest {
 
     @Test
     void aResetByAShiftCountsForEachQueueThatItMoves() throws Exception {
-        try (ServedStore served = served(new LimitSettings(0, 0, 1, 0, Long.MAX_VALUE, 0));
+        try (ServedStore served = served(new LimitSettings(0, 0, 1, 0, 0, Long.MAX_VALUE, 0));
                 RawClient other = connectFromElsewhere(served)) {
             CommitOffsetsBody.Builder positions = CommitOffsetsBody.builder();
             for (int i = 0; i < 1_000; i++) {
@@ -170,8 +170,23 @@ class ClientLimitsTest {
     }
 
     @Test
+    void anAddressCreatesNoMorePositionsThanItMayAndMovesThoseThatExist() throws Exception {
+        try (ServedStore served = served(new LimitSettings(0, 0, 0, 0, 2, 100, 0))) {
+            RawClient client = served.connect();
+            for (int queue : List.of(0, 0, 0, 1)) {
+                assertThat(client.call(served.commit(queue, 1)).code()).isZero();
+            }
+            RemotingCommand refused = served.connect().call(served.commit(2, 1));
+            assertThat(refused.code()).isEqualTo(ResponseCode.NO_SPACE);
+            assertThat(refused.remark()).contains("address=127.0.0.1", "newPositionsPerHourPerAddressMax=2");
+            assertThat(served.limited).containsExactly(ClientLimit.ADDRESS_POSITIONS);
+            assertThat(client.call(served.commit(1, 2)).code()).isZero();
+        }
+    }
+
+    @Test
     void commitsCreateNoPositionsInTheReserveButOperatorsDo() throws Exception {
-        try (ServedStore served = served(new LimitSettings(0, 0, 0, 0, 5, 2))) {
+        try (ServedStore served = served(new LimitSettings(0, 0, 0, 0, 0, 5, 2))) {
             RawClient client = served.connect();
             for (int queue = 0; queue < 3; queue++) {
                 assertThat(client.call(served.commit(queue, 1)).code()).isZero();

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +37,7 @@ class ClientQuotaTest {
     private final FakeOffsetStore store = new FakeOffsetStore();
     private final List<ClientLimit> limited = new ArrayList<>();
     private final List<RequestExchange> answered = new ArrayList<>();
+    private long nanos;
 
     @AfterEach
     void close() {
@@ -54,7 +56,7 @@ class ClientQuotaTest {
             }
         };
         RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(ClientQuotaTest.class));
-        return new ClientLimits(settings, access, store, observer, log, () -> 0);
+        return new ClientLimits(settings, access, store, observer, log, () -> nanos);
     }
 
     private static ClientLimits.Quota connect(ClientLimits limits, EmbeddedChannel connection) {
@@ -81,7 +83,7 @@ class ClientQuotaTest {
 
     @Test
     void anAccountHasSoManyConnectionsAndOneMoreIsAnsweredAndClosed() {
-        ClientLimits limits = limits(new LimitSettings(0, 1, 0, 0, 1, 0));
+        ClientLimits limits = limits(new LimitSettings(0, 1, 0, 0, 0, 1, 0));
         EmbeddedChannel first = new EmbeddedChannel();
         EmbeddedChannel second = new EmbeddedChannel();
         ClientLimits.Quota firstQuota = connect(limits, first);
@@ -112,7 +114,7 @@ class ClientQuotaTest {
 
     @Test
     void whoNoLongerIsConnectedIsNotCountedByWhatItSentBefore() {
-        ClientLimits limits = limits(new LimitSettings(0, 1, 0, 0, 1, 0));
+        ClientLimits limits = limits(new LimitSettings(0, 1, 0, 0, 0, 1, 0));
         EmbeddedChannel gone = new EmbeddedChannel();
         ClientLimits.Quota quota = connect(limits, gone);
         gone.close().syncUninterruptibly();
@@ -124,7 +126,7 @@ class ClientQuotaTest {
 
     @Test
     void anAccountThatCommitsTooFastCostsOthersAtItsAddressNothing() {
-        ClientLimits limits = limits(new LimitSettings(0, 0, 3, 1, 1, 0));
+        ClientLimits limits = limits(new LimitSettings(0, 0, 3, 1, 0, 1, 0));
         ClientLimits.Quota first = connect(limits, new EmbeddedChannel());
         ClientLimits.Quota second = connect(limits, new EmbeddedChannel());
 
@@ -139,7 +141,7 @@ class ClientQuotaTest {
 
     @Test
     void whatFindsNoRoomTakesNothingOfTheRate() {
-        ClientLimits limits = limits(new LimitSettings(0, 0, 1, 0, 5, 5));
+        ClientLimits limits = limits(new LimitSettings(0, 0, 1, 0, 0, 5, 5));
         ClientLimits.Quota greedy = connect(limits, new EmbeddedChannel());
         ClientLimits.Quota other = connect(limits, new EmbeddedChannel());
         assertThat(commits(greedy, ANYBODY)).isZero();
@@ -150,13 +152,29 @@ class ClientQuotaTest {
     }
 
     @Test
+    void anAddressCreatesPositionsAgainAfterAnHourAndNotByConnectingAnew() {
+        ClientLimits limits = limits(new LimitSettings(0, 0, 0, 0, 3, 100, 0));
+        EmbeddedChannel first = new EmbeddedChannel();
+        assertThat(commits(connect(limits, first), ANYBODY)).isEqualTo(3);
+        first.finishAndReleaseAll();
+
+        nanos += TimeUnit.MINUTES.toNanos(59);
+        limits.tidy();
+        ClientLimits.Quota second = connect(limits, new EmbeddedChannel());
+        assertThat(commits(second, ANYBODY)).isZero();
+
+        nanos += TimeUnit.MINUTES.toNanos(1);
+        assertThat(commits(second, ANYBODY)).isEqualTo(3);
+    }
+
+    @Test
     void anAccountMayHaveLimitsOfItsOwn(@TempDir Path directory) throws Exception {
         String secret = "billing.secretKey=" + "s".repeat(16) + "\n";
         Path file = Files.writeString(
                 directory.resolve("accounts.conf"),
                 secret + "billing.commitsPerSecondMax=2\nbilling.connectionsMax=1\n");
         AccessControl access = AccessControl.by(file, new Troubles());
-        ClientLimits limits = limits(new LimitSettings(0, 0, 0, 1, 1, 0), access);
+        ClientLimits limits = limits(new LimitSettings(0, 0, 0, 1, 0, 1, 0), access);
         ClientLimits.Quota first = connect(limits, new EmbeddedChannel());
         ClientLimits.Quota second = connect(limits, new EmbeddedChannel());
 

@@ -150,6 +150,11 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
+    public int newPositions(OffsetCommit commit) {
+        return table.read(commit::addedTo);
+    }
+
+    @Override
     public void change(TableChange change, ChangeListener listener) {
         ask(() -> {
             StoreFailure why = failure;
