@@ -156,11 +156,11 @@ final class ClientLimits implements AutoCloseable {
 
         /** Answers a commit that is more than its sender may; whether it did. */
         boolean refuse(OffsetCommit commit, RequestExchange exchange) {
-            // What is counted comes last: others at the address shall not pay for what finds no room.
+            // The rate comes last: others at the address shall not pay for what finds no room.
             return refuseToAddForAccount(commit, exchange)
                     || refuseToAdd(commit, exchange)
-                    || refuseTooFast(commit.positions().size(), exchange)
-                    || refuseToAddForAddress(commit, exchange);
+                    || refuseToAddForAddress(commit, exchange)
+                    || refuseTooFast(commit.positions().size(), exchange);
         }
 
         /** Answers a request that sets more positions than its sender may at a time; whether it did. */
@@ -240,7 +240,15 @@ final class ClientLimits implements AutoCloseable {
         private boolean refuseToAddForAddress(OffsetCommit commit, RequestExchange exchange) {
             int perHourMax = settings.newPositionsPerHourPerAddressMax();
             int added = perHourMax == 0 ? 0 : store.newPositions(commit);
-            if (added == 0 || address.created().add(added, perHourMax, nanoClock.getAsLong())) {
+            if (added == 0) {
+                return false;
+            }
+            if (address.created().add(added, perHourMax, nanoClock.getAsLong())) {
+                exchange.whenAnswered((answer, error) -> {
+                    if (error != null && error != ErrorKind.OUTCOME_UNKNOWN) {
+                        address.created().giveBack(added);
+                    }
+                });
                 return false;
             }
             refuse(
@@ -248,8 +256,8 @@ final class ClientLimits implements AutoCloseable {
                     ErrorKind.NO_SPACE,
                     "address=" + address.client() + " would create more than " + ClientLimit.ADDRESS_POSITIONS.setting()
                             + '=' + perHourMax
-                            + " positions in an hour, nothing was proposed; wait, or have an operator create the"
-                            + " positions by a reset",
+                            + " positions in an hour, nothing was proposed; raise the limit, or have an operator"
+                            + " create the positions by a reset",
                     exchange);
             return true;
         }

@@ -23,6 +23,11 @@ final class CreatedPositions {
         return true;
     }
 
+    /** Takes back what was counted for a commit that was then refused. */
+    synchronized void giveBack(int positions) {
+        count = Math.max(0, count - positions);
+    }
+
     /** Whether it is as good as a new one. */
     synchronized boolean isEmpty(long nowNanos) {
         return count == 0 || nowNanos - begunNanos >= HOUR_NANOS;

@@ -44,7 +44,7 @@ final class RequestExchange {
     /** Set by the handler before it answers. */
     private @Nullable Runnable afterwards;
 
-    /** Set by the router before the handler answers. */
+    /** Set before the handler answers. */
     private @Nullable BiConsumer<RemotingCommand, @Nullable ErrorKind> listener;
 
     /**
@@ -136,7 +136,7 @@ final class RequestExchange {
      * answers, which may be the one that applies log entries: the listener may not wait for anything.
      */
     void whenAnswered(BiConsumer<RemotingCommand, @Nullable ErrorKind> told) {
-        listener = told;
+        listener = listener == null ? told : listener.andThen(told);
     }
 
     /**

@@ -168,6 +168,16 @@ class ClientQuotaTest {
     }
 
     @Test
+    void whatIsRefusedForAnotherReasonHasCreatedNothing() {
+        ClientLimits.Quota quota = connect(limits(new LimitSettings(0, 0, 1, 0, 15, 100, 0)), new EmbeddedChannel());
+        assertThat(commits(quota, ANYBODY)).isEqualTo(10);
+        assertThat(limited).containsOnly(ClientLimit.ADDRESS_COMMITS);
+
+        nanos += TimeUnit.MINUTES.toNanos(1);
+        assertThat(commits(quota, ANYBODY)).isEqualTo(5);
+    }
+
+    @Test
     void anAccountMayHaveLimitsOfItsOwn(@TempDir Path directory) throws Exception {
         String secret = "billing.secretKey=" + "s".repeat(16) + "\n";
         Path file = Files.writeString(
