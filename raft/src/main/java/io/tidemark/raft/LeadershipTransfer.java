@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,14 @@ final class LeadershipTransfer {
     private final Leadership leadership;
     private final OffsetCommitBatcher batcher;
     private final Duration electionTimeout;
+
+    /** Whether leadership is to move; asked once nothing more is proposed. */
+    @FunctionalInterface
+    private interface Precondition {
+
+        /** @param drained whether all that was under way was settled in time */
+        boolean holds(boolean drained);
+    }
 
     LeadershipTransfer(
             Node node,
@@ -52,7 +61,7 @@ final class LeadershipTransfer {
         if (target.isPresent() && !members.inForce().contains(target.get())) {
             return AdminAnswer.refused("node=" + nodeId + " is not a voter");
         }
-        Optional<PeerId> leader = handOver(target.map(List::of).orElseGet(this::otherVoters), false);
+        Optional<PeerId> leader = handOverToAny(target.map(List::of).orElseGet(this::otherVoters), drained -> true);
         if (leader.isPresent()) {
             String leads = "node=" + members.name(leader.get()) + " leads now";
             return target.isEmpty() || target.equals(leader)
@@ -71,7 +80,23 @@ final class LeadershipTransfer {
      * @return the new leader; empty when this node leads on, or nobody knows who does
      */
     Optional<PeerId> handOver(boolean onlyDrained) throws InterruptedException {
-        return handOver(otherVoters(), onlyDrained);
+        return handOverToAny(otherVoters(), drained -> drained || !onlyDrained);
+    }
+
+    /**
+     * Hands leadership over if the others do without this node's disk: they are a majority, and have committed all that was
+     * proposed while it stood. When their disks stand too, or are as slow, they could elect nobody.
+     *
+     * @param stalled whether the same write to this node's log is still under way
+     */
+    Optional<PeerId> handOverForStall(BooleanSupplier stalled) throws InterruptedException {
+        List<PeerId> others = otherVoters();
+        if (others.size() <= members.inForce().size() / 2) {
+            return Optional.empty();
+        }
+        return handOverToAny(
+                others,
+                drained -> drained && group.committedIndex() >= node.getLastLogIndex() && stalled.getAsBoolean());
     }
 
     /** The voters that answer, in random order. */
@@ -82,9 +107,10 @@ final class LeadershipTransfer {
         return others;
     }
 
-    private Optional<PeerId> handOver(List<PeerId> candidates, boolean onlyDrained) throws InterruptedException {
+    private Optional<PeerId> handOverToAny(List<PeerId> candidates, Precondition precondition)
+            throws InterruptedException {
         for (PeerId candidate : candidates) {
-            Optional<PeerId> leader = handOverTo(candidate, onlyDrained);
+            Optional<PeerId> leader = handOverTo(candidate, precondition);
             if (leader.isPresent()) {
                 return leader;
             }
@@ -93,13 +119,14 @@ final class LeadershipTransfer {
     }
 
     /** Tries one candidate; commits wait meanwhile, and go on at once when it did not take over. */
-    private Optional<PeerId> handOverTo(PeerId candidate, boolean onlyDrained) throws InterruptedException {
+    private Optional<PeerId> handOverTo(PeerId candidate, Precondition precondition) throws InterruptedException {
         try {
-            if (!batcher.pause(PAUSE_TIMEOUT)) {
+            boolean drained = batcher.pause(PAUSE_TIMEOUT);
+            if (!precondition.holds(drained)) {
+                return Optional.empty();
+            }
+            if (!drained) {
                 LOG.warn("Some entries were still under way after {} ms", PAUSE_TIMEOUT.toMillis());
-                if (onlyDrained) {
-                    return Optional.empty();
-                }
             }
             long term = leadership.view().term();
             Status started = node.transferLeadershipTo(candidate);

@@ -8,6 +8,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -28,7 +30,7 @@ final class LogStallWatch implements AutoCloseable {
     private static final int INTERVALS_MAX = 3;
 
     private final LongSupplier writeUnderWay;
-    private final Runnable handOver;
+    private final Consumer<BooleanSupplier> handOver;
     private final Troubles troubles;
     private final Path directory;
     private final ScheduledExecutorService thread =
@@ -39,10 +41,11 @@ final class LogStallWatch implements AutoCloseable {
 
     /**
      * @param writeUnderWay the number of the write that has not returned; 0 when there is none
-     * @param handOver has another node lead if this one does; called at each look while the stall lasts
+     * @param handOver has another node lead if this one does; called at each look while the stall lasts, with a way to ask
+     *     whether it still does
      * @param directory of the log
      */
-    LogStallWatch(LongSupplier writeUnderWay, Runnable handOver, Troubles troubles, Path directory) {
+    LogStallWatch(LongSupplier writeUnderWay, Consumer<BooleanSupplier> handOver, Troubles troubles, Path directory) {
         this.writeUnderWay = writeUnderWay;
         this.handOver = handOver;
         this.troubles = troubles;
@@ -62,7 +65,7 @@ final class LogStallWatch implements AutoCloseable {
             return;
         }
         troubles.report(TROUBLE, "a write to the log does not return: see to the disk of directory=" + directory);
-        handOver.run();
+        handOver.accept(() -> writeUnderWay.getAsLong() == write);
     }
 
     @Override

@@ -10,12 +10,14 @@ import io.tidemark.raft.AdminRequest.TransferLeadership;
 import io.tidemark.raft.rpc.PeerStateReply;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,30 +128,27 @@ final class NodeAdministration implements AutoCloseable {
 
     /** Hands leadership to some other voter, if this node leads; for an orderly stop. */
     boolean handOver() {
-        return handOver(false);
+        return await(
+                () -> !leadership.view().isLeader() || transfer.handOver(false).isPresent());
     }
 
-    private boolean handOver(boolean onlyDrained) {
+    /** As {@link LeadershipTransfer#handOverForStall}, if this node leads. */
+    void handOverForStall(BooleanSupplier stalled) {
+        if (leadership.view().isLeader()
+                && await(() -> transfer.handOverForStall(stalled).isPresent())) {
+            LOG.warn("Leadership was handed over, since a write to this node's log did not return");
+        }
+    }
+
+    private boolean await(Callable<Boolean> handOver) {
         try {
-            return executor.submit(() -> !leadership.view().isLeader()
-                            || transfer.handOver(onlyDrained).isPresent())
-                    .get(HAND_OVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            return executor.submit(handOver).get(HAND_OVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn("Leadership could not be handed over", e);
             return false;
-        }
-    }
-
-    /**
-     * As {@link #handOver()}, but only when what is under way gets committed. Where this node's disk stalls, that shows that
-     * those of the others do not: when all stand, another leader is no better.
-     */
-    void handOverForStall() {
-        if (leadership.view().isLeader() && handOver(true)) {
-            LOG.warn("Leadership was handed over, since a write to this node's log did not return");
         }
     }
 

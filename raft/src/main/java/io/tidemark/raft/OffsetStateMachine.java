@@ -148,8 +148,8 @@ final class OffsetStateMachine extends StateMachineAdapter {
 
     @Override
     public void onLeaderStop(Status status) {
+        leadership.lose(); // first: the reason may be a disk that the logger waits for as well
         LOG.info("This node leads no longer: {}", status.getErrorMsg());
-        leadership.lose();
     }
 
     @Override

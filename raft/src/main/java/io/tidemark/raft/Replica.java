@@ -171,7 +171,7 @@ final class Replica implements AutoCloseable {
                         settings.nodeId(),
                         Members.address(members.self()),
                         settings.clientAddress(),
-                        node.getLastAppliedLogIndex(),
+                        AppliedIndex.of(node),
                         electionTimer.lacksTimer(),
                         role().name(),
                         leadership.view().term(),
@@ -236,7 +236,7 @@ final class Replica implements AutoCloseable {
     /** The last log index that is applied, of any kind of entry; 0 once JRaft has failed. */
     long appliedIndex() {
         try {
-            return node.getLastAppliedLogIndex();
+            return AppliedIndex.of(node);
         } catch (IllegalStateException e) {
             LOG.debug("JRaft has failed", e);
             return 0;

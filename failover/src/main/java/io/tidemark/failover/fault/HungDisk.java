@@ -25,6 +25,8 @@ final class HungDisk implements Fault {
 
     private static final String LOG_THREAD = "JRaft-LogManage";
 
+    private static final String READY = "/health/ready";
+
     private static final Duration OTHER_LEADS_WITHIN = Duration.ofSeconds(3);
 
     private final VariantDeck<Disk> disks = new VariantDeck<>(List.of(Disk.values()));
@@ -57,14 +59,15 @@ final class HungDisk implements Fault {
         ClusterNode leader = round.cluster().awaitAllFollow();
         ClusterNode hung =
                 disk == Disk.ALL_OF_FOLLOWER ? round.anyOf(round.cluster().others(leader)) : leader;
-        awaitReadiness(hung, HttpURLConnection.HTTP_OK);
+        awaitAnswer(hung, READY, HttpURLConnection.HTTP_OK);
         round.injuring();
         try (SystemCallInjection injection = hang(hung, disk)) {
             long began = System.nanoTime();
             ClusterNode next = round.cluster().awaitLeaderAmong(round.cluster().others(hung));
             round.requireWithin(
                     OTHER_LEADS_WITHIN, Duration.ofNanos(System.nanoTime() - began), "until another node led");
-            awaitReadiness(hung, HttpURLConnection.HTTP_UNAVAILABLE);
+            awaitAnswer(hung, READY, HttpURLConnection.HTTP_UNAVAILABLE);
+            awaitAnswer(hung, "/metrics", HttpURLConnection.HTTP_OK);
             round.goOn(round.hold());
             round.load().awaitAcknowledged(1);
             if (injection.begun() > 0) {
@@ -73,7 +76,7 @@ final class HungDisk implements Fault {
             }
         }
         round.healed();
-        awaitReadiness(hung, HttpURLConnection.HTTP_OK);
+        awaitAnswer(hung, READY, HttpURLConnection.HTTP_OK);
     }
 
     private static SystemCallInjection hang(ClusterNode node, Disk disk) throws IOException {
@@ -82,11 +85,11 @@ final class HungDisk implements Fault {
                 : SystemCallInjection.into(node, SystemCallInjection.FSYNC, HUNG, List.of());
     }
 
-    private static void awaitReadiness(ClusterNode node, int status) throws IOException {
-        URL ready = URI.create("http://" + node.httpAddress() + "/health/ready").toURL();
-        await(ready + " of " + node + " answers " + status)
+    private static void awaitAnswer(ClusterNode node, String path, int status) throws IOException {
+        URL resource = URI.create("http://" + node.httpAddress() + path).toURL();
+        await(resource + " of " + node + " answers " + status)
                 .atMost(ClusterNode.PATIENCE)
-                .until(() -> statusOf(ready) == status);
+                .until(() -> statusOf(resource) == status);
     }
 
     /** Leaves no connection open, as an HttpClient would: a node takes few of one address. */
