@@ -80,7 +80,8 @@ final class NodeProcess {
                 // JRaft takes an interrupt while it loads its storage for a failure of the storage.
                 LOG.warn("told to end while starting; {}", e.getMessage());
             } else {
-                LOG.error("{}", e.getMessage(), e.getCause());
+                LOG.error("the node cannot start", e.getCause());
+                LOG.error("{}", e.getMessage()); // below the stack trace: a supervisor shows the last lines alone
             }
             code = ending.getNow(e.exitCode());
         } catch (InterruptedException e) {

@@ -63,7 +63,7 @@ class ClusterCommandTest {
         CommandRun result = run("cluster status --answer-timeout 1 --server " + NOBODY);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
-        assertThat(result.err()).contains("nobody answers", "TIDEMARK_SERVERS");
+        assertThat(result.err()).contains("no node tells how it is", "TIDEMARK_SERVERS");
     }
 
     /** Consumers that ask such a node skip what they have not read. */

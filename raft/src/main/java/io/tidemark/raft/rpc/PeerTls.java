@@ -18,6 +18,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.util.AttributeKey;
 import io.tidemark.core.file.FileBacked;
@@ -162,6 +163,11 @@ public final class PeerTls {
         handler.handshakeFuture().addListener(done -> {
             if (done.cause() instanceof NotSslRecordException) {
                 LOG.warn("no TLS with the node at {}: it speaks none", node); // Netty's message has all its bytes
+            } else if (done.cause() instanceof SslHandshakeTimeoutException) {
+                LOG.warn(
+                        "the node at {} did not agree on TLS within {} ms: it may be starting, or busy",
+                        node,
+                        handshakeMillisMax);
             } else if (done.cause() instanceof SSLException refusal) {
                 LOG.warn("no TLS with the node at {}: {}", node, refusal.getMessage());
             }

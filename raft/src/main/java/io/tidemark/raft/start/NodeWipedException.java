@@ -12,6 +12,6 @@ public final class NodeWipedException extends StoreStartException {
     public NodeWipedException(String nodeId, String clusterId, String loss) {
         super("node was wiped: nodeId=" + nodeId + " is a voter of clusterId=" + clusterId + ", but " + loss
                 + ". It may not vote again as it is. Run: tidemark member replace " + nodeId
-                + " --execute, then start it again.");
+                + " --execute, and start the node when that command says so.");
     }
 }

@@ -77,7 +77,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                             cluster.nodes().stream()
                                             .anyMatch(node -> node.status().isPresent())
                                     ? "there is no leader: nothing can be committed until a majority of the voters runs."
-                                    : "nobody answers. Is the cluster there? --server names it, or "
+                                    : "no node tells how it is, for the reasons above. --server names the cluster, or "
                                             + EnvironmentDefaults.SERVERS_VARIABLE + " in the environment."));
         }
         return leader.isPresent() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
