@@ -111,7 +111,7 @@ final class LeadershipTransfer {
             throws InterruptedException {
         for (PeerId candidate : candidates) {
             Optional<PeerId> leader = handOverTo(candidate, precondition);
-            if (leader.isPresent()) {
+            if (leader.isPresent() || !leadership.view().isLeader()) {
                 return leader;
             }
         }

@@ -6,16 +6,16 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
-import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.StartFault;
 import io.tidemark.raft.start.StoreStartException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -61,7 +61,13 @@ final class VerifiedLogStorage implements LogStorage {
     /** Held for reading while the database is used, for writing while it is opened or closed. */
     private final ReadWriteLock open = new ReentrantReadWriteLock();
 
-    private String groupId = "";
+    /**
+     * Not JRaft's pool, which wakes the replicators: each removal waits behind a write that hangs, and four of them would leave
+     * the followers without the entries that they need to take over.
+     */
+    private final ScheduledExecutorService removals =
+            Executors.newSingleThreadScheduledExecutor(new NamedThreadFactory("log-removal-", true));
+
     private @Nullable RocksLog log;
     private @Nullable LogEnd end;
 
@@ -102,7 +108,6 @@ final class VerifiedLogStorage implements LogStorage {
             if (log != null) {
                 return true;
             }
-            groupId = options.getGroupId();
             LogEnd openedEnd = StorageInspection.readLogEnd(directory);
             openedEnd.settle();
             RocksLog openedLog = RocksLog.open(directory.log(), sync);
@@ -150,6 +155,7 @@ final class VerifiedLogStorage implements LogStorage {
             if (log == null) {
                 return;
             }
+            removals.shutdownNow();
             recordEnd();
             log.close();
             log = null;
@@ -287,13 +293,8 @@ final class VerifiedLogStorage implements LogStorage {
                 lastIndex = 0;
                 openEnd.reached(new LogEnd.Place(firstIndexKept - 1, 0));
             }
-            CompletableFuture<?> unused = CompletableFuture.runAsync(() -> removeBefore(firstIndexKept), later());
-        });
-    }
-
-    private Executor later() {
-        return CompletableFuture.delayedExecutor(REMOVED_AFTER_SECONDS, TimeUnit.SECONDS, task -> {
-            Future<?> unused = ThreadPoolsFactory.runInThread(groupId, task);
+            Future<?> unused =
+                    removals.schedule(() -> removeBefore(firstIndexKept), REMOVED_AFTER_SECONDS, TimeUnit.SECONDS);
         });
     }
 
