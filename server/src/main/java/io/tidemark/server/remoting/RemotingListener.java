@@ -73,6 +73,8 @@ public final class RemotingListener implements AutoCloseable {
             AccessControl access,
             RequestObserver observer)
             throws ListenException {
+        int connectionsMax =
+                OpenFileLimit.ofThisProcess(settings.workerThreads()).connections(settings.connectionsMax());
         this.settings = settings;
         this.tls = tls;
         this.observer = observer;
@@ -83,7 +85,7 @@ public final class RemotingListener implements AutoCloseable {
                 store, new BrokerNames(brokerName), clientAddress, scans, access, new RequestAudit(audit));
         this.stalled = new StalledBytes(settings.stalledBytesMax());
         this.limits = new ClientLimits(settings.limits(), access, store, observer, limitLog, System::nanoTime);
-        this.bound = new ConnectionBound(settings.connectionsMax(), limits, observer, surplusLog);
+        this.bound = new ConnectionBound(connectionsMax, limits, observer, surplusLog);
         this.loops = EventLoops.start(settings.workerThreads());
         this.connections = new DefaultChannelGroup(loops.acceptor().next());
         this.acceptor = bind();
@@ -98,7 +100,7 @@ public final class RemotingListener implements AutoCloseable {
      * @param access says who may do what
      * @param observer hears how clients are answered
      * @param troubles told what of the certificates needs a person's eye
-     * @throws ListenException names the address, or the file of TLS, and why it cannot be had
+     * @throws ListenException names what cannot be had, and why: the address, a file of TLS, or room for connections
      */
     public static RemotingListener start(
             ListenSettings settings,
