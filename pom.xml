@@ -396,6 +396,8 @@
                         <arg>-Xlint:all</arg>
                         <arg>-Werror</arg>
                         <arg>-parameters</arg>
+                        <!-- Otherwise the JVM generates classes where strings are first joined: in a start, in a move of leadership. -->
+                        <arg>-XDstringConcat=inline</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
                         <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR</arg>
