@@ -3,10 +3,12 @@ package io.tidemark.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;
@@ -21,10 +23,13 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The log of the leader and that of a follower hang at once; F10b has those of single nodes. */
+/** The leader's log hangs, where it is harder than in F10b: beside a follower's, and with more writes than may wait. */
 class HungDiskTest {
 
     private static final Position POSITION = new Position(PositionKey.of("", "orders", "billing", 0), 1);
+
+    /** As RaftOptionsFactory sets it. */
+    private static final int QUEUED_WRITES_MAX = 1_024;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -56,6 +61,46 @@ class HungDiskTest {
             assertThat(ofLeader.begun()).isPositive();
         }
         cluster.awaitEqualReplicas();
+    }
+
+    @Test
+    void aLeaderHandsOverThoughItsQueueOfWritesIsFull() throws Exception {
+        assumeTrue(Requirement.STRACE.isMet(), "needs " + Requirement.STRACE.what());
+        LocalCluster cluster = clusters.create(directory, 3);
+        cluster.set("electionTimeoutMillis", "3000"); // three of them to fill it
+        cluster.set("requestParkMillis", "1000");
+        ClusterNode leader = cluster.form();
+
+        try (TidemarkConnection connection = leader.connect();
+                SystemCallInjection hung = hangLog(leader)) {
+            int committed = commitUntilRefused(connection);
+            assumeFalse(
+                    leader.output().contains("leads no longer"), "too slow to fill the queue before leadership moves");
+            assertThat(committed)
+                    .as("snapshots take a few places")
+                    .isBetween(QUEUED_WRITES_MAX - 50, QUEUED_WRITES_MAX);
+
+            leader.awaitOutput("Leadership was handed over");
+            try (TidemarkConnection next =
+                    cluster.awaitLeaderAmong(cluster.others(leader)).connect()) {
+                assertThat(Patience.untilAnswered(() -> next.commit(POSITION))).isPositive();
+            }
+            assertThat(hung.begun()).isPositive();
+        }
+        cluster.awaitEqualReplicas();
+    }
+
+    /** Commits an entry at a time, and tries more than the queue has room for; returns how many were taken. */
+    private static int commitUntilRefused(TidemarkConnection connection) {
+        int committed = 0;
+        try {
+            for (; committed <= QUEUED_WRITES_MAX; committed++) {
+                long unused = connection.commit(new Position(POSITION.key(), committed));
+            }
+        } catch (TidemarkException e) {
+            // The caller judges by the count whether it was the queue.
+        }
+        return committed;
     }
 
     private static SystemCallInjection hangLog(ClusterNode node) throws IOException {
