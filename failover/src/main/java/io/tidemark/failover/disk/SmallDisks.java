@@ -1,5 +1,6 @@
 package io.tidemark.failover.disk;
 
+import io.tidemark.failover.cluster.ClusterNode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -72,12 +73,23 @@ public final class SmallDisks implements Closeable {
     }
 
     /**
-     * Unmounts them all.
+     * Unmounts them all; what was on each stays beside it, for whoever looks into a failure.
      *
      * @throws IllegalStateException when somebody still used one, which is out of sight now
      */
     @Override
-    public void close() {
+    public void close() throws IOException {
+        try {
+            for (Path disk : mounted) {
+                empty(disk);
+                ClusterNode.copyTree(disk, disk.resolveSibling(disk.getFileName() + ".kept"));
+            }
+        } finally {
+            unmountAll();
+        }
+    }
+
+    private void unmountAll() {
         List<Path> held = mounted.stream()
                 .filter(disk -> !DiskCommand.unmount(disk.toString()))
                 .toList();

@@ -31,7 +31,7 @@ final class TestDisks implements AfterEachCallback {
     }
 
     @Override
-    public void afterEach(ExtensionContext context) {
+    public void afterEach(ExtensionContext context) throws IOException {
         if (disks != null) {
             disks.close();
         }
