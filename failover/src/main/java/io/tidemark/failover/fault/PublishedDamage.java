@@ -33,7 +33,7 @@ final class PublishedDamage implements Fault {
             .toList();
 
     /** Whole files that are not the node's newest. */
-    private static final List<String> STRANGERS = List.of("another node's", "of the future");
+    private static final List<String> STRANGERS = List.of("another node's", "another cluster's", "of the future");
 
     private static final List<String> LEFT_BEHIND = List.of(".tmp", ".bak.tmp", ".source.tmp");
 
@@ -94,6 +94,8 @@ final class PublishedDamage implements Fault {
             what = STRANGERS.get(kind - DAMAGES.size());
             if (what.equals(STRANGERS.get(0))) {
                 Files.copy(other.consumerOffsets(), file, StandardCopyOption.REPLACE_EXISTING);
+            } else if (what.equals(STRANGERS.get(1))) {
+                Files.writeString(file, ofAnotherCluster(Files.readString(file, UTF_8)), UTF_8);
             } else {
                 Files.writeString(file, ofTheFuture(Files.readString(file, UTF_8)), UTF_8);
             }
@@ -108,8 +110,16 @@ final class PublishedDamage implements Fault {
 
     /** The same table, said to be of an index that nobody has reached; with the right checksum. */
     static String ofTheFuture(String table) {
-        String later = table.replaceFirst("\"index\":(\\d+)", "\"index\":9$1");
-        String body = later.substring(0, later.length() - TRAILER_BYTES);
+        return withChecksum(table.replaceFirst("\"index\":(\\d+)", "\"index\":9$1"));
+    }
+
+    /** The same table, said to be of a cluster that nobody has founded; with the right checksum. */
+    static String ofAnotherCluster(String table) {
+        return withChecksum(table.replaceFirst("\"clusterId\":\"", "$0other-"));
+    }
+
+    private static String withChecksum(String table) {
+        String body = table.substring(0, table.length() - TRAILER_BYTES);
         CRC32C checksum = new CRC32C();
         checksum.update(body.getBytes(UTF_8));
         return "%s\"crc32c\":\"%08x\"}%n".formatted(body, checksum.getValue());

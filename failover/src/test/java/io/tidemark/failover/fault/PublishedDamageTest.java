@@ -21,6 +21,15 @@ class PublishedDamageTest {
     Path directory;
 
     @Test
+    void aTableOfAnotherClusterIsWhole() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("consumerOffset.json"), PublishedDamage.ofAnotherCluster(Files.readString(EXAMPLE)));
+
+        assertThat(loader.load(file).origin().clusterId())
+                .isNotEqualTo(loader.load(EXAMPLE).origin().clusterId());
+    }
+
+    @Test
     void aTableOfTheFutureIsWholeAndTheSameTable() throws IOException {
         LoadedSnapshot present = loader.load(EXAMPLE);
 
