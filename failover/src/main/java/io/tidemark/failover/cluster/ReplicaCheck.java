@@ -8,7 +8,10 @@ import io.tidemark.core.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,6 +22,12 @@ final class ReplicaCheck {
 
     private final List<ClusterNode> nodes;
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
+
+    /** To read large files again and again would take the processors from the nodes that are waited for. */
+    private final Map<Version, TableSummary> read = new HashMap<>();
+
+    /** What lay under a name at some time. */
+    private record Version(Path file, Object key, FileTime modified) {}
 
     ReplicaCheck(List<ClusterNode> nodes) {
         this.nodes = nodes;
@@ -53,7 +62,14 @@ final class ReplicaCheck {
         if (!Files.exists(file)) {
             return "nothing at " + file;
         }
-        TableSummary summary = loader.load(file).summary();
+        // Before it is read: one that is replaced meanwhile is read again next time.
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        Version version = new Version(file, attributes.fileKey(), attributes.lastModifiedTime());
+        TableSummary summary = read.get(version);
+        if (summary == null) {
+            summary = loader.load(file).summary();
+            read.put(version, summary);
+        }
         return "applied=%d positions=%d tableHash=%016x"
                 .formatted(summary.index(), summary.positions(), summary.hash());
     }
