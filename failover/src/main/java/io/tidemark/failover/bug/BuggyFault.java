@@ -1,6 +1,7 @@
 package io.tidemark.failover.bug;
 
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Requirement;
 import io.tidemark.failover.run.Round;
@@ -54,6 +55,11 @@ final class BuggyFault implements Fault {
         List<ClusterNode> all = stage.cluster().nodes();
         nodes.addAll(bug.isOfOneNode() ? all.subList(0, 1) : all);
         nodes.forEach(node -> node.jvmOption(agent));
+    }
+
+    @Override
+    public void populate(LocalCluster cluster) {
+        fault.populate(cluster);
     }
 
     @Override

@@ -197,6 +197,10 @@ final class RunCommand implements Callable<Integer> {
             out.printf(
                     "%-4s its history, logs and data: %s%n",
                     result.id(), directory.path().resolve(result.id()));
+        } else if (!result.isGood()) {
+            out.printf(
+                    "%-4s its logs and data: %s%n",
+                    result.id(), directory.path().resolve(result.id()));
         }
     }
 

@@ -55,6 +55,7 @@ public final class ClusterNode {
     private final List<String> jvmOptions = new ArrayList<>();
     private String heap = "";
     private List<String> prefix = List.of();
+    private List<String> limits = List.of();
 
     /** Where clients connect to it. */
     private volatile ServerAddress entrance;
@@ -158,6 +159,13 @@ public final class ClusterNode {
         return newestRaftSnapshot().map(ClusterNode::snapshotIndex).orElse(0L);
     }
 
+    /** Waits until it has a Raft snapshot of a higher index than this, and returns that. */
+    public long awaitSnapshotBeyond(long index) {
+        return await(name + " takes a snapshot")
+                .atMost(PATIENCE)
+                .until(this::raftSnapshotIndex, taken -> taken > index);
+    }
+
     /** How many Raft snapshots lie on its disk. */
     public long raftSnapshots() {
         return raftSnapshotDirectories().size();
@@ -244,6 +252,11 @@ public final class ClusterNode {
     /** Gives it a heap of this size, such as 64m, and not the launcher's, which "" is; counts from its next start. */
     public void heap(String size) {
         heap = size;
+    }
+
+    /** Lets it have no more than so many files open, connections among them; counts from its next start. */
+    public void limitOpenFiles(int files) {
+        limits = List.of("prlimit", "--nofile=" + files);
     }
 
     /** Runs it by a command that becomes the given process, such as {@code ip netns exec NAME}; counts from its next start. */
@@ -406,6 +419,7 @@ public final class ClusterNode {
 
     private List<String> command(Path temporary, Path config, List<String> arguments) {
         List<String> command = new ArrayList<>(prefix);
+        command.addAll(limits);
         List<String> options = new ArrayList<>(jvmOptions);
         if (!heap.isEmpty()) {
             options.add("-Xmx" + heap); // of two the last counts

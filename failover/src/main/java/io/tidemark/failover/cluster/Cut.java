@@ -46,14 +46,18 @@ public final class Cut implements AutoCloseable {
         Cut cut = new Cut(namespace, chain, summary);
         List<String> lines = new ArrayList<>();
         lines.add("add chain %s { type filter hook forward priority 0; }".formatted(cut.chain));
-        String chosen = percent == ALL ? "" : "numgen random mod %d < %d ".formatted(ALL, percent);
         for (Way way : ways) {
             String matched = "add rule %s iifname %s oifname %s ".formatted(cut.chain, way.in, way.out);
             lines.add(matched + "counter");
-            lines.add(matched + chosen + "counter drop");
+            lines.add(matched + chosen(percent) + "counter drop");
         }
         NetworkCommand.nft(namespace, lines.toArray(String[]::new));
         return cut;
+    }
+
+    /** What of a rule of nftables matches so many of a hundred frames. */
+    static String chosen(int percent) {
+        return percent == ALL ? "" : "numgen random mod %d < %d ".formatted(ALL, percent);
     }
 
     /** Lets everything through again that this has dropped; a second time it does nothing. */

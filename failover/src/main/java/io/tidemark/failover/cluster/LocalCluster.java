@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.ServerAddress;
+import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -135,6 +136,14 @@ public final class LocalCluster implements AutoCloseable {
     public void set(String key, String value) {
         settings.put(key, value);
         nodes.forEach(node -> node.set(key, value));
+    }
+
+    /** A new client of all nodes, which waits elections out; the caller closes it. */
+    public TidemarkClient client() {
+        return TidemarkClient.builder()
+                .servers(nodes.stream().map(node -> node.address().toString()).toArray(String[]::new))
+                .deadline(ClusterNode.PATIENCE)
+                .build();
     }
 
     /** Starts all nodes for the first time, and returns when every one knows the leader. */

@@ -10,15 +10,15 @@ final class NetworkCommand {
     private NetworkCommand() {}
 
     /**
-     * Runs {@code ip}.
+     * Runs {@code ip}; returns what it prints.
      *
      * @param words of its command line, as {@link String#format} takes them, with a space between two
      * @throws IllegalStateException when it fails
      */
-    static void ip(String words, String... values) {
+    static String ip(String words, String... values) {
         List<String> command = new ArrayList<>(List.of("ip"));
         command.addAll(Arrays.asList(words.formatted((Object[]) values).split(" ", -1)));
-        run(command, "");
+        return run(command, "");
     }
 
     /** Runs {@code ip} to take something away, which may never have been there. */

@@ -5,10 +5,12 @@ import static io.tidemark.failover.cluster.NetworkCommand.ipIfPossible;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -25,6 +27,7 @@ public final class NodeNetwork implements AutoCloseable {
     private static final String CLIENTS = "clients";
 
     private static final int SUBNETS = 254;
+    private static final Pattern OUT_OF_ORDER = Pattern.compile("TCPOFOQueue\\s+(\\d+)");
 
     /** Of this process, since several networks may be there at once; others begin elsewhere, most likely. */
     private static final AtomicInteger MADE =
@@ -69,6 +72,19 @@ public final class NodeNetwork implements AutoCloseable {
         try (NodeNetwork network = new NodeNetwork(1);
                 Cut cut = network.cut(List.of(network.fromClients(1)), EVERYTHING, "a trial")) {
             return cut.dropped() >= 0;
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    /** Whether it also lets us hold frames back: tried likewise. */
+    public static boolean canHoldBack() {
+        if (!canBeCut()) {
+            return false;
+        }
+        try (NodeNetwork network = new NodeNetwork(2);
+                SlowLane lane = network.holdBack(EVERYTHING, Duration.ofMillis(1))) {
+            return lane.passed() >= 0;
         } catch (IllegalStateException e) {
             return false;
         }
@@ -129,6 +145,20 @@ public final class NodeNetwork implements AutoCloseable {
             ways.add(toClients(node));
         }
         return cut(ways, percent, percent + " % lost");
+    }
+
+    /** Has so many of a hundred frames between nodes stand in a queue, which one leaves in each interval. */
+    public SlowLane holdBack(int percent, Duration interval) {
+        return SlowLane.make(switchboard, waysBetweenNodes(), percent, interval);
+    }
+
+    /** How many segments of TCP have come to the nodes so far while an earlier one was missing, as their kernels count. */
+    public long outOfOrder() {
+        return IntStream.rangeClosed(1, nodes)
+                .mapToObj(node -> ip("netns exec %s nstat -asz TcpExtTCPOFOQueue", namespace(node)))
+                .flatMap(said -> OUT_OF_ORDER.matcher(said).results())
+                .mapToLong(count -> Long.parseLong(count.group(1)))
+                .sum();
     }
 
     /** Sends one packet from a node's network to another's; whether it arrives, nobody is told. */

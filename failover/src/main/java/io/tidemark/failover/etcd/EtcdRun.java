@@ -116,6 +116,7 @@ public final class EtcdRun {
                 own,
                 load.operations(),
                 commits.longestGap(injured, ended).toNanos() / 1e6,
+                0,
                 injured / 1e6,
                 healed / 1e6,
                 0,

@@ -1,14 +1,17 @@
 package io.tidemark.failover.fault;
 
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.Filler;
+import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;
-import java.time.Duration;
+import java.util.Optional;
 
-/** F3: all nodes die at once. */
+/** F3: all nodes die at once, with a million positions to load again. */
 final class AllKill implements Fault {
 
-    private static final Duration SERVES_AGAIN = Duration.ofSeconds(5);
+    private static final int POSITIONS = 1_000_000;
 
     @Override
     public String id() {
@@ -21,19 +24,33 @@ final class AllKill implements Fault {
     }
 
     @Override
+    public Optional<GapLimit> gapLimit() {
+        return Optional.of(GapLimit.ALL_RESTART);
+    }
+
+    @Override
+    public void populate(LocalCluster cluster) {
+        Filler.inUsualRows(cluster, POSITIONS);
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
-        round.cluster().awaitLeader();
+        ClusterNode leader = round.cluster().awaitLeader();
         LastWords lastWords = LastWords.begin(round);
+        long positions;
         try {
+            positions = leader.awaitStatus().positions();
             round.injuring();
             round.cluster().killAll();
         } finally {
             lastWords.end();
         }
         round.prove("all nodes died: " + round.cluster().nodes());
-        long started = System.nanoTime();
         round.cluster().nodes().forEach(ClusterNode::start);
         round.load().awaitAcknowledged(1);
-        round.requireWithin(SERVES_AGAIN, Duration.ofNanos(System.nanoTime() - started), "until commits were served");
+
+        long kept = round.cluster().awaitLeader().awaitStatus().positions();
+        round.require(kept >= positions, "%,d positions are left of %,d".formatted(kept, positions));
+        round.tell("%,d positions are back".formatted(kept));
     }
 }

@@ -18,6 +18,11 @@ final class FollowerKill implements Fault {
     }
 
     @Override
+    public double slowdownMax() {
+        return 3;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
         ClusterNode follower = round.anyOf(round.cluster().others(leader));
@@ -26,9 +31,9 @@ final class FollowerKill implements Fault {
         follower.kill();
         round.prove(follower + " died, leader was " + leader);
         round.goOn(round.hold());
+        round.healed(); // what a JVM's start takes from the others' processors is no part of the injury
         follower.start();
         round.cluster().awaitFollows(follower);
-        round.healed();
         elections.requireNoErrors(0, follower);
     }
 }

@@ -6,7 +6,7 @@ import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;
 import java.util.Optional;
 
-/** F22b: the leader is restarted in order, as in an upgrade of one node after the other. Clients of the others do not notice. */
+/** F22b: the leader is restarted in order, as in an upgrade of one node after the other. Clients of the others do not notice, nor does the shipped one. */
 final class LeaderStop implements Fault {
 
     @Override
@@ -28,11 +28,14 @@ final class LeaderStop implements Fault {
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
-        int code = leader.stop();
-        ClusterNode next = round.cluster().awaitLeader();
-        round.prove("%s ended with exit code %d, and %s came to lead".formatted(leader, code, next));
-        round.require(code == 0, leader + " ended with exit code " + code + ", expected 0");
+        try (ShippedClient client = ShippedClient.begin(round)) {
+            round.injuring();
+            int code = leader.stop();
+            ClusterNode next = round.cluster().awaitLeader();
+            round.prove("%s ended with exit code %d, and %s came to lead".formatted(leader, code, next));
+            round.require(code == 0, leader + " ended with exit code " + code + ", expected 0");
+            client.requireNoErrors();
+        }
         round.load().awaitAcknowledged(1);
         round.goOn(round.hold());
         leader.start();

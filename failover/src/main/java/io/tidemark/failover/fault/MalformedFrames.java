@@ -50,6 +50,11 @@ final class MalformedFrames implements Fault {
     }
 
     @Override
+    public double slowdownMax() {
+        return 1.2;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         round.cluster().awaitAllFollow();
         List<ClusterNode> nodes = round.cluster().nodes();

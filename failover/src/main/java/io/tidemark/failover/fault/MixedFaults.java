@@ -15,7 +15,7 @@ import java.util.List;
  * injury leaves behind meets all that come later, and adds up.
  *
  * <p>Left out are those that set up their cluster, F9 (gaps count from its node's return on), F26 (the table stays large)
- * and F28 (nobody else may commit).
+ * and F28 (nobody else may commit). F3 takes the table as it is.
  */
 final class MixedFaults implements Fault {
 
@@ -36,6 +36,7 @@ final class MixedFaults implements Fault {
                 new Partition(),
                 new OneWayCuts(),
                 new UnsteadyLinks(),
+                new LatePackets(),
                 new SlowDisk(),
                 new HungDisk(),
                 new WipedNode(),

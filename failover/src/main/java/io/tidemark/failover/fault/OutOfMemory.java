@@ -2,6 +2,7 @@ package io.tidemark.failover.fault;
 
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.Filler;
+import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import java.util.List;
@@ -20,8 +21,6 @@ final class OutOfMemory implements Fault {
 
     private static final List<String> HEAPS = List.of("20m", "26m", "32m");
 
-    private boolean filled;
-
     @Override
     public String id() {
         return "F26";
@@ -33,12 +32,12 @@ final class OutOfMemory implements Fault {
     }
 
     @Override
+    public void populate(LocalCluster cluster) {
+        Filler.inOwnRows(cluster, POSITIONS);
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
-        ClusterNode leader = round.cluster().awaitAllFollow();
-        if (!filled) {
-            Filler.inOwnRows(leader, POSITIONS);
-            filled = true;
-        }
         ClusterNode node = round.anyOf(round.cluster().others(round.cluster().awaitAllFollow()));
         String heap = round.anyOf(HEAPS);
         ElectionWatch elections = ElectionWatch.begin(round);

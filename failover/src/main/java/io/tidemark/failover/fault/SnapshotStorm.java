@@ -3,7 +3,7 @@ package io.tidemark.failover.fault;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.failover.cluster.ClusterNode;
-import io.tidemark.failover.cluster.Filler;
+import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.run.Stage;
@@ -19,22 +19,6 @@ import java.util.List;
  * part has come is never used, and none stays behind once the node has one of its own.
  */
 final class SnapshotStorm implements Fault {
-
-    private static final String INTERVAL = "flushConsumerOffsetInterval";
-
-    /** The shortest that a node takes. */
-    private static final String AS_OFTEN_AS_CAN_BE = "100";
-
-    /** Of the node that was down: what it took over stays for so long that it can be looked at. */
-    private static final String SELDOM = "3000";
-
-    /** Each drops the log up to the one before it. */
-    private static final int SNAPSHOTS_WHILE_DOWN = 3;
-
-    /** So many that a snapshot is some megabytes long, and taking it over takes a while. */
-    private static final int FILLER = 100_000;
-
-    private boolean filled;
 
     /** Who dies while a snapshot is taken over. */
     private enum Victim {
@@ -55,55 +39,26 @@ final class SnapshotStorm implements Fault {
 
     @Override
     public void prepare(Stage stage) {
-        stage.cluster().set(INTERVAL, AS_OFTEN_AS_CAN_BE);
+        LateNode.prepare(stage.cluster());
+    }
+
+    @Override
+    public void populate(LocalCluster cluster) {
+        LateNode.populate(cluster);
     }
 
     @Override
     public void strike(Round round) throws Exception {
-        ClusterNode late = round.anyOf(round.cluster().nodes());
+        ClusterNode node = round.anyOf(round.cluster().nodes());
         Victim victim = round.anyOf(List.of(Victim.values()));
-        fillOnce(round.cluster().awaitAllFollow());
+
         round.injuring();
-        long applied = late.awaitStatus().applied();
-        late.kill();
-        ClusterNode leader = round.cluster().awaitLeader();
-        long dropped = awaitSnapshots(leader, applied);
-        late.set(INTERVAL, SELDOM);
-        try {
-            late.start();
-            if (victim != Victim.NOBODY) {
-                killWhileTakenOver(round, late, victim);
-            }
-            round.prove("%s had applied index %d, the others went on to a snapshot of %d, and it took over %s"
-                    .formatted(late, applied, dropped, awaitTakenOver(late, applied)));
-            await(late + " has removed what it took over")
-                    .atMost(ClusterNode.PATIENCE)
-                    .ignoreExceptionsInstanceOf(IOException.class) // it may be replaced at any moment
-                    .until(() -> late.raftSnapshots() == 1
-                            && late.raftSnapshotOrigin().equals(late.name()));
-        } finally {
-            late.set(INTERVAL, AS_OFTEN_AS_CAN_BE);
+        LateNode late = LateNode.make(round, node, ClusterNode::kill);
+        node.start();
+        if (victim != Victim.NOBODY) {
+            killWhileTakenOver(round, node, victim);
         }
-    }
-
-    private void fillOnce(ClusterNode node) throws Exception {
-        if (filled) {
-            return;
-        }
-        Filler.inLongRows(node, FILLER);
-        filled = true;
-    }
-
-    /** Waits until the node has taken some snapshots beyond this index; returns the newest one's. */
-    private static long awaitSnapshots(ClusterNode node, long index) {
-        long newest = index;
-        for (int i = 0; i < SNAPSHOTS_WHILE_DOWN; i++) {
-            long before = newest;
-            newest = await(node + " takes a snapshot")
-                    .atMost(ClusterNode.PATIENCE)
-                    .until(node::raftSnapshotIndex, taken -> taken > before);
-        }
-        return newest;
+        late.catchUp(round);
     }
 
     private static void killWhileTakenOver(Round round, ClusterNode late, Victim victim) {
@@ -121,19 +76,5 @@ final class SnapshotStorm implements Fault {
         killed.awaitExit();
         round.prove("%s, the %s, died meanwhile".formatted(killed, victim));
         killed.start();
-    }
-
-    /** Waits until this node has a snapshot beyond this index that another node wrote; returns whose, and of what index. */
-    private static String awaitTakenOver(ClusterNode node, long index) {
-        return await(node + " has taken a snapshot over")
-                .atMost(ClusterNode.PATIENCE)
-                .pollInterval(Duration.ofMillis(20))
-                .ignoreExceptionsInstanceOf(IOException.class) // it may be replaced at any moment
-                .until(
-                        () -> node.raftSnapshotIndex() > index
-                                        && !node.raftSnapshotOrigin().equals(node.name())
-                                ? "%s's of %d".formatted(node.raftSnapshotOrigin(), node.raftSnapshotIndex())
-                                : "",
-                        told -> !told.isEmpty());
     }
 }

@@ -47,10 +47,11 @@ public final class ReportPage {
                                         .mapToLong(FaultResult::operations)
                                         .sum(),
                                 results.unchecked() ? "answered, and not checked," : "checked"),
-                "client, from the injury to the end of the round, in ms over all rounds.",
+                "client, from the injury to the end of the round, in ms over all rounds. The slowdown is the p99 of commits during",
+                "the injury over that before it, the median of all rounds.",
                 "",
-                "| fault | | rounds | operations | gap p50 | p99 | max | verdict |",
-                "| --- | --- | ---: | ---: | ---: | ---: | ---: | --- |"));
+                "| fault | | rounds | operations | gap p50 | p99 | max | slowdown | verdict |",
+                "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |"));
         results.faults().forEach(fault -> lines.add(row(fault)));
         results.faults().stream().filter(fault -> !fault.isGood()).forEach(fault -> failures(fault, lines));
         lines.addAll(List.of("", "## Commits acknowledged in a second, around the injury", ""));
@@ -62,11 +63,11 @@ public final class ReportPage {
 
     private String row(FaultResult fault) {
         if (fault.isSkipped()) {
-            return "| %s | %s | | | | | | skipped: %s |".formatted(fault.id(), fault.title(), fault.skipped());
+            return "| %s | %s | | | | | | | skipped: %s |".formatted(fault.id(), fault.title(), fault.skipped());
         }
         return String.format(
                 Locale.ROOT,
-                "| %s | %s | %d | %,d | %.0f | %.0f | %.0f | %s |",
+                "| %s | %s | %d | %,d | %.0f | %.0f | %.0f | %s | %s |",
                 fault.id(),
                 fault.title(),
                 fault.rounds().size(),
@@ -74,6 +75,7 @@ public final class ReportPage {
                 fault.gapMillis(0.5),
                 fault.gapMillis(0.99),
                 fault.gapMillis(1),
+                fault.slowdown() == 0 ? "" : String.format(Locale.ROOT, "%.1f", fault.slowdown()),
                 verdict(fault));
     }
 

@@ -3,7 +3,6 @@ package io.tidemark.failover.run;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ final class EarlierRounds {
 
     /** Requires that all of them are as they were, and takes those of a round that has just ended. */
     void join(Round round) throws TidemarkException {
-        try (TidemarkClient client = client(round.cluster())) {
+        try (TidemarkClient client = round.cluster().client()) {
             for (Left left : rounds) {
                 List<Optional<Long>> now = client.fetchAll(left.keys()).offsets();
                 for (int i = 0; i < now.size(); i++) {
@@ -49,14 +48,5 @@ final class EarlierRounds {
             List<PositionKey> keys = round.load().positions();
             rounds.add(new Left(keys, client.fetchAll(keys).offsets()));
         }
-    }
-
-    private static TidemarkClient client(LocalCluster cluster) {
-        return TidemarkClient.builder()
-                .servers(cluster.nodes().stream()
-                        .map(node -> node.address().toString())
-                        .toArray(String[]::new))
-                .deadline(ClusterNode.PATIENCE)
-                .build();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.failover.run;
 
+import io.tidemark.failover.cluster.LocalCluster;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +27,9 @@ public interface Fault {
     /** Sets up what its cluster stands on, before any node was started. */
     default void prepare(Stage stage) throws Exception {}
 
+    /** Commits what the table holds in all rounds, once the cluster is formed. */
+    default void populate(LocalCluster cluster) {}
+
     /**
      * Injures the cluster, proves that it did, and heals it: on return all nodes run, or are about to. Any exception
      * fails the round.
@@ -35,5 +39,10 @@ public interface Fault {
     /** What clients may miss, where that is promised. */
     default Optional<GapLimit> gapLimit() {
         return Optional.empty();
+    }
+
+    /** What {@link FaultResult#slowdown} may be; infinite where nothing is promised. */
+    default double slowdownMax() {
+        return Double.POSITIVE_INFINITY;
     }
 }

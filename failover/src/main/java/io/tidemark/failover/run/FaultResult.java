@@ -28,17 +28,24 @@ public record FaultResult(String id, String title, String skipped, List<RoundRes
         return new FaultResult(fault.id(), fault.title(), "", rounds, List.of(why));
     }
 
-    /** The result of these rounds, with the fault's limit on gaps judged if asked for. */
+    /** The result of these rounds, with the fault's limits on gaps and slowdown judged if asked for. */
     static FaultResult of(Fault fault, List<RoundResult> rounds, boolean judgesTime) {
         FaultResult result = new FaultResult(fault.id(), fault.title(), "", rounds, List.of());
-        if (!judgesTime || fault.gapLimit().isEmpty()) {
+        if (!judgesTime) {
             return result;
         }
-        GapLimit limit = fault.gapLimit().get();
         List<String> failures = new ArrayList<>();
-        judge("p50", result.gapMillis(0.5), limit.p50().toMillis(), failures);
-        judge("p99", result.gapMillis(0.99), limit.p99().toMillis(), failures);
-        judge("maximum", result.gapMillis(1), limit.max().toMillis(), failures);
+        fault.gapLimit().ifPresent(limit -> {
+            judge("p50", result.gapMillis(0.5), limit.p50().toMillis(), failures);
+            judge("p99", result.gapMillis(0.99), limit.p99().toMillis(), failures);
+            judge("maximum", result.gapMillis(1), limit.max().toMillis(), failures);
+        });
+        if (result.slowdown() == 0 && Double.isFinite(fault.slowdownMax())) {
+            failures.add("the slowdown is not known: no commit was acknowledged before the injury, or none during it");
+        } else if (result.slowdown() > fault.slowdownMax()) {
+            failures.add(String.format(
+                    Locale.ROOT, "slowdown %.2f, expected at most %.2f", result.slowdown(), fault.slowdownMax()));
+        }
         return new FaultResult(fault.id(), fault.title(), "", rounds, failures);
     }
 
@@ -65,9 +72,12 @@ public record FaultResult(String id, String title, String skipped, List<RoundRes
 
     /** The gap that so many of the rounds did not exceed, by the nearest rank; 0 when there are no rounds. */
     public double gapMillis(double quantile) {
-        double[] gaps =
-                rounds.stream().mapToDouble(RoundResult::gapMillis).sorted().toArray();
-        return gaps.length == 0 ? 0 : gaps[Math.max(0, (int) Math.ceil(quantile * gaps.length) - 1)];
+        return Quantile.of(rounds.stream().mapToDouble(RoundResult::gapMillis), quantile);
+    }
+
+    /** The median of {@link RoundResult#slowdown}: a single round's 99th percentile is a few dozen commits, and mostly chance. */
+    public double slowdown() {
+        return Quantile.of(rounds.stream().mapToDouble(RoundResult::slowdown).filter(known -> known > 0), 0.5);
     }
 
     /** All that failed, rounds first. */

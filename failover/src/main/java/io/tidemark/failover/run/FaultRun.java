@@ -89,6 +89,7 @@ public final class FaultRun {
             plan.settings().forEach(stage.cluster()::set);
             fault.prepare(stage);
             stage.cluster().form();
+            fault.populate(stage.cluster());
             do {
                 RoundResult round = round(stage, rounds.size() + 1, earlier);
                 rounds.add(round);
@@ -169,6 +170,7 @@ public final class FaultRun {
                 seed,
                 history.size(),
                 millis(commits.longestGap(round.gapsFromNanos(), round.loadEndedNanos())),
+                Slowdown.of(history, round.injuredNanos(), round.healedNanos()),
                 round.injuredNanos() / 1e6,
                 round.healedNanos() / 1e6,
                 millis(equal),

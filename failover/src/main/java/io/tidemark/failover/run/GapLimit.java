@@ -17,6 +17,10 @@ public record GapLimit(Duration p50, Duration p99, Duration max) {
     public static final GapLimit LINK_DISTURBED =
             new GapLimit(Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(3));
 
+    /** When all nodes die, and are started again at once. */
+    public static final GapLimit ALL_RESTART =
+            new GapLimit(Duration.ofSeconds(5), Duration.ofSeconds(5), Duration.ofSeconds(5));
+
     /** When leadership is handed over. */
     public static final GapLimit LEADER_MOVES =
             new GapLimit(Duration.ofMillis(100), Duration.ofMillis(100), Duration.ofSeconds(2));

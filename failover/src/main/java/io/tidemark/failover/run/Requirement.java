@@ -23,10 +23,16 @@ public enum Requirement {
     STRACE("root that may trace processes, and strace, to make system calls slow or fail"),
     /** Clocks that jump. */
     FAKETIME("faketime, for clocks that jump"),
+    /** Processes that may open few files. */
+    PRLIMIT("prlimit of util-linux, to bound open files"),
+
     /** Another cluster, to compare with. */
     ETCD("etcd on the PATH, to compare with"),
     /** Packets that are dropped between nodes. */
-    NFTABLES("root, iproute2 and nftables, to drop packets");
+    NFTABLES("root, iproute2 and nftables, to drop packets"),
+
+    /** Packets that are held back between nodes. */
+    TRAFFIC_CONTROL("root, iproute2, nftables and a kernel with HTB, to hold packets back");
 
     /** Of this process: each is tried once, which takes a moment, and stays as it is. */
     private static final Map<Requirement, Boolean> TRIED = new ConcurrentHashMap<>();
@@ -53,9 +59,11 @@ public enum Requirement {
             case MOUNT -> SmallDisks.isAvailable();
             case LOOP_DEVICE -> has("mkfs.ext4") && has("perl") && LossyDisks.isAvailable();
             case STRACE -> has("strace") && SystemCallInjection.isAvailable();
+            case PRLIMIT -> isOnPath("prlimit");
             case ETCD -> isOnPath("etcd");
             case FAKETIME -> SteeredClock.isAvailable();
             case NFTABLES -> NodeNetwork.canBeCut();
+            case TRAFFIC_CONTROL -> NodeNetwork.canHoldBack();
         };
     }
 

@@ -8,6 +8,8 @@ import java.util.List;
  * @param number from 1
  * @param operations how many operations the checkers judged
  * @param gapMillis the longest time without any acknowledged commit, from the injury on
+ * @param slowdown how many times as long commits took during the injury as before it, at the 99th percentile; 0
+ *     when that is not known
  * @param injuredMillis when the injury began, and {@code healedMillis} when it had ended
  * @param equalMillis how long the replicas took to be equal after the last operation
  * @param commits acknowledged in each tenth of a second
@@ -19,6 +21,7 @@ public record RoundResult(
         long seed,
         long operations,
         double gapMillis,
+        double slowdown,
         double injuredMillis,
         double healedMillis,
         double equalMillis,

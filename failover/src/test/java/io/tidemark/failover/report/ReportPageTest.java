@@ -47,8 +47,8 @@ class ReportPageTest {
         assertThat(page)
                 .content()
                 .contains(
-                        "| F2 | kill -9 of the leader | 1 | 1,234 | 412 | 412 | 412 | valid |",
-                        "| F5 | black hole | | | | | | skipped: needs root and iproute2 |",
+                        "| F2 | kill -9 of the leader | 1 | 1,234 | 412 | 412 | 412 | 2.5 | valid |",
+                        "| F5 | black hole | | | | | | | skipped: needs root and iproute2 |",
                         "round 1: round 1 lost n1's offsets",
                         "2,468 operations were checked in sum",
                         "![F2, kill -9 of the leader](F2.svg)")
@@ -92,7 +92,17 @@ class ReportPageTest {
     private static FaultResult fault(String id, String title, String failure) {
         List<String> failures = failure.isEmpty() ? List.of() : List.of(failure);
         RoundResult round = new RoundResult(
-                1, 99, 1_234, 412.4, 2_000, 4_000, 100, Collections.nCopies(80, 50), List.of("n1 died"), failures);
+                1,
+                99,
+                1_234,
+                412.4,
+                2.54,
+                2_000,
+                4_000,
+                100,
+                Collections.nCopies(80, 50),
+                List.of("n1 died"),
+                failures);
         return new FaultResult(id, title, "", List.of(round), List.of());
     }
 }

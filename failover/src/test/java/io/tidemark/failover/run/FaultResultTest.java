@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 
 class FaultResultTest {
@@ -26,6 +27,11 @@ class FaultResultTest {
         @Override
         public void strike(Round round) {
             throw new UnsupportedOperationException("nothing is run here");
+        }
+
+        @Override
+        public double slowdownMax() {
+            return 3;
         }
 
         @Override
@@ -63,9 +69,21 @@ class FaultResultTest {
     }
 
     @Test
+    void theSlowdownOfTheMiddleRoundIsJudged() {
+        assertThat(slowedDown(1, 9, 3).allFailures()).isEmpty();
+        assertThat(slowedDown(1, 9, 3.5).allFailures()).containsExactly("slowdown 3.50, expected at most 3.00");
+    }
+
+    @Test
+    void aSlowdownThatIsNotKnownKeepsNoPromise() {
+        assertThat(slowedDown(0, 0, 4).slowdown()).isEqualTo(4);
+        assertThat(slowedDown(0).allFailures()).singleElement().asString().contains("is not known");
+    }
+
+    @Test
     void oneBadRoundMakesAFaultBad() {
         RoundResult bad =
-                new RoundResult(2, 7, 100, 10, 1, 2, 3, List.of(), List.of("n1 died"), List.of("the tables differ"));
+                new RoundResult(2, 7, 100, 10, 1, 1, 2, 3, List.of(), List.of("n1 died"), List.of("the tables differ"));
         FaultResult result = FaultResult.of(new Promising(), List.of(round(1, 10), bad), true);
 
         assertThat(result.isGood()).isFalse();
@@ -90,7 +108,15 @@ class FaultResultTest {
         return FaultResult.of(new Promising(), rounds, judgesTime);
     }
 
+    private static FaultResult slowedDown(double... factors) {
+        List<RoundResult> rounds = DoubleStream.of(factors)
+                .mapToObj(factor ->
+                        new RoundResult(1, 7, 100, 10, factor, 1, 2, 3, List.of(), List.of("n1 died"), List.of()))
+                .toList();
+        return FaultResult.of(new Promising(), rounds, true);
+    }
+
     private static RoundResult round(int number, double gap) {
-        return new RoundResult(number, 7, 100, gap, 1, 2, 3, List.of(), List.of("n1 died"), List.of());
+        return new RoundResult(number, 7, 100, gap, 1, 1, 2, 3, List.of(), List.of("n1 died"), List.of());
     }
 }

@@ -1,0 +1,72 @@
+package io.tidemark.failover.fault;
+
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.NodeLog;
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Requirement;
+import io.tidemark.failover.run.Round;
+import io.tidemark.failover.run.Stage;
+import io.tidemark.failover.wire.Flood;
+import java.util.List;
+
+/**
+ * F30b: more connections come to the leader than its process may have files open. It keeps enough for itself: its log and its
+ * snapshots are written on, and it goes on leading.
+ */
+final class FewOpenFiles implements Fault {
+
+    private static final int OPEN_FILES_MAX = 1_024;
+    private static final int AT_ONCE = 2_000;
+
+    /** What the system says of a file beyond the limit. */
+    private static final String EXHAUSTED = "Too many open files";
+
+    @Override
+    public String id() {
+        return "F30b";
+    }
+
+    @Override
+    public String title() {
+        return "2,000 connections to a leader that may open 1,024 files";
+    }
+
+    @Override
+    public List<Requirement> requirements() {
+        return List.of(Requirement.PRLIMIT);
+    }
+
+    @Override
+    public void prepare(Stage stage) {
+        stage.cluster().nodes().forEach(node -> node.limitOpenFiles(OPEN_FILES_MAX));
+    }
+
+    @Override
+    public void strike(Round round) throws Exception {
+        ClusterNode node = round.cluster().awaitAllFollow();
+        NodeLog log = new NodeLog(node);
+        Bystanders bystanders = new Bystanders(round);
+
+        round.injuring();
+        try (Flood flood = Flood.open(node, AT_ONCE)) {
+            await(node + " closes what is too much")
+                    .atMost(ClusterNode.PATIENCE)
+                    .failFast(node + " has run out of files", () -> isExhausted(log))
+                    .until(() -> flood.closedByNode() > 0);
+            long snapshot = node.awaitSnapshotBeyond(node.raftSnapshotIndex());
+            round.goOn(round.hold());
+            round.load().awaitAcknowledged(1);
+            bystanders.requireLeaderStayed();
+            round.prove("of %,d connections %s closed %,d, had %,d files open, and took a snapshot of %d"
+                    .formatted(AT_ONCE, node, flood.closedByNode(), node.openFiles(), snapshot));
+        }
+        round.healed();
+        round.require(!isExhausted(log), node + " has run out of files");
+    }
+
+    private static boolean isExhausted(NodeLog log) {
+        return !log.lines(line -> line.contains(EXHAUSTED)).isEmpty();
+    }
+}

@@ -1,0 +1,88 @@
+package io.tidemark.failover.fault;
+
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.Filler;
+import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.failover.run.Round;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** A node that was down for so long that the others have dropped what it lacks of the log: it needs the leader's snapshot. */
+final class LateNode {
+
+    private static final String SNAPSHOT_INTERVAL = "flushConsumerOffsetInterval";
+
+    /** The shortest interval that a node takes. */
+    private static final String AS_OFTEN_AS_CAN_BE = "100";
+
+    /** So many that a snapshot is some megabytes long, and taking it over takes a while. */
+    private static final int POSITIONS = 100_000;
+
+    /** Of the late one: what it took over stays for so long that it can be looked at. */
+    private static final String SELDOM = "3000";
+
+    /** Each drops the log up to the one before it. */
+    private static final int SNAPSHOTS_WHILE_DOWN = 3;
+
+    private final ClusterNode node;
+    private final long applied;
+
+    private LateNode(ClusterNode node, long applied) {
+        this.node = node;
+        this.applied = applied;
+    }
+
+    /** Has all nodes take snapshots as often as can be, so that one is late soon. */
+    static void prepare(LocalCluster cluster) {
+        cluster.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
+    }
+
+    static void populate(LocalCluster cluster) {
+        Filler.inLongRows(cluster, POSITIONS);
+    }
+
+    /** Ends the node in this way, and returns when it is late; the caller starts it. */
+    static LateNode make(Round round, ClusterNode node, Consumer<ClusterNode> end) {
+        long applied = node.awaitStatus().applied();
+        end.accept(node);
+        ClusterNode leader = round.cluster().awaitLeader();
+        long newest = leader.awaitStatus().applied();
+        for (int i = 0; i < SNAPSHOTS_WHILE_DOWN; i++) {
+            newest = leader.awaitSnapshotBeyond(newest);
+        }
+        round.tell("%s had applied index %d, the others went on to a snapshot of %d".formatted(node, applied, newest));
+        node.set(SNAPSHOT_INTERVAL, SELDOM);
+        return new LateNode(node, applied);
+    }
+
+    /** Waits until it has taken a snapshot over, and has none left but one of its own; then restarts it as the others are. */
+    void catchUp(Round round) {
+        round.prove(node + " took over " + awaitTakenOver());
+        await(node + " has removed what it took over")
+                .atMost(ClusterNode.PATIENCE)
+                .ignoreExceptionsInstanceOf(IOException.class) // it may be replaced at any moment
+                .until(() ->
+                        node.raftSnapshots() == 1 && node.raftSnapshotOrigin().equals(node.name()));
+
+        node.kill();
+        node.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
+        node.start();
+    }
+
+    /** Returns whose snapshot it is, and of what index. */
+    private String awaitTakenOver() {
+        return await(node + " has taken a snapshot over")
+                .atMost(ClusterNode.PATIENCE)
+                .pollInterval(Duration.ofMillis(20))
+                .ignoreExceptionsInstanceOf(IOException.class) // it may be replaced at any moment
+                .until(
+                        () -> node.raftSnapshotIndex() > applied
+                                        && !node.raftSnapshotOrigin().equals(node.name())
+                                ? "%s's of %d".formatted(node.raftSnapshotOrigin(), node.raftSnapshotIndex())
+                                : "",
+                        told -> !told.isEmpty());
+    }
+}

@@ -1,0 +1,89 @@
+package io.tidemark.failover.fault;
+
+import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.failover.disk.SmallDisks;
+import io.tidemark.failover.run.Fault;
+import io.tidemark.failover.run.Requirement;
+import io.tidemark.failover.run.Round;
+import io.tidemark.failover.run.Stage;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * F24b: a node's disk fills up while it takes the leader's snapshot over. It ends and says why; the part that has come is never
+ * used, and what it has published stays whole. With room again it catches up, without anything having been deleted by hand.
+ */
+final class NoRoomForSnapshot implements Fault {
+
+    private static final int REPLICATION_FAULT = 6;
+    private static final int DISK_MEGABYTES = 64;
+
+    /** Enough for a start. */
+    private static final int BYTES_LEFT_MIN = 128 << 10;
+
+    /** Less than a snapshot, which then breaks off at any place. */
+    private static final int BYTES_LEFT_MAX = 1 << 20;
+
+    @Override
+    public String id() {
+        return "F24b";
+    }
+
+    @Override
+    public String title() {
+        return "disk full while a snapshot is taken over";
+    }
+
+    @Override
+    public List<Requirement> requirements() {
+        return List.of(Requirement.MOUNT);
+    }
+
+    @Override
+    public void prepare(Stage stage) throws IOException {
+        SmallDisks disks = stage.closeAtEnd(new SmallDisks());
+        for (ClusterNode node : stage.cluster().nodes()) {
+            disks.mount(node.data(), DISK_MEGABYTES);
+            node.set("logPath", node.directory().resolve("log").toString());
+        }
+        LateNode.prepare(stage.cluster());
+    }
+
+    @Override
+    public void populate(LocalCluster cluster) {
+        LateNode.populate(cluster);
+    }
+
+    @Override
+    public void strike(Round round) throws Exception {
+        ClusterNode node = round.anyOf(round.cluster().nodes());
+        node.awaitPublished();
+
+        round.injuring();
+        // Stopped, not killed: what a kill leaves of a snapshot is removed at the next start, and would be room enough.
+        LateNode late = LateNode.make(round, node, ClusterNode::stop);
+        SmallDisks.fill(node.data(), round.random().nextInt(BYTES_LEFT_MIN, BYTES_LEFT_MAX));
+        long left = SmallDisks.freeBytes(node.data());
+        node.start();
+        int code = node.awaitExit();
+        round.require(
+                code == REPLICATION_FAULT,
+                "%s ended with code %d, expected %d".formatted(node, code, REPLICATION_FAULT));
+        round.require(node.output().contains("No space left on device"), node + " has not said that its disk is full");
+        round.require(
+                node.output().contains("Fail to write into file"),
+                node + " has failed elsewhere than in JRaft's copier");
+        long published = new OffsetSnapshotLoader()
+                .load(node.consumerOffsets())
+                .summary()
+                .index();
+        round.prove("with %,d bytes left it ended, and its published table of %d was whole".formatted(left, published));
+        round.load().awaitAcknowledged(1);
+
+        SmallDisks.empty(node.data());
+        node.start();
+        late.catchUp(round);
+    }
+}

@@ -1,0 +1,85 @@
+package io.tidemark.failover.fault;
+
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.load.ClientThreads;
+import io.tidemark.failover.run.Round;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A consumer that commits through {@link TidemarkClient}, as users do. The round's own clients have a bare connection each, and see it
+ * end; this one finds the leader by itself, so that a planned move is no error to it even when its node stops.
+ */
+final class ShippedClient implements AutoCloseable {
+
+    private static final PositionKey KEY = PositionKey.of("", "shipped", "client", 0);
+    private static final Duration PAUSE = Duration.ofMillis(5);
+
+    /** By then it has found the leader. */
+    private static final int COMMITS_BEFORE = 10;
+
+    private final Round round;
+    private final TidemarkClient client;
+    private final ClientThreads threads = new ClientThreads();
+    private final AtomicLong acknowledged = new AtomicLong();
+    private final List<TidemarkException> errors = new CopyOnWriteArrayList<>();
+    private volatile boolean ended;
+
+    private ShippedClient(Round round) {
+        this.round = round;
+        this.client = round.cluster().client();
+    }
+
+    /** It has committed when this returns. */
+    static ShippedClient begin(Round round) {
+        ShippedClient begun = new ShippedClient(round);
+        begun.threads.start("shipped-client", begun::commitOn);
+        try {
+            begun.awaitAcknowledged(COMMITS_BEFORE);
+        } catch (RuntimeException e) {
+            begun.close();
+            throw e;
+        }
+        return begun;
+    }
+
+    /** It is still served, and has had no error unless the machine may be busy. */
+    void requireNoErrors() {
+        awaitAcknowledged(1);
+        round.requireUnlessBusy(errors.isEmpty(), "errors of the shipped client, expected none: " + errors);
+    }
+
+    @Override
+    public void close() {
+        ended = true;
+        try (client) {
+            threads.join();
+        }
+    }
+
+    private void awaitAcknowledged(int more) {
+        long enough = acknowledged.get() + more;
+        await("commits of the shipped client").atMost(ClusterNode.PATIENCE).until(() -> acknowledged.get() >= enough);
+    }
+
+    private void commitOn() {
+        for (long offset = 0; !ended; offset++) {
+            try {
+                client.commit(new Position(KEY, offset));
+                acknowledged.incrementAndGet();
+            } catch (TidemarkException e) {
+                errors.add(e);
+            }
+            LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+}
