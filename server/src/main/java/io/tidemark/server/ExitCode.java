@@ -18,8 +18,8 @@ enum ExitCode {
     /** Replication broke beyond repair in this process; a restart helps. */
     REPLICATION_FAULT(6),
     /**
-     * An address or the data directory is in use, or the data's disk is full or cannot be written; a restart helps once that is
-     * over.
+     * An address or the data directory is in use, or the data's disk is full or cannot be written, or the limit of open files
+     * leaves no room for clients; a restart helps once that is over.
      */
     RESOURCE_MISSING(7);
 

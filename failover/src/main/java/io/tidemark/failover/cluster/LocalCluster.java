@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkClientBuilder;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -140,10 +141,13 @@ public final class LocalCluster implements AutoCloseable {
 
     /** A new client of all nodes, which waits elections out; the caller closes it. */
     public TidemarkClient client() {
+        return clientBuilder().deadline(ClusterNode.PATIENCE).build();
+    }
+
+    /** Makes clients of all nodes, with the default settings. */
+    public TidemarkClientBuilder clientBuilder() {
         return TidemarkClient.builder()
-                .servers(nodes.stream().map(node -> node.address().toString()).toArray(String[]::new))
-                .deadline(ClusterNode.PATIENCE)
-                .build();
+                .servers(nodes.stream().map(node -> node.address().toString()).toArray(String[]::new));
     }
 
     /** Starts all nodes for the first time, and returns when every one knows the leader. */

@@ -40,7 +40,10 @@ final class FewOpenFiles implements Fault {
 
     @Override
     public void prepare(Stage stage) {
-        stage.cluster().nodes().forEach(node -> node.limitOpenFiles(OPEN_FILES_MAX));
+        for (ClusterNode node : stage.cluster().nodes()) {
+            node.limitOpenFiles(OPEN_FILES_MAX);
+            node.jvmOption("-XX:ActiveProcessorCount=2"); // the event loops of a large machine would take them all
+        }
     }
 
     @Override
@@ -58,11 +61,11 @@ final class FewOpenFiles implements Fault {
             long snapshot = node.awaitSnapshotBeyond(node.raftSnapshotIndex());
             round.goOn(round.hold());
             round.load().awaitAcknowledged(1);
-            bystanders.requireLeaderStayed();
             round.prove("of %,d connections %s closed %,d, had %,d files open, and took a snapshot of %d"
                     .formatted(AT_ONCE, node, flood.closedByNode(), node.openFiles(), snapshot));
         }
         round.healed();
+        bystanders.requireUndisturbed();
         round.require(!isExhausted(log), node + " has run out of files");
     }
 

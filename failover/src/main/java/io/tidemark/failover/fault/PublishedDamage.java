@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.ForgedOffsets;
 import io.tidemark.failover.disk.FileDamage;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Requirement;
@@ -95,6 +96,8 @@ final class PublishedDamage implements Fault {
             if (what.equals(STRANGERS.get(0))) {
                 Files.copy(other.consumerOffsets(), file, StandardCopyOption.REPLACE_EXISTING);
             } else if (what.equals(STRANGERS.get(1))) {
+                // A node that adopted it would differ from the others.
+                ForgedOffsets.forge(file, ForgedOffsets.index(file) + 1);
                 Files.writeString(file, ofAnotherCluster(Files.readString(file, UTF_8)), UTF_8);
             } else {
                 Files.writeString(file, ofTheFuture(Files.readString(file, UTF_8)), UTF_8);

@@ -36,7 +36,7 @@ final class ShippedClient implements AutoCloseable {
 
     private ShippedClient(Round round) {
         this.round = round;
-        this.client = round.cluster().client();
+        this.client = round.cluster().clientBuilder().build();
     }
 
     /** It has committed when this returns. */

@@ -47,8 +47,8 @@ public final class ReportPage {
                                         .mapToLong(FaultResult::operations)
                                         .sum(),
                                 results.unchecked() ? "answered, and not checked," : "checked"),
-                "client, from the injury to the end of the round, in ms over all rounds. The slowdown is the p99 of commits during",
-                "the injury over that before it, the median of all rounds.",
+                "client, from the injury to the end of the round, in ms over all rounds. The slowdown is the p99 of acknowledged",
+                "commits during the injury over that before it, the median of all rounds.",
                 "",
                 "| fault | | rounds | operations | gap p50 | p99 | max | slowdown | verdict |",
                 "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |"));

@@ -31,6 +31,9 @@ class HungDiskTest {
     /** As RaftOptionsFactory sets it. */
     private static final int QUEUED_WRITES_MAX = 1_024;
 
+    /** Snapshots take a few places. */
+    private static final int QUEUED_COMMITS_MIN = QUEUED_WRITES_MAX - 50;
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
 
@@ -74,11 +77,11 @@ class HungDiskTest {
         try (TidemarkConnection connection = leader.connect();
                 SystemCallInjection hung = hangLog(leader)) {
             int committed = commitUntilRefused(connection);
+            boolean filled = committed >= QUEUED_COMMITS_MIN && committed <= QUEUED_WRITES_MAX;
             assumeFalse(
-                    leader.output().contains("leads no longer"), "too slow to fill the queue before leadership moves");
-            assertThat(committed)
-                    .as("snapshots take a few places")
-                    .isBetween(QUEUED_WRITES_MAX - 50, QUEUED_WRITES_MAX);
+                    !filled && leader.output().contains("leads no longer"),
+                    "too slow to fill the queue before leadership moves");
+            assertThat(committed).isBetween(QUEUED_COMMITS_MIN, QUEUED_WRITES_MAX);
 
             leader.awaitOutput("Leadership was handed over");
             try (TidemarkConnection next =
