@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -147,6 +148,23 @@ class SnapshotSchedulerTest {
         assertThat(scheduler.tick()).isEqualTo(Outcome.NOT_YET);
         pass(Duration.ofMillis(1));
         assertThat(scheduler.tick()).isEqualTo(Outcome.BEGUN);
+    }
+
+    @Test
+    void oneSlowSnapshotPutsNoneOffButTwoDo() throws Exception {
+        SnapshotScheduler scheduler = scheduler();
+        for (Duration took : List.of(Duration.ofMillis(10), Duration.ofSeconds(30), Duration.ofSeconds(30))) {
+            long index = applied + 1;
+            applied = index;
+            pass(Duration.ofSeconds(5));
+            assertThat(scheduler.tick()).isEqualTo(Outcome.BEGUN);
+            pass(took);
+            saved(index);
+        }
+
+        applied = 4;
+        pass(Duration.ofSeconds(269));
+        assertThat(scheduler.tick()).isEqualTo(Outcome.NOT_YET);
     }
 
     @Test
