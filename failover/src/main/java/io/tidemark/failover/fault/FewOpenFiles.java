@@ -49,6 +49,7 @@ final class FewOpenFiles implements Fault {
     @Override
     public void strike(Round round) throws Exception {
         ClusterNode node = round.cluster().awaitAllFollow();
+        round.load().keepConnections(); // a new one is rightly closed while the leader is full
         NodeLog log = new NodeLog(node);
         Bystanders bystanders = new Bystanders(round);
 

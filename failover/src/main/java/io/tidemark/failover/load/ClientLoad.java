@@ -40,6 +40,7 @@ public final class ClientLoad implements AutoCloseable {
     private final List<PositionKey> further = new ArrayList<>();
 
     private int loyal;
+    private volatile boolean readersRoam = true;
     private volatile boolean ended;
 
     private ClientLoad(LocalCluster cluster, String topic, LoadShape shape, Observations observations, Random random) {
@@ -95,6 +96,13 @@ public final class ClientLoad implements AutoCloseable {
         }
         begun.awaitTold(0);
         return begun;
+    }
+
+    /** From its return on no client opens a connection, unless it has had an error. */
+    public void keepConnections() {
+        readersRoam = false;
+        awaitEachTold(); // of a read after which it may still have left its node
+        awaitEachTold();
     }
 
     /** All positions that its clients commit to. */
@@ -172,7 +180,7 @@ public final class ClientLoad implements AutoCloseable {
         }
         for (int i = 0; i < readers.size(); i++) {
             Reader reader = readers.get(i);
-            begin("reader", reader::read, reader::leave, stepNanos(begun, i));
+            begin("reader", () -> reader.read(readersRoam), reader::leave, stepNanos(begun, i));
         }
     }
 

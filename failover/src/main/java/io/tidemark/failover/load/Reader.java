@@ -38,7 +38,8 @@ final class Reader implements AutoCloseable {
         this.random = random;
     }
 
-    void read() throws TidemarkException {
+    /** @param roams whether it may go to another node though it was answered */
+    void read(boolean roams) throws TidemarkException {
         Consistency consistency = random.nextInt(STALE_ONE_IN) == 0 ? Consistency.STALE : Consistency.LINEARIZABLE;
         if (random.nextInt(SEVERAL_ONE_IN) == 0) {
             List<PositionKey> asked = new ArrayList<>();
@@ -49,7 +50,7 @@ final class Reader implements AutoCloseable {
         } else {
             readOne(keys.get(random.nextInt(keys.size())), consistency);
         }
-        if (random.nextInt(LEAVES_ONE_IN) == 0) {
+        if (roams && random.nextInt(LEAVES_ONE_IN) == 0) {
             connection.leave();
         }
     }
