@@ -44,6 +44,9 @@ public final class ClusterNode {
     /** The exit code of a process that was ended by SIGKILL. */
     public static final int KILLED = 128 + 9;
 
+    /** The exit code of a node whose replication broke, as {@code scripts/server} documents it. */
+    public static final int REPLICATION_FAULT = 6;
+
     private final String name;
     private final Path directory;
     private final ServerAddress address;

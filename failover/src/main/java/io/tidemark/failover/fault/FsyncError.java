@@ -1,5 +1,6 @@
 package io.tidemark.failover.fault;
 
+import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.failover.cluster.ClusterNode;
@@ -23,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * disk loses power when it has ended, whatever was acknowledged on top of the failure is gone.
  */
 final class FsyncError implements Fault {
-
-    /** As scripts/server documents it: replication broke, start it again. */
-    private static final int REPLICATION_FAULT = 6;
 
     /** From the first fsync that failed below its raft directory; the published table is no reason to end. */
     private static final Duration FAILS_WITHIN = Duration.ofSeconds(5);

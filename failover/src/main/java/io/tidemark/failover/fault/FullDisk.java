@@ -1,5 +1,6 @@
 package io.tidemark.failover.fault;
 
+import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.NoSpaceException;
@@ -27,8 +28,6 @@ import java.util.stream.IntStream;
  * whole, and with space again all is well, without anything having been deleted by hand.
  */
 final class FullDisk implements Fault {
-
-    private static final int REPLICATION_FAULT = 6;
 
     private static final int LOG_MEGABYTES = 96;
     private static final int DATA_MEGABYTES = 24;

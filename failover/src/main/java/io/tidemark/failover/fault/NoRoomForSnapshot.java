@@ -1,5 +1,7 @@
 package io.tidemark.failover.fault;
 
+import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
+
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
@@ -17,7 +19,6 @@ import java.util.List;
  */
 final class NoRoomForSnapshot implements Fault {
 
-    private static final int REPLICATION_FAULT = 6;
     private static final int DISK_MEGABYTES = 64;
 
     /** Enough for a start. */

@@ -1,5 +1,6 @@
 package io.tidemark.server.cluster;
 
+import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -28,9 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The disks of the logs are full: nothing is proposed, or a node ends and comes back when there is space. */
 class FullLogDiskTest {
-
-    /** As {@code scripts/server} documents it. */
-    private static final int REPLICATION_FAULT = 6;
 
     private static final int DISK_MEGABYTES = 48;
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
