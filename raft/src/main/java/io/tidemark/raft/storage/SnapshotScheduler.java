@@ -62,8 +62,8 @@ public final class SnapshotScheduler implements AutoCloseable {
 
     private long tookNanos;
 
-    /** How long the one before it took; infinite when there was none. Guarded by this. */
-    private long tookBeforeNanos = Long.MAX_VALUE;
+    /** How long the one before it took; 0 when there was none. Guarded by this. */
+    private long tookBeforeNanos;
 
     // What is told of snapshots, apart from the lock, which is held while files are looked at.
 
@@ -241,7 +241,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     /** Looks once whether it is time, and begins. */
     Outcome tick() {
         synchronized (this) {
-            // A large table makes every snapshot slow, a disk that hung for a while only one.
+            // A large table makes every snapshot slow, a disk that hung or code that is cold only one.
             long period = Math.max(schedule.interval().toNanos(), 10 * Math.min(tookNanos, tookBeforeNanos));
             if (nanoTime.getAsLong() - begunNanos < period) {
                 return Outcome.NOT_YET;
@@ -308,7 +308,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     private void ended(Status status, CompletableFuture<Status> result) {
         synchronized (this) {
             endedNanos = nanoTime.getAsLong();
-            tookBeforeNanos = tookNanos == 0 ? Long.MAX_VALUE : tookNanos;
+            tookBeforeNanos = tookNanos;
             tookNanos = endedNanos - begunNanos;
             inFlight = null;
             if (status.isOk()) {

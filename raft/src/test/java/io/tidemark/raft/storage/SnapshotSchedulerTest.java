@@ -13,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
-import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -136,14 +135,11 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void spendsATenthOfTheTimeAtMost() throws Exception {
+    void spendsATenthOfTheTimeAtMostWhenAllAreSlow() throws Exception {
         SnapshotScheduler scheduler = scheduler();
-        applied = 1;
-        pass(Duration.ofSeconds(5));
-        assertThat(scheduler.tick()).isEqualTo(Outcome.BEGUN);
-        pass(Duration.ofSeconds(2));
-        saved(1);
-        applied = 2;
+        takeEachWhenDue(scheduler, Duration.ofSeconds(3), Duration.ofSeconds(2));
+
+        applied = 3;
         pass(Duration.ofMillis(17_999));
         assertThat(scheduler.tick()).isEqualTo(Outcome.NOT_YET);
         pass(Duration.ofMillis(1));
@@ -151,20 +147,23 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void oneSlowSnapshotPutsNoneOffButTwoDo() throws Exception {
-        SnapshotScheduler scheduler = scheduler();
-        for (Duration took : List.of(Duration.ofMillis(10), Duration.ofSeconds(30), Duration.ofSeconds(30))) {
+    void oneSlowSnapshotPutsNoneOffThoughItIsTheFirst() throws Exception {
+        Duration slow = Duration.ofSeconds(30);
+        Duration fast = Duration.ofMillis(10);
+
+        takeEachWhenDue(scheduler(), slow, fast, slow, fast);
+    }
+
+    /** Requires that snapshots which take so long begin, each an interval after the one before has ended. */
+    private void takeEachWhenDue(SnapshotScheduler scheduler, Duration... lengths) throws Exception {
+        for (Duration took : lengths) {
             long index = applied + 1;
             applied = index;
             pass(Duration.ofSeconds(5));
-            assertThat(scheduler.tick()).isEqualTo(Outcome.BEGUN);
+            assertThat(scheduler.tick()).as("snapshot %d", index).isEqualTo(Outcome.BEGUN);
             pass(took);
             saved(index);
         }
-
-        applied = 4;
-        pass(Duration.ofSeconds(269));
-        assertThat(scheduler.tick()).isEqualTo(Outcome.NOT_YET);
     }
 
     @Test
