@@ -28,7 +28,18 @@ public final class DirectoryLock implements AutoCloseable {
     /** Takes the lock of a directory, which is made if need be, and claims that of the log. */
     public static DirectoryLock acquire(DataDirectory directory)
             throws DirectoryInUseException, DirectoryFailedException {
-        directory.claimLog();
+        DirectoryLock lock = lockRoot(directory);
+        try {
+            directory.claimLog(); // for good, so not for a root that is another node's
+            return lock;
+        } catch (DirectoryInUseException | DirectoryFailedException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static DirectoryLock lockRoot(DataDirectory directory)
+            throws DirectoryInUseException, DirectoryFailedException {
         Path file = directory.lockFile();
         try {
             DurableFiles.createDirectories(directory.root());

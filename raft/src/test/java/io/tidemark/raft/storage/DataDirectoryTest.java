@@ -42,6 +42,19 @@ class DataDirectoryTest {
                 .isInstanceOf(DirectoryInUseException.class)
                 .hasMessageContainingAll("log directory", first.root().toString(), "a logPath of its own");
         DirectoryLock.acquire(first).close();
+        DirectoryLock.acquire(DataDirectory.at(second.root())).close();
+    }
+
+    @Test
+    void aNodeThatIsRefusedItsRootClaimsNoLogPath() throws Exception {
+        Path disk = temporary.resolve("disk");
+        DataDirectory running = DataDirectory.at(temporary.resolve("n1"));
+        try (DirectoryLock held = DirectoryLock.acquire(running)) {
+            assertThat(held).isNotNull();
+            assertThatThrownBy(() -> DirectoryLock.acquire(new DataDirectory(running.root(), disk)))
+                    .isInstanceOf(DirectoryInUseException.class);
+        }
+        DirectoryLock.acquire(new DataDirectory(temporary.resolve("n2"), disk)).close();
     }
 
     @Test
