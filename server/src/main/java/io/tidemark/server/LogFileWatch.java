@@ -13,7 +13,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -31,6 +34,9 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
 
     /** Remember which files are failing, too: each is the subject of its line. */
     private final Troubles troubles;
+
+    /** What of each file has failed last. Guarded by this, which logback takes while it holds the file's lock. */
+    private final Map<Path, Object> lastFailed = new HashMap<>();
 
     /** Of the files of this process's loggers. */
     LogFileWatch(Troubles troubles) {
@@ -65,7 +71,8 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
         }
     }
 
-    private void report(Path file, Status status) {
+    private synchronized void report(Path file, Status status) {
+        lastFailed.put(file, status.getOrigin());
         Throwable cause = status.getThrowable();
         troubles.report(
                 file.toString(),
@@ -78,9 +85,16 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
         for (Logger logger : context.getLoggerList()) {
             for (FileAppender<?> appender : appendersOf(logger)) {
                 if (isFailing(appender) && reopen(appender)) {
-                    troubles.withdraw(fileOf(appender).toString());
+                    withdrawUnlessFailedAgain(appender);
                 }
             }
+        }
+    }
+
+    private synchronized void withdrawUnlessFailedAgain(FileAppender<?> reopened) {
+        Path file = fileOf(reopened);
+        if (!Objects.equals(lastFailed.get(file), reopened.getOutputStream())) {
+            troubles.withdraw(file.toString());
         }
     }
 

@@ -12,6 +12,7 @@ import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import io.tidemark.raft.start.Troubles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -74,18 +75,39 @@ class LogFileWatchTest {
         assertThat(file()).hasContent("kept");
     }
 
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aLineThatIsLostRightAfterTheFileWasOpenedAnewKeepsTheTrouble() throws Exception {
+        Files.createSymbolicLink(file(), Path.of("/dev/full"));
+        write(file(), new RollingFileAppender<>() {
+            @Override
+            public void openFile(String name) throws IOException {
+                super.openFile(name);
+                LogFileWatchTest.this.context.getLogger("audit").info("lost too");
+            }
+        });
+        context.getLogger("audit").info("lost");
+
+        watch.lookAgain();
+
+        assertThat(troubles.lines()).singleElement(STRING).startsWith(file() + " cannot be written");
+    }
+
     private Path file() {
         return directory.resolve("audit.log");
     }
 
     /** With an appender like those of conf/logback.xml. */
     private void write(Path file) {
+        write(file, new RollingFileAppender<>());
+    }
+
+    private void write(Path file, RollingFileAppender<ILoggingEvent> appender) {
         context.setMDCAdapter(new LogbackMDCAdapter());
         PatternLayoutEncoder encoder = new PatternLayoutEncoder();
         encoder.setContext(context);
         encoder.setPattern("%msg%n");
         encoder.start();
-        RollingFileAppender<ILoggingEvent> appender = new RollingFileAppender<>();
         appender.setContext(context);
         appender.setName("AUDIT");
         appender.setFile(file.toString());
