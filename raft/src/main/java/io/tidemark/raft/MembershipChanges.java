@@ -86,6 +86,10 @@ final class MembershipChanges {
 
     /** Makes a learner a voter, once it has caught up. */
     AdminAnswer promote(String nodeId) throws InterruptedException {
+        if (members.peer(nodeId).isEmpty()) {
+            // Also one that a leader which died left outside, before this node had heard its name.
+            return AdminAnswer.refused(members.unknown(nodeId) + "; if it is no member, add it first");
+        }
         return step(nodeId, (name, peer) -> advance(name, peer, this::awaitAnswer));
     }
 

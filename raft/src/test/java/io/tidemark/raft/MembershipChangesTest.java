@@ -138,7 +138,7 @@ class MembershipChangesTest {
 
     @Test
     void aStrangerIsNotPromoted() throws InterruptedException {
-        requireRefused(changes.promote("n9"), "node=n9 is not known", "[n1, n2, n3]");
+        requireRefused(changes.promote("n9"), "node=n9 is not known", "[n1, n2, n3]", "add it first");
         group.removeVoter(FakeGroup.peer(3));
         group.isDown(3);
         requireRefused(changes.promote("n3"), "no member", "add it first", "n3=127.0.0.1:3");

@@ -43,9 +43,13 @@ public final class MemberChanges {
         carryOut("add " + node, leader -> leader.addMember(node.name(), ServerAddress.parse(node.raftAddress())));
     }
 
-    /** Makes a learner a voter, as soon as it has caught up. */
+    /** Makes a learner a voter, as soon as it has caught up; adds it again when the leader says so. */
     public void promote(ClusterNode node) {
-        carryOut("promote " + node, leader -> leader.promoteMember(node.name()));
+        carryOut("promote " + node, leader -> leader.promoteMember(node.name()), remark -> {
+            if (remark.contains("add it first")) {
+                add(node);
+            }
+        });
     }
 
     /** Takes a voter or a learner out. */
