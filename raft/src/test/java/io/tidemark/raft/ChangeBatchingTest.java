@@ -4,15 +4,12 @@ import static io.tidemark.raft.RecordingCommit.position;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.command.DeleteOffsets;
 import io.tidemark.core.command.ReleaseOffsets;
 import io.tidemark.core.command.ResetOffsets;
-import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.RowSelection;
-import io.tidemark.raft.OffsetCommitBatcher.BatchLimits;
 import io.tidemark.raft.rpc.ForwardReply;
 import io.tidemark.raft.rpc.ForwardRequest;
 import java.time.Duration;
@@ -20,56 +17,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Changes among commits, in a batcher whose entries the test applies by hand. */
-class ChangeBatchingTest {
+class ChangeBatchingTest extends BatcherFixture {
 
-    private static final PeerId OTHER = new PeerId("127.0.0.1", 2);
-
-    private final AtomicLong nanos = new AtomicLong();
-    private final Leadership leadership = new Leadership();
-    private final OffsetTable table = new OffsetTable();
-    private final LinkedBlockingQueue<ProposedBatch> ownLog = new LinkedBlockingQueue<>();
-    private final LinkedBlockingQueue<ProposedBatch> forwarded = new LinkedBlockingQueue<>();
-    private final List<Throwable> faults = new ArrayList<>();
-    private OffsetCommitBatcher batcher = start(8, 1_000);
     private long index;
 
-    private OffsetCommitBatcher start(int windowEntries, long positionsMax) {
-        return start(windowEntries, new TableRoom(table, positionsMax, Long.MAX_VALUE));
-    }
-
-    private OffsetCommitBatcher start(int windowEntries, TableRoom room) {
-        OffsetCommitBatcher started = new OffsetCommitBatcher(
-                new BatchLimits(windowEntries, 10_000, 1 << 20, Duration.ofMillis(2500), Duration.ofMillis(300)),
-                new CommitBatchBuilder(
-                        100, room, table, () -> 77, () -> false, new StoreFailure(FailureKind.NO_SPACE, "full")),
-                ownLog::add,
-                forwarded::add,
-                leadership,
-                nanos::get,
-                new StoreObserver() {},
-                Runnable::run,
-                faults::add);
-        started.start();
-        return started;
-    }
-
-    @AfterEach
-    void stop() {
-        batcher.close();
-        assertThat(faults).isEmpty();
+    @BeforeEach
+    void widenWindow() {
+        restart(8, 10_000, 1_000);
     }
 
     private RecordingCommit commit(String topic, long offset) {
-        RecordingCommit commit = new RecordingCommit(topic, position(topic, 0, offset));
-        batcher.submit(commit.pending(batcher.deadlineFromNow()));
-        return commit;
+        return commit(topic, topic, offset);
     }
 
     private RecordingChange change(TableChange change) {
@@ -81,12 +44,6 @@ class ChangeBatchingTest {
 
     private static TableChange reset(String topic, long offset) {
         return TableChange.reset(List.of(position(topic, 0, offset)));
-    }
-
-    private static ProposedBatch next(LinkedBlockingQueue<ProposedBatch> route) throws InterruptedException {
-        ProposedBatch batch = route.poll(10, TimeUnit.SECONDS);
-        assertThat(batch).as("a batch is proposed").isNotNull();
-        return batch;
     }
 
     /** Has the table and who waits see an entry as applied. */
@@ -108,7 +65,7 @@ class ChangeBatchingTest {
         apply(one);
         ProposedBatch two = next(ownLog);
         assertThat(two.command()).isInstanceOf(DeleteOffsets.class);
-        assertThat(two.command().timeMillis()).isEqualTo(77);
+        assertThat(two.command().timeMillis()).isEqualTo(TIME_MILLIS);
         assertThat(ownLog.poll(50, TimeUnit.MILLISECONDS)).isNull();
         apply(two);
         ProposedBatch three = next(ownLog);
@@ -372,8 +329,7 @@ class ChangeBatchingTest {
 
     @Test
     void aCloneOrAResetThatTheTableHasNoRoomForIsRefused() throws InterruptedException {
-        batcher.close();
-        batcher = start(8, 3);
+        restart(8, 10_000, 3);
         leadership.lead(1);
         commit("a", 1);
         apply(next(ownLog));
@@ -399,8 +355,8 @@ class ChangeBatchingTest {
         apply(next(ownLog));
         commit("b", 1);
         apply(next(ownLog));
-        batcher.close();
-        batcher = start(8, new TableRoom(table, 1_000, table.heapBytes() * 7 / 4));
+        heapBytesMax = table.heapBytes() * 7 / 4;
+        restart(8, 10_000, 1_000);
 
         RecordingChange clone = change(TableChange.clone(new RowSelection("", "group", ""), "other"));
         await().until(() -> clone.answer().equals("NO_SPACE"));
