@@ -3,6 +3,7 @@ package io.tidemark.failover.run;
 import io.tidemark.failover.load.LoadShape;
 import java.time.Duration;
 import java.util.Map;
+import java.util.SplittableRandom;
 
 /**
  * How much a run does.
@@ -26,6 +27,7 @@ public record RunPlan(
 
     /** The seed of one round of one fault, whatever else is run. */
     public long seed(Fault fault, int round) {
-        return (seed * 31 + fault.id().hashCode()) * 1_000_003 + round;
+        // Mixed, since Randoms of neighbouring seeds begin with nearly the same numbers.
+        return new SplittableRandom((seed * 31 + fault.id().hashCode()) * 1_000_003 + round).nextLong();
     }
 }
