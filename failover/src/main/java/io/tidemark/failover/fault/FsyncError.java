@@ -32,7 +32,15 @@ final class FsyncError implements Fault {
 
     private static final long NOT_YET = -1;
 
+    private final VariantDeck<Whose> variants = VariantDeck.hardestFirst(List.of(Whose.values()));
     private @Nullable LossyDisks disks;
+
+    /** Whose fsyncs fail; a disk that is well hides what the others have lost. */
+    private enum Whose {
+        ALL,
+        LEADER,
+        FOLLOWER
+    }
 
     @Override
     public String id() {
@@ -61,10 +69,10 @@ final class FsyncError implements Fault {
     @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
-        List<ClusterNode> chosen = switch (round.random().nextInt(3)) {
-            case 0 -> List.of(leader);
-            case 1 -> List.of(round.anyOf(round.cluster().others(leader)));
-            default -> round.cluster().nodes();
+        List<ClusterNode> chosen = switch (variants.deal(round.random())) {
+            case ALL -> round.cluster().nodes();
+            case LEADER -> List.of(leader);
+            case FOLLOWER -> List.of(round.anyOf(round.cluster().others(leader)));
         };
         boolean once = round.random().nextBoolean();
         List<Failing> left = new ArrayList<>();

@@ -22,6 +22,9 @@ final class PowerCut implements Fault {
     /** So few that no snapshot comes in between, which would record that the log had got so far. */
     private static final int COMMITS_NOT_FSYNCED = 50;
 
+    /** How many nodes keep their power: their disks hide what the others have lost. */
+    private final VariantDeck<Integer> spared = VariantDeck.hardestFirst(List.of(0, 1, 2));
+
     private final boolean sync;
     private @Nullable LossyDisks disks;
 
@@ -65,7 +68,7 @@ final class PowerCut implements Fault {
         List<ClusterNode> nodes = new ArrayList<>(round.cluster().nodes());
         Collections.shuffle(nodes, round.random());
         ClusterNode leader = round.cluster().awaitLeader();
-        List<ClusterNode> cut = sync ? nodes.subList(0, 1 + round.random().nextInt(nodes.size())) : nodes;
+        List<ClusterNode> cut = sync ? nodes.subList(spared.deal(round.random()), nodes.size()) : nodes;
         round.goOn(round.hold().multipliedBy(round.random().nextInt(1000)).dividedBy(1000));
         if (!sync) {
             nodes.forEach(inserted::flush);

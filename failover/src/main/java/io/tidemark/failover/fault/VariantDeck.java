@@ -17,6 +17,13 @@ final class VariantDeck<T> {
         this.variants = List.copyOf(variants);
     }
 
+    /** One that deals them in this order the first time, so that a run of one round has the hardest. */
+    static <T> VariantDeck<T> hardestFirst(List<T> variants) {
+        VariantDeck<T> deck = new VariantDeck<>(variants);
+        deck.left.addAll(variants);
+        return deck;
+    }
+
     T deal(Random random) {
         if (left.isEmpty()) {
             List<T> shuffled = new ArrayList<>(variants);

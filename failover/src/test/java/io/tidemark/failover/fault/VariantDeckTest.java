@@ -26,6 +26,11 @@ class VariantDeckTest {
         assertThat(deal(new VariantDeck<>(VARIANTS), new Random(5))).isEqualTo(dealt);
     }
 
+    @Test
+    void theHardestComesFirstWhateverTheSeed() {
+        assertThat(deal(VariantDeck.hardestFirst(VARIANTS), new Random(5))).isEqualTo(VARIANTS);
+    }
+
     private static List<String> deal(VariantDeck<String> deck, Random random) {
         return Stream.generate(() -> deck.deal(random)).limit(VARIANTS.size()).toList();
     }
