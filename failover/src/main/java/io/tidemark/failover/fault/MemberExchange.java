@@ -99,8 +99,8 @@ final class MemberExchange implements Fault {
     /** Makes the change, and has the mishap happen while it is under way when it is a marred one. */
     private void change(Round round, boolean marred, ClusterNode alone, Runnable change) throws Exception {
         if (marred) {
+            ClusterNode leader = round.cluster().awaitLeader(); // first: it takes longer than most changes
             CompletableFuture<Void> command = CompletableFuture.runAsync(change);
-            ClusterNode leader = round.cluster().awaitLeader();
             round.goOn(Duration.ofMillis(round.random().nextInt(CHANGE_MILLIS)));
             switch (mishap) {
                 case LEADER_DIES -> kill(round, leader, command);
