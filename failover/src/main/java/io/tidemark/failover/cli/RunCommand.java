@@ -192,6 +192,9 @@ final class RunCommand implements Callable<Integer> {
         if (result.isSkipped()) {
             out.printf("%-4s skipped: %s%n", result.id(), result.skipped());
         }
+        result.allExcused()
+                .forEach(unkept ->
+                        out.printf("%-4s not judged, since the machine may be busy: %s%n", result.id(), unkept));
         result.allFailures().forEach(failure -> out.printf("%-4s FAILED %s%n", result.id(), failure));
         if (result.rounds().stream().anyMatch(round -> !round.isGood())) {
             out.printf(

@@ -68,7 +68,7 @@ public final class EtcdRun {
         String title = "etcd, " + injury.title();
         for (Requirement requirement : List.of(Requirement.ETCD, Requirement.NETWORK, Requirement.NFTABLES)) {
             if (!requirement.isMet()) {
-                return new FaultResult(id, title, "needs " + requirement.what(), List.of(), List.of());
+                return new FaultResult(id, title, "needs " + requirement.what(), List.of(), List.of(), List.of());
             }
         }
         Files.createDirectories(directory);
@@ -82,7 +82,7 @@ public final class EtcdRun {
             }
         }
         ClusterNode.deleteTree(directory);
-        return new FaultResult(id, title, "", results, List.of());
+        return new FaultResult(id, title, "", results, List.of(), List.of());
     }
 
     private RoundResult round(EtcdCluster cluster, int number) throws Exception {
@@ -122,6 +122,7 @@ public final class EtcdRun {
                 0,
                 commits.counts(SLICE),
                 List.of(proof),
+                List.of(),
                 List.of());
     }
 }

@@ -55,8 +55,7 @@ final class ElectionWatch {
             return;
         }
         if (begun > terms) {
-            round.tell(errors.size() + " errors of clients were not judged, since the machine was busy and " + begun
-                    + " terms began");
+            round.excuse("%d errors of clients while %d terms began".formatted(errors.size(), begun));
         } else {
             round.require(
                     false,

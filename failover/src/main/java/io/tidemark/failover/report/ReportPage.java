@@ -53,7 +53,10 @@ public final class ReportPage {
                 "| fault | | rounds | operations | gap p50 | p99 | max | slowdown | verdict |",
                 "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |"));
         results.faults().forEach(fault -> lines.add(row(fault)));
-        results.faults().stream().filter(fault -> !fault.isGood()).forEach(fault -> failures(fault, lines));
+        results.faults().forEach(fault -> section("What failed in " + fault.id(), fault.allFailures(), lines));
+        results.faults()
+                .forEach(fault ->
+                        section("Not kept in %s, and not judged".formatted(fault.id()), fault.allExcused(), lines));
         lines.addAll(List.of("", "## Commits acknowledged in a second, around the injury", ""));
         results.faults().stream()
                 .filter(fault -> !fault.rounds().isEmpty())
@@ -83,13 +86,18 @@ public final class ReportPage {
         if (!fault.isGood()) {
             return "**FAILED**";
         }
-        return results.unchecked() ? "measured" : "valid";
+        if (results.unchecked()) {
+            return "measured";
+        }
+        return fault.allExcused().isEmpty() ? "valid" : "valid; limits not kept, and not judged";
     }
 
-    private static void failures(FaultResult fault, List<String> lines) {
-        lines.addAll(List.of("", "## What failed in " + fault.id(), "", "```"));
-        lines.addAll(fault.allFailures());
-        lines.add("```");
+    private static void section(String title, List<String> findings, List<String> lines) {
+        if (!findings.isEmpty()) {
+            lines.addAll(List.of("", "## " + title, "", "```"));
+            lines.addAll(findings);
+            lines.add("```");
+        }
     }
 
     private static String chart(FaultResult fault) {

@@ -3,55 +3,68 @@ package io.tidemark.failover.run;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 
 /**
  * What became of all rounds of one fault.
  *
  * @param skipped why it was not run; empty when it was
  * @param rounds those that were run; a failed one is the last
+ * @param excused limits of the fault as a whole that were not kept, in a run that does not judge time
  * @param failures of the fault as a whole; those of rounds stand there
  */
-public record FaultResult(String id, String title, String skipped, List<RoundResult> rounds, List<String> failures) {
+public record FaultResult(
+        String id,
+        String title,
+        String skipped,
+        List<RoundResult> rounds,
+        List<String> excused,
+        List<String> failures) {
 
     public FaultResult {
         rounds = List.copyOf(rounds);
+        excused = List.copyOf(excused);
         failures = List.copyOf(failures);
     }
 
     /** A fault that this machine cannot bring about. */
     static FaultResult skipped(Fault fault, String why) {
-        return new FaultResult(fault.id(), fault.title(), why, List.of(), List.of());
+        return new FaultResult(fault.id(), fault.title(), why, List.of(), List.of(), List.of());
     }
 
     /** A fault that something else than a check has ended, after these rounds. */
     static FaultResult brokenOff(Fault fault, List<RoundResult> rounds, String why) {
-        return new FaultResult(fault.id(), fault.title(), "", rounds, List.of(why));
+        return new FaultResult(fault.id(), fault.title(), "", rounds, List.of(), List.of(why));
     }
 
     /** The result of these rounds, with the fault's limits on gaps and slowdown judged if asked for. */
     static FaultResult of(Fault fault, List<RoundResult> rounds, boolean judgesTime) {
-        FaultResult result = new FaultResult(fault.id(), fault.title(), "", rounds, List.of());
-        if (!judgesTime) {
-            return result;
-        }
-        List<String> failures = new ArrayList<>();
-        fault.gapLimit().ifPresent(limit -> {
-            judge("p50", result.gapMillis(0.5), limit.p50().toMillis(), failures);
-            judge("p99", result.gapMillis(0.99), limit.p99().toMillis(), failures);
-            judge("maximum", result.gapMillis(1), limit.max().toMillis(), failures);
-        });
-        if (result.slowdown() == 0 && Double.isFinite(fault.slowdownMax())) {
-            failures.add("the slowdown is not known: no commit was acknowledged before the injury, or none during it");
-        } else if (result.slowdown() > fault.slowdownMax()) {
-            failures.add(String.format(
-                    Locale.ROOT, "slowdown %.2f, expected at most %.2f", result.slowdown(), fault.slowdownMax()));
-        }
-        return new FaultResult(fault.id(), fault.title(), "", rounds, failures);
+        List<String> none = List.of();
+        List<String> unkept = new FaultResult(fault.id(), fault.title(), "", rounds, none, none).unkeptLimits(fault);
+        return judgesTime
+                ? new FaultResult(fault.id(), fault.title(), "", rounds, none, unkept)
+                : new FaultResult(fault.id(), fault.title(), "", rounds, unkept, none);
     }
 
-    private static void judge(String name, double millis, long limit, List<String> failures) {
+    private List<String> unkeptLimits(Fault fault) {
+        List<String> unkept = new ArrayList<>();
+        fault.gapLimit().ifPresent(limit -> {
+            judge("p50", gapMillis(0.5), limit.p50().toMillis(), unkept);
+            judge("p99", gapMillis(0.99), limit.p99().toMillis(), unkept);
+            judge("maximum", gapMillis(1), limit.max().toMillis(), unkept);
+        });
+        if (slowdown() == 0 && Double.isFinite(fault.slowdownMax())) {
+            unkept.add("the slowdown is not known: no commit was acknowledged before the injury, or none during it");
+        } else if (slowdown() > fault.slowdownMax()) {
+            unkept.add(String.format(
+                    Locale.ROOT, "slowdown %.2f, expected at most %.2f", slowdown(), fault.slowdownMax()));
+        }
+        return unkept;
+    }
+
+    private static void judge(String name, double millis, long limit, List<String> unkept) {
         if (millis > limit) {
-            failures.add(String.format(Locale.ROOT, "gap %s %.0f ms, expected at most %d ms", name, millis, limit));
+            unkept.add(String.format(Locale.ROOT, "gap %s %.0f ms, expected at most %d ms", name, millis, limit));
         }
     }
 
@@ -82,11 +95,20 @@ public record FaultResult(String id, String title, String skipped, List<RoundRes
 
     /** All that failed, rounds first. */
     public List<String> allFailures() {
+        return all(RoundResult::failures, failures);
+    }
+
+    /** All that did not hold and was not judged, rounds first. */
+    public List<String> allExcused() {
+        return all(RoundResult::excused, excused);
+    }
+
+    private List<String> all(Function<RoundResult, List<String>> ofRound, List<String> ofFault) {
         List<String> all = new ArrayList<>();
         for (RoundResult round : rounds) {
-            round.failures().forEach(failure -> all.add("round %d: %s".formatted(round.number(), failure)));
+            ofRound.apply(round).forEach(line -> all.add("round %d: %s".formatted(round.number(), line)));
         }
-        all.addAll(failures);
+        all.addAll(ofFault);
         return all;
     }
 }

@@ -176,6 +176,7 @@ public final class FaultRun {
                 millis(equal),
                 commits.counts(SLICE),
                 Stream.concat(round.proofs().stream(), round.remarks().stream()).toList(),
+                round.excused(),
                 failures);
     }
 

@@ -26,6 +26,7 @@ public final class Round {
 
     private final List<String> proofs = new ArrayList<>();
     private final List<String> remarks = new ArrayList<>();
+    private final List<String> excused = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private long injuredNanos = NOT_YET;
     private long healedNanos = NOT_YET;
@@ -108,6 +109,11 @@ public final class Round {
         remarks.add(remark);
     }
 
+    /** Tells what did not hold and fails nothing, since the machine may be busy. */
+    public void excuse(String unkept) {
+        excused.add(unkept);
+    }
+
     /** Says what must hold, beyond what the run checks itself, and what it is when it does not. */
     public void require(boolean holds, String otherwise) {
         if (!holds) {
@@ -135,7 +141,7 @@ public final class Round {
         if (plan.judgesTime()) {
             require(holds, otherwise);
         } else if (!holds) {
-            tell("not judged, since the machine may be busy: " + otherwise);
+            excuse(otherwise);
         }
     }
 
@@ -162,6 +168,10 @@ public final class Round {
 
     List<String> remarks() {
         return List.copyOf(remarks);
+    }
+
+    List<String> excused() {
+        return List.copyOf(excused);
     }
 
     List<String> failures() {

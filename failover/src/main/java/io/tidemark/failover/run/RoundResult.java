@@ -14,6 +14,7 @@ import java.util.List;
  * @param equalMillis how long the replicas took to be equal after the last operation
  * @param commits acknowledged in each tenth of a second
  * @param proofs that the injury took place
+ * @param excused what did not hold and was not judged, since the machine may have been busy
  * @param failures what did not hold; the round is good when there are none
  */
 public record RoundResult(
@@ -27,11 +28,13 @@ public record RoundResult(
         double equalMillis,
         List<Integer> commits,
         List<String> proofs,
+        List<String> excused,
         List<String> failures) {
 
     public RoundResult {
         commits = List.copyOf(commits);
         proofs = List.copyOf(proofs);
+        excused = List.copyOf(excused);
         failures = List.copyOf(failures);
     }
 

@@ -19,7 +19,7 @@ class ReportPageTest {
     private static final FaultResult KILL = fault("F2", "kill -9 of the leader", "");
     private static final FaultResult TORN = fault("F13", "a < b & \"power\"", "round 1 lost n1's offsets");
     private static final FaultResult SKIPPED =
-            new FaultResult("F5", "black hole", "needs root and iproute2", List.of(), List.of());
+            new FaultResult("F5", "black hole", "needs root and iproute2", List.of(), List.of(), List.of());
 
     @TempDir
     Path directory;
@@ -54,6 +54,15 @@ class ReportPageTest {
                         "![F2, kill -9 of the leader](F2.svg)")
                 .containsPattern("\\| F13 .* \\*\\*FAILED\\*\\* \\|")
                 .doesNotContain("F5.svg");
+    }
+
+    @Test
+    void aLimitThatWasNeitherKeptNorJudgedIsTold() throws Exception {
+        FaultResult late = new FaultResult("F2", "late", "", KILL.rounds(), List.of("gap p50 900 ms"), List.of());
+
+        assertThat(new ReportPage(results(late)).write(directory))
+                .content()
+                .contains("| valid; limits not kept, and not judged |", "## Not kept in F2", "gap p50 900 ms");
     }
 
     @Test
@@ -102,7 +111,8 @@ class ReportPageTest {
                 100,
                 Collections.nCopies(80, 50),
                 List.of("n1 died"),
+                List.of(),
                 failures);
-        return new FaultResult(id, title, "", List.of(round), List.of());
+        return new FaultResult(id, title, "", List.of(round), List.of(), List.of());
     }
 }

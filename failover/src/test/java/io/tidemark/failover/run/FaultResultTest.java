@@ -64,8 +64,11 @@ class FaultResultTest {
     }
 
     @Test
-    void gapsAreNotJudgedWhereTimeIsNot() {
-        assertThat(result(false, 9_000).isGood()).isTrue();
+    void gapsAreToldAndNotJudgedWhereTimeIsNot() {
+        FaultResult result = result(false, 150);
+
+        assertThat(result.isGood()).isTrue();
+        assertThat(result.allExcused()).containsExactly("gap p50 150 ms, expected at most 100 ms");
     }
 
     @Test
@@ -82,8 +85,8 @@ class FaultResultTest {
 
     @Test
     void oneBadRoundMakesAFaultBad() {
-        RoundResult bad =
-                new RoundResult(2, 7, 100, 10, 1, 1, 2, 3, List.of(), List.of("n1 died"), List.of("the tables differ"));
+        RoundResult bad = new RoundResult(
+                2, 7, 100, 10, 1, 1, 2, 3, List.of(), List.of("n1 died"), List.of(), List.of("the tables differ"));
         FaultResult result = FaultResult.of(new Promising(), List.of(round(1, 10), bad), true);
 
         assertThat(result.isGood()).isFalse();
@@ -110,13 +113,13 @@ class FaultResultTest {
 
     private static FaultResult slowedDown(double... factors) {
         List<RoundResult> rounds = DoubleStream.of(factors)
-                .mapToObj(factor ->
-                        new RoundResult(1, 7, 100, 10, factor, 1, 2, 3, List.of(), List.of("n1 died"), List.of()))
+                .mapToObj(factor -> new RoundResult(
+                        1, 7, 100, 10, factor, 1, 2, 3, List.of(), List.of("n1 died"), List.of(), List.of()))
                 .toList();
         return FaultResult.of(new Promising(), rounds, true);
     }
 
     private static RoundResult round(int number, double gap) {
-        return new RoundResult(number, 7, 100, gap, 1, 1, 2, 3, List.of(), List.of("n1 died"), List.of());
+        return new RoundResult(number, 7, 100, gap, 1, 1, 2, 3, List.of(), List.of("n1 died"), List.of(), List.of());
     }
 }

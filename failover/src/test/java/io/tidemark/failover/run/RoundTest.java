@@ -43,7 +43,7 @@ class RoundTest {
         round.requireAtMost(0, 1, "terms begun");
 
         assertThat(round.failures()).containsExactly("terms begun: 1, expected at most 0");
-        assertThat(round.remarks()).isEmpty();
+        assertThat(round.excused()).isEmpty();
     }
 
     @Test
@@ -55,10 +55,9 @@ class RoundTest {
         round.requireUnlessBusy(true, "nothing to tell");
 
         assertThat(round.failures()).isEmpty();
-        assertThat(round.remarks())
+        assertThat(round.excused())
                 .containsExactly(
-                        "not judged, since the machine may be busy: terms begun: 1, expected at most 0",
-                        "not judged, since the machine may be busy: an answer took 2000 ms, expected at most 1000 ms");
+                        "terms begun: 1, expected at most 0", "an answer took 2000 ms, expected at most 1000 ms");
     }
 
     @Test
