@@ -68,6 +68,11 @@ public final class SystemCallInjection implements Closeable {
         }
     }
 
+    /** Has each fsync of the node take so much longer; returns when that has begun. */
+    public static SystemCallInjection slowFsync(ClusterNode node, Duration delay) throws IOException {
+        return into(node, FSYNC, "delay_enter=" + delay.toMillis() + "ms", List.of());
+    }
+
     /**
      * Begins; returns when it has begun.
      *

@@ -26,7 +26,10 @@ final class Overload implements Fault {
             ResponseCode.OUTCOME_UNKNOWN);
 
     private static final Duration NORMAL_WITHIN = Duration.ofSeconds(10);
-    private static final int COMMITS_AFTER = 200;
+    private static final int COMMITS = 200;
+
+    /** How many times as long those may take afterwards, and count as served as before. */
+    private static final int SLOWER_MAX = 2;
 
     @Override
     public String id() {
@@ -42,6 +45,7 @@ final class Overload implements Fault {
     public void strike(Round round) throws Exception {
         List<ClusterNode> nodes = round.cluster().nodes();
         round.cluster().awaitAllFollow();
+        Duration usual = round.load().timeOfCommits(COMMITS);
         Bystanders bystanders = new Bystanders(round);
         round.injuring();
         Map<Integer, Long> answers;
@@ -54,16 +58,24 @@ final class Overload implements Fault {
             }
             answers = flood.answers();
         }
-        long ended = System.nanoTime();
         round.healed();
-        round.load().awaitAcknowledged(COMMITS_AFTER);
-        round.requireWithin(
-                NORMAL_WITHIN, Duration.ofNanos(System.nanoTime() - ended), "until others were served as before");
+        requireServedAsBefore(round, usual);
         bystanders.requireLeaderStayed();
         round.require(CODES.containsAll(answers.keySet()), "answers by code: %s".formatted(answers));
         round.require(answers.containsKey(ResponseCode.SUCCESS), "none was committed: %s".formatted(answers));
         if (answers.containsKey(ResponseCode.SYSTEM_BUSY)) {
             round.prove("batches answered with each code: %s, of which 2 is busy".formatted(answers));
         }
+    }
+
+    private static void requireServedAsBefore(Round round, Duration usual) {
+        long ended = System.nanoTime();
+        boolean slow;
+        Duration since;
+        do {
+            slow = round.load().timeOfCommits(COMMITS).compareTo(usual.multipliedBy(SLOWER_MAX)) > 0;
+            since = Duration.ofNanos(System.nanoTime() - ended);
+        } while (slow && since.compareTo(NORMAL_WITHIN) <= 0);
+        round.requireWithin(NORMAL_WITHIN, since, "until others were served as before");
     }
 }

@@ -6,7 +6,6 @@ import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Requirement;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 
 /**
@@ -44,11 +43,10 @@ final class SlowDisk implements Fault {
         boolean isLeader = round.random().nextBoolean();
         ClusterNode slow = isLeader ? leader : round.anyOf(round.cluster().others(leader));
         Duration delay = DELAYS.get(round.random().nextInt(DELAYS.size()));
-        Duration before = timeOfCommits(round);
+        Duration before = round.load().timeOfCommits(COMMITS);
         round.injuring();
-        try (SystemCallInjection injection = SystemCallInjection.into(
-                slow, SystemCallInjection.FSYNC, "delay_enter=" + delay.toMillis() + "ms", Collections.emptyList())) {
-            Duration beside = timeOfCommits(round);
+        try (SystemCallInjection injection = SystemCallInjection.slowFsync(slow, delay)) {
+            Duration beside = round.load().timeOfCommits(COMMITS);
             if (!isLeader) {
                 round.requireWithin(
                         before.multipliedBy(SLOWER_MAX), beside, COMMITS + " commits beside a slow follower");
@@ -63,11 +61,5 @@ final class SlowDisk implements Fault {
             }
         }
         round.healed();
-    }
-
-    private static Duration timeOfCommits(Round round) {
-        long began = System.nanoTime();
-        round.load().awaitAcknowledged(COMMITS);
-        return Duration.ofNanos(System.nanoTime() - began);
     }
 }

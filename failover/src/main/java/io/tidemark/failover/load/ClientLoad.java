@@ -118,6 +118,13 @@ public final class ClientLoad implements AutoCloseable {
         await(more + " more acknowledged commits", () -> observations.acknowledged() >= enough);
     }
 
+    /** As {@link #awaitAcknowledged}; how long it took. */
+    public Duration timeOfCommits(int more) {
+        long began = System.nanoTime();
+        awaitAcknowledged(more);
+        return Duration.ofNanos(System.nanoTime() - began);
+    }
+
     /** Waits until so many commits were acknowledged, and so many linearizable queries answered, since it began. */
     public void awaitSeen(long each) {
         await(
