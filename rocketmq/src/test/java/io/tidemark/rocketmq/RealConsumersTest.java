@@ -263,7 +263,7 @@ class RealConsumersTest {
 
         try (JavaProcess program = JavaProcess.start(directory.resolve("program"), arguments)) {
             awaitBilled(program, orders);
-            nodes.awaitLeader().kill();
+            nodes.killLeader();
             orders.addAll(send("orders", "after", 20));
             awaitBilled(program, orders);
             program.stop();

@@ -4,9 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.client.OutcomeUnknownException;
+import io.tidemark.client.RefusedException;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkClientBuilder;
+import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.UnavailableException;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -160,6 +164,32 @@ public final class LocalCluster implements AutoCloseable {
     public ClusterNode start() {
         nodes.stream().filter(node -> !node.isRunning()).forEach(ClusterNode::start);
         return awaitAllFollow();
+    }
+
+    /** Waits for a leader, ends it by SIGKILL, and returns it. */
+    public ClusterNode killLeader() {
+        ClusterNode leader = awaitLeader();
+        leader.kill();
+        return leader;
+    }
+
+    /** Has the node lead, however often another one comes to lead meanwhile or it does not take over in time. */
+    public void makeLeader(ClusterNode node) {
+        await(node + " leads")
+                .atMost(ClusterNode.PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .ignoreExceptionsMatching(failure -> failure instanceof UnavailableException
+                        || failure instanceof RefusedException
+                        || failure instanceof OutcomeUnknownException)
+                .until(() -> {
+                    ClusterNode leader = awaitAllFollow();
+                    if (leader != node) {
+                        try (TidemarkConnection connection = leader.connect()) {
+                            connection.transferLeadership(Optional.of(node.name()));
+                        }
+                    }
+                    return leader == node;
+                });
     }
 
     /** Ends all that run by SIGKILL, as much at once as can be. */

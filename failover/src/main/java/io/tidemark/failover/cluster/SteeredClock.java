@@ -41,7 +41,7 @@ public final class SteeredClock implements Closeable {
     /** Has the node run by this clock from its next start on; it is right until it is put. */
     public SteeredClock(ClusterNode node) {
         this.file = node.directory().resolve("clock");
-        put(Duration.ZERO);
+        jumpTo(Duration.ZERO);
         node.environment("LD_PRELOAD", library().orElseThrow().toString());
         node.environment("FAKETIME_TIMESTAMP_FILE", file.toAbsolutePath().toString());
         node.environment("FAKETIME_CACHE_DURATION", Long.toString(LOOKS_AFTER.toSeconds()));
@@ -70,7 +70,7 @@ public final class SteeredClock implements Closeable {
     }
 
     /** Puts it so far before or behind the true time. */
-    public void put(Duration ahead) {
+    public void jumpTo(Duration ahead) {
         try {
             Files.createDirectories(file.getParent());
             // In its place at once: half a number would be another time.

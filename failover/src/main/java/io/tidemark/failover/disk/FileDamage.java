@@ -15,19 +15,19 @@ import java.util.stream.IntStream;
 public enum FileDamage {
     MISSING {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             Files.delete(file);
         }
     },
     EMPTY {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             Files.write(file, new byte[0]);
         }
     },
     TRUNCATED {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             byte[] bytes = Files.readAllBytes(file);
             Files.write(file, Arrays.copyOf(bytes, random.nextInt(Math.max(1, bytes.length))));
         }
@@ -35,7 +35,7 @@ public enum FileDamage {
     /** The last 1 to 1024 bytes are gone. */
     TAIL_LOST {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             byte[] bytes = Files.readAllBytes(file);
             Files.write(file, Arrays.copyOf(bytes, Math.max(0, bytes.length - 1 - random.nextInt(1024))));
         }
@@ -43,7 +43,7 @@ public enum FileDamage {
     /** The first half is the file's, the rest is what a disk makes of blocks that were never written. */
     TORN {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             byte[] bytes = Files.readAllBytes(file);
             Arrays.fill(bytes, random.nextInt(Math.max(1, bytes.length)), bytes.length, (byte) 0);
             Files.write(file, bytes);
@@ -51,7 +51,7 @@ public enum FileDamage {
     },
     BLOCK_ZEROED {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             byte[] bytes = Files.readAllBytes(file);
             int from = random.nextInt(Math.max(1, bytes.length)) / BLOCK_BYTES * BLOCK_BYTES;
             Arrays.fill(bytes, from, Math.min(bytes.length, from + BLOCK_BYTES), (byte) 0);
@@ -60,7 +60,7 @@ public enum FileDamage {
     },
     GARBAGE {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             byte[] bytes = new byte[1 + random.nextInt(4 * BLOCK_BYTES)];
             random.nextBytes(bytes);
             Files.write(file, bytes);
@@ -68,7 +68,7 @@ public enum FileDamage {
     },
     BIT_FLIPPED {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             byte[] bytes = Files.readAllBytes(file);
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
             Files.write(file, bytes);
@@ -77,7 +77,7 @@ public enum FileDamage {
     /** Of a file of text. */
     ONE_DIGIT_CHANGED {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             byte[] bytes = Files.readAllBytes(file);
             String text = new String(bytes, ISO_8859_1);
             List<Integer> digits = IntStream.range(0, text.length())
@@ -92,7 +92,7 @@ public enum FileDamage {
     /** Nobody may read it; who is root may all the same. */
     FORBIDDEN {
         @Override
-        public void inflict(Path file, Random random) throws IOException {
+        public void corrupt(Path file, Random random) throws IOException {
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
         }
     };
@@ -100,5 +100,5 @@ public enum FileDamage {
     private static final int BLOCK_BYTES = 4096;
 
     /** Does it to a file that is there and not empty. */
-    public abstract void inflict(Path file, Random random) throws IOException;
+    public abstract void corrupt(Path file, Random random) throws IOException;
 }

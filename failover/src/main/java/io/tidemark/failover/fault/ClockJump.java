@@ -81,7 +81,7 @@ final class ClockJump implements Fault {
         round.injuring();
         try {
             for (Duration ahead : jump.ahead()) {
-                clock.put(ahead);
+                clock.jumpTo(ahead);
                 round.goOn(SteeredClock.NOTICED_WITHIN.plusMillis(100));
             }
             Duration ahead = jump.ahead().get(jump.ahead().size() - 1);
@@ -94,7 +94,7 @@ final class ClockJump implements Fault {
                     .formatted(node, ofLeader ? "the leader" : "a follower", jump, told.toSeconds()));
             round.load().awaitAcknowledged(1);
         } finally {
-            clock.put(Duration.ZERO);
+            clock.jumpTo(Duration.ZERO);
         }
         round.goOn(SteeredClock.NOTICED_WITHIN);
         round.cluster().awaitAllFollow();

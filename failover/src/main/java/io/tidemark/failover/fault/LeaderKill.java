@@ -26,9 +26,8 @@ final class LeaderKill implements Fault {
 
     @Override
     public void strike(Round round) throws Exception {
-        ClusterNode leader = round.cluster().awaitLeader();
         round.injuring();
-        leader.kill();
+        ClusterNode leader = round.cluster().killLeader();
         round.prove("%s died, and %s came to lead".formatted(leader, round.goOnWithout(leader)));
         leader.start();
         round.cluster().awaitFollows(leader);

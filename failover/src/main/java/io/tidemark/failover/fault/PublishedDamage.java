@@ -89,7 +89,7 @@ final class PublishedDamage implements Fault {
         int kind = round.random().nextInt(DAMAGES.size() + STRANGERS.size());
         String what;
         if (kind < DAMAGES.size()) {
-            DAMAGES.get(kind).inflict(file, round.random());
+            DAMAGES.get(kind).corrupt(file, round.random());
             what = DAMAGES.get(kind).name();
         } else {
             what = STRANGERS.get(kind - DAMAGES.size());

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * F16: a follower that was stopped or killed finds one file of its log, its vote or its snapshot damaged. It says so and
  * refuses to start, of which clients of the others see nothing, and it is replaced; or the damage is none, or is mended
- * from the leader. Never is there a hole.
+ * from the leader, and it is made to lead. Never is there a hole.
  */
 final class StorageDamage implements Fault {
 
@@ -90,6 +90,8 @@ final class StorageDamage implements Fault {
             requireNamed(round, node, file, damage);
             elections.requireNoErrors(0, node);
             new RefusingVoter(round, node).bringBack();
+        } else {
+            round.cluster().makeLeader(node); // if it has a hole, clients read it
         }
         round.prove("%s %s, %s: %s, then %s"
                 .formatted(
@@ -97,7 +99,7 @@ final class StorageDamage implements Fault {
                         inOrder ? "stopped" : "killed",
                         node.data().relativize(file),
                         damage,
-                        refused ? "refused and replaced" : "back"));
+                        refused ? "refused and replaced" : "back, and made the leader"));
     }
 
     /** One of the parts, each as likely as another, and one of its files. */
@@ -125,10 +127,10 @@ final class StorageDamage implements Fault {
     private static String damage(Round round, Path file) throws IOException {
         byte[] before = Files.readAllBytes(file);
         FileDamage damage = DAMAGES.get(round.random().nextInt(DAMAGES.size()));
-        damage.inflict(file, round.random());
+        damage.corrupt(file, round.random());
         if (Files.exists(file) && Arrays.equals(before, Files.readAllBytes(file))) {
             damage = FileDamage.BIT_FLIPPED; // zeros were there already
-            damage.inflict(file, round.random());
+            damage.corrupt(file, round.random());
         }
         return damage.name();
     }

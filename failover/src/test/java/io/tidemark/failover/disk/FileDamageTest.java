@@ -31,7 +31,7 @@ class FileDamageTest {
             Path file = Files.write(directory.resolve(damage + "-" + seed), CONTENT);
             Set<PosixFilePermission> before = Files.getPosixFilePermissions(file);
 
-            damage.inflict(file, new Random(seed));
+            damage.corrupt(file, new Random(seed));
 
             assertThat(!Files.exists(file)
                             || !Files.getPosixFilePermissions(file).equals(before)
@@ -46,7 +46,7 @@ class FileDamageTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             Path file = Files.write(directory.resolve("digit-" + seed), CONTENT);
 
-            FileDamage.ONE_DIGIT_CHANGED.inflict(file, new Random(seed));
+            FileDamage.ONE_DIGIT_CHANGED.corrupt(file, new Random(seed));
 
             byte[] changed = Files.readAllBytes(file);
             int at = Arrays.mismatch(CONTENT, changed);

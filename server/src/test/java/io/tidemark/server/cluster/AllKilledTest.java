@@ -62,7 +62,7 @@ class AllKilledTest {
                 awaitSnapshot(node);
                 cluster.killAll();
                 for (Path file : List.of(node.consumerOffsets(), node.consumerOffsetsBackup())) {
-                    damage.inflict(file, random);
+                    damage.corrupt(file, random);
                 }
                 cluster.start();
             }
@@ -80,7 +80,7 @@ class AllKilledTest {
                 awaitSnapshot(node);
                 cluster.killAll();
                 Path snapshot = node.raftSnapshot();
-                damage.inflict(snapshot, random);
+                damage.corrupt(snapshot, random);
                 Optional<String> damaged = content(snapshot);
 
                 cluster.nodes().forEach(ClusterNode::start);

@@ -1,11 +1,7 @@
 package io.tidemark.server.cluster;
 
-import static org.awaitility.Awaitility.await;
-
-import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;
@@ -18,12 +14,10 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.rocksdb.RocksDB;
 import org.rocksdb.util.Environment;
 
@@ -112,7 +106,7 @@ final class StartArchive {
         cluster.form();
         ClusterNode other = cluster.others(writesItDown).get(0);
         for (ClusterNode leader : List.of(writesItDown, other, writesItDown, other)) {
-            lead(cluster, leader);
+            cluster.makeLeader(leader);
             serve(cluster);
         }
         other.kill();
@@ -121,31 +115,13 @@ final class StartArchive {
         cluster.awaitAllFollow();
         serve(cluster);
         if (next != writesItDown) {
-            lead(cluster, writesItDown);
+            cluster.makeLeader(writesItDown);
         }
         int code = writesItDown.stop();
         if (code != 0) {
             throw new IllegalStateException(writesItDown + " ended with code " + code + "; " + cluster.report());
         }
         return writesItDown.directory().resolve(ARCHIVE);
-    }
-
-    /** Has the node lead, however often another one comes to lead meanwhile or it does not take over in time. */
-    private static void lead(LocalCluster cluster, ClusterNode node) {
-        await(node + " leads")
-                .atMost(ClusterNode.PATIENCE)
-                .pollDelay(Duration.ZERO)
-                .ignoreExceptionsMatching(
-                        failure -> failure instanceof UnavailableException || failure instanceof RefusedException)
-                .until(() -> {
-                    ClusterNode leader = cluster.awaitAllFollow();
-                    if (leader != node) {
-                        try (TidemarkConnection connection = leader.connect()) {
-                            connection.transferLeadership(Optional.of(node.name()));
-                        }
-                    }
-                    return leader == node;
-                });
     }
 
     /** Commits and reads, one and several at once, through every node. */
