@@ -41,13 +41,14 @@ public final class CommitSeries {
     /**
      * The longest time in which no commit was acknowledged to any client, from the last one before to the first one
      * after, among those that end after {@code fromNanos}. What lies behind {@code toNanos} does not count: when clients
-     * end, the slowest of them is waited for.
+     * end, the slowest of them is waited for. A gap that no commit ends lasts until then.
      */
     public Duration longestGap(long fromNanos, long toNanos) {
         long longest = 0;
-        for (int i = 1; i < acknowledged.length; i++) {
-            if (acknowledged[i] > fromNanos) {
-                longest = Math.max(longest, Math.min(acknowledged[i], toNanos) - acknowledged[i - 1]);
+        for (int i = 0; i < acknowledged.length; i++) {
+            long next = i + 1 < acknowledged.length ? acknowledged[i + 1] : toNanos;
+            if (next > fromNanos) {
+                longest = Math.max(longest, Math.min(next, toNanos) - acknowledged[i]);
             }
         }
         return Duration.ofNanos(longest);

@@ -113,6 +113,7 @@ public final class FaultRun {
             } catch (InterruptedException e) {
                 throw e;
             } catch (Exception | AssertionError e) {
+                round.loadEnds();
                 failures.add(text(e));
             }
             if (!round.wasInjured() || round.proofs().isEmpty()) {

@@ -191,9 +191,9 @@ public final class Round {
         return gapsFromNanos == NOT_YET ? injuredNanos : gapsFromNanos;
     }
 
-    /** To be called when the clients are about to be ended. */
+    /** To be called when the clients are about to be ended; the first time counts. */
     void loadEnds() {
-        loadEndedNanos = observations.elapsedNanos();
+        loadEndedNanos = Math.min(loadEndedNanos, observations.elapsedNanos());
     }
 
     /** When they were; infinitely late when they were not. */

@@ -15,27 +15,30 @@ import org.junit.jupiter.api.Test;
 
 class CommitSeriesTest {
 
-    private static final long NEVER = Long.MAX_VALUE;
-
     @Test
     void aGapIsTheLongestTimeBetweenTwoCommits() {
-        assertThat(CommitSeries.of(10, 20, 70, 80).longestGap(0, NEVER)).isEqualTo(Duration.ofNanos(50));
+        assertThat(CommitSeries.of(10, 20, 70, 80).longestGap(0, 80)).isEqualTo(Duration.ofNanos(50));
     }
 
     @Test
     void aGapThatEndedBeforeTheInjuryDoesNotCount() {
-        assertThat(CommitSeries.of(10, 60, 80, 90).longestGap(65, NEVER)).isEqualTo(Duration.ofNanos(20));
+        assertThat(CommitSeries.of(10, 60, 80, 90).longestGap(65, 90)).isEqualTo(Duration.ofNanos(20));
     }
 
     @Test
     void aGapCountsFromTheLastCommitBeforeTheInjury() {
-        assertThat(CommitSeries.of(10, 60).longestGap(30, NEVER)).isEqualTo(Duration.ofNanos(50));
+        assertThat(CommitSeries.of(10, 60).longestGap(30, 60)).isEqualTo(Duration.ofNanos(50));
     }
 
     @Test
     void aGapCountsNoLongerThanThereWereClients() {
         assertThat(CommitSeries.of(10, 20, 500).longestGap(0, 50)).isEqualTo(Duration.ofNanos(30));
         assertThat(CommitSeries.of(10, 20, 500, 900).longestGap(0, 50)).isEqualTo(Duration.ofNanos(30));
+    }
+
+    @Test
+    void aGapThatNoCommitEndsLastsAsLongAsTheClients() {
+        assertThat(CommitSeries.of(10, 20).longestGap(25, 500)).isEqualTo(Duration.ofNanos(480));
     }
 
     @Test
@@ -47,7 +50,7 @@ class CommitSeriesTest {
                 operation(3, OperationKind.QUERY, Outcome.OK, 40),
                 operation(4, OperationKind.COMMIT, Outcome.OK, 50)));
 
-        assertThat(CommitSeries.of(history).longestGap(0, NEVER)).isEqualTo(Duration.ofNanos(40));
+        assertThat(CommitSeries.of(history).longestGap(0, 50)).isEqualTo(Duration.ofNanos(40));
         assertThat(CommitSeries.of(history).counts(Duration.ofNanos(20))).containsExactly(1, 0, 1);
     }
 
