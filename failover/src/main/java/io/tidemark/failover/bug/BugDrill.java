@@ -47,6 +47,10 @@ public final class BugDrill {
             return new BugVerdict(bug, BugVerdict.Kind.SKIPPED, 0, result.skipped());
         }
         int rounds = result.rounds().size();
+        if (rounds == 0) {
+            return new BugVerdict(
+                    bug, BugVerdict.Kind.NOT_THERE, 0, result.allFailures().get(0));
+        }
         if (!broken[0].isEmpty() || !tookEffect[0]) {
             String why = broken[0].isEmpty() ? "it had no effect in any node" : "a rule does not fit: " + broken[0];
             return new BugVerdict(bug, BugVerdict.Kind.NOT_THERE, rounds, why);

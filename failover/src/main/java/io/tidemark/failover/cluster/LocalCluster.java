@@ -267,17 +267,26 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Waits until this node answers and knows the leader; no longer than it runs. */
     public void awaitFollows(ClusterNode node) {
-        await(node + " knows the leader")
+        awaitFollow(List.of(node));
+    }
+
+    /** As {@link #awaitFollows}, no longer than all of them run: one that has ended may be why the others have no leader. */
+    public void awaitFollow(List<ClusterNode> awaited) {
+        await("each of " + awaited + " knows the leader")
                 .atMost(ClusterNode.PATIENCE)
                 .pollInterval(POLL)
-                .failFast(() -> {
-                    if (!node.isRunning()) {
-                        throw new IllegalStateException(node + " has ended with code " + node.awaitExit());
-                    }
-                })
-                .until(() -> node.status()
-                        .filter(status -> !status.leader().isEmpty())
-                        .isPresent());
+                .failFast(() -> awaited.forEach(LocalCluster::requireRuns))
+                .until(() -> awaited.stream().allMatch(LocalCluster::knowsLeader));
+    }
+
+    private static void requireRuns(ClusterNode node) {
+        if (!node.isRunning()) {
+            throw new IllegalStateException(node + " has ended with code " + node.awaitExit());
+        }
+    }
+
+    private static boolean knowsLeader(ClusterNode node) {
+        return node.status().filter(status -> !status.leader().isEmpty()).isPresent();
     }
 
     /** Waits until every node that runs counts this one among the voters. */
