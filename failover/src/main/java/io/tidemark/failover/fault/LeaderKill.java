@@ -26,8 +26,9 @@ final class LeaderKill implements Fault {
 
     @Override
     public void strike(Round round) throws Exception {
+        ClusterNode leader = round.cluster().awaitLeader();
         round.injuring();
-        ClusterNode leader = round.cluster().killLeader();
+        leader.kill();
         round.prove("%s died, and %s came to lead".formatted(leader, round.goOnWithout(leader)));
         leader.start();
         round.cluster().awaitFollows(leader);

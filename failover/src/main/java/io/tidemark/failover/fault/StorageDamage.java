@@ -74,6 +74,7 @@ final class StorageDamage implements Fault {
         ClusterNode node = round.anyOf(round.cluster().others(leader));
         await(node + " has a snapshot").atMost(ClusterNode.PATIENCE).until(() -> Files.exists(node.consumerOffsets()));
         boolean inOrder = round.random().nextBoolean();
+        LastWords.begin(round).end(); // the end of its log holds what nobody commits over
         ElectionWatch elections = ElectionWatch.begin(round);
         round.injuring();
         if (inOrder) {
