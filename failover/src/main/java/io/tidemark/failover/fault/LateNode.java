@@ -67,6 +67,7 @@ final class LateNode {
                 .until(() ->
                         node.raftSnapshots() == 1 && node.raftSnapshotOrigin().equals(node.name()));
 
+        round.cluster().awaitAllFollow(); // a sender that died is back, or the restart would leave no majority
         node.kill();
         node.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
         node.start();

@@ -10,7 +10,9 @@ import io.tidemark.failover.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -62,6 +64,8 @@ final class SnapshotStorm implements Fault {
     }
 
     private static void killWhileTakenOver(Round round, ClusterNode late, Victim victim) {
+        // It may have died while it wrote a snapshot of its own, a part of which lies in the same place.
+        FileTime started = FileTime.from(Instant.now());
         ClusterNode leader = round.cluster().awaitLeader();
         Path part =
                 late.data().resolve("raft").resolve("snapshot").resolve("temp").resolve("consumerOffset.json");
@@ -70,7 +74,9 @@ final class SnapshotStorm implements Fault {
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .ignoreExceptionsInstanceOf(IOException.class) // it may be renamed at any moment
-                .until(() -> Files.exists(part) && Files.size(part) > 0);
+                .until(() -> Files.exists(part)
+                        && Files.getLastModifiedTime(part).compareTo(started) > 0
+                        && Files.size(part) > 0);
         ClusterNode killed = victim == Victim.RECEIVER ? late : leader;
         killed.sendKill();
         killed.awaitExit();
