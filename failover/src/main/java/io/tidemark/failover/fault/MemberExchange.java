@@ -34,9 +34,14 @@ final class MemberExchange implements Fault {
     private static final int COMMITS_BETWEEN = 50;
 
     private final Mishap mishap;
+    private final VariantDeck<Marred> variants;
 
     MemberExchange(Mishap mishap) {
         this.mishap = mishap;
+        this.variants = VariantDeck.hardestFirst(
+                mishap == Mishap.LEADER_DIES
+                        ? List.of(Marred.PROMOTE, Marred.REMOVE, Marred.ADD, Marred.NONE)
+                        : List.of(Marred.PROMOTE, Marred.REMOVE, Marred.ADD));
     }
 
     /** What befalls a node during a change. */
@@ -77,10 +82,7 @@ final class MemberExchange implements Fault {
         ClusterNode leader = cluster.awaitAllFollow();
         boolean ofLeader = round.random().nextBoolean();
         ClusterNode old = ofLeader ? leader : round.anyOf(cluster.others(leader));
-        Marred marred = round.anyOf(
-                mishap == Mishap.LEADER_DIES
-                        ? List.of(Marred.values())
-                        : List.of(Marred.ADD, Marred.PROMOTE, Marred.REMOVE));
+        Marred marred = variants.deal(round.random());
         ClusterNode fresh = cluster.newcomer(round.anyOf(cluster.others(old)), old);
         // The two that share a host would be cut off together, and leave no majority.
         ClusterNode alone = round.anyOf(cluster.others(old, fresh));
