@@ -86,10 +86,6 @@ final class MembershipChanges {
 
     /** Makes a learner a voter, once it has caught up. */
     AdminAnswer promote(String nodeId) throws InterruptedException {
-        if (members.peer(nodeId).isEmpty()) {
-            // Also one that a leader which died left outside, before this node had heard its name.
-            return AdminAnswer.refused(members.unknown(nodeId) + "; if it is no member, add it first");
-        }
         return step(nodeId, (name, peer) -> advance(name, peer, this::awaitAnswer));
     }
 
@@ -212,7 +208,8 @@ final class MembershipChanges {
     private AdminAnswer step(String nodeId, Step step) throws InterruptedException {
         Optional<PeerId> known = members.peer(nodeId);
         if (known.isEmpty()) {
-            return AdminAnswer.refused(members.unknown(nodeId));
+            // Also one that a leader which died left outside, before this node had heard its name.
+            return AdminAnswer.refused(members.unknown(nodeId) + "; if it is to be a member, add it first");
         }
         if (isUnderWay()) {
             return UNDER_WAY;

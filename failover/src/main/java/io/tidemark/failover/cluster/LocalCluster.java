@@ -267,11 +267,11 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Waits until this node answers and knows the leader; no longer than it runs. */
     public void awaitFollows(ClusterNode node) {
-        awaitFollow(List.of(node));
+        awaitFollows(List.of(node));
     }
 
-    /** As {@link #awaitFollows}, no longer than all of them run: one that has ended may be why the others have no leader. */
-    public void awaitFollow(List<ClusterNode> awaited) {
+    /** As {@link #awaitFollows(ClusterNode)}, no longer than all of them run: one that has ended may be why the others have no leader. */
+    public void awaitFollows(List<ClusterNode> awaited) {
         await("each of " + awaited + " knows the leader")
                 .atMost(ClusterNode.PATIENCE)
                 .pollInterval(POLL)

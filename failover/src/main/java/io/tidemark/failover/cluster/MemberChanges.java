@@ -43,10 +43,10 @@ public final class MemberChanges {
         carryOut("add " + node, leader -> leader.addMember(node.name(), ServerAddress.parse(node.raftAddress())));
     }
 
-    /** Makes a learner a voter, as soon as it has caught up; adds it again when the leader says so. */
+    /** Makes a learner a voter, as soon as it has caught up; adds it again for a leader that never heard its name. */
     public void promote(ClusterNode node) {
         carryOut("promote " + node, leader -> leader.promoteMember(node.name()), remark -> {
-            if (remark.contains("add it first")) {
+            if (remark.contains("is not known, expected")) {
                 add(node);
             }
         });

@@ -88,7 +88,7 @@ final class FsyncError implements Fault {
         } finally {
             left.forEach(failing -> failing.injection.close());
         }
-        chosen.forEach(round.cluster()::awaitFollows);
+        round.cluster().awaitFollows(chosen);
     }
 
     /** A node that runs, and its fsyncs that fail. */

@@ -86,7 +86,7 @@ final class PowerCut implements Fault {
                 .formatted(cut, leader, forgot));
         round.require(forgot == cut.size(), "only " + forgot + " disks forgot what was not fsynced");
         cut.forEach(ClusterNode::start);
-        round.cluster().awaitFollow(cut);
+        round.cluster().awaitFollows(cut);
     }
 
     private LossyDisks inserted() {

@@ -13,7 +13,6 @@ import io.tidemark.failover.cluster.MemberChanges;
 import io.tidemark.failover.wire.CertificateAuthority;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -90,12 +89,7 @@ class RaftTlsTest {
         commit(cluster.awaitAllFollow(), 1);
         staying.awaitOutput("is refused: its certificate, of CN=n1, is for no member");
 
-        ClusterNode leader = cluster.awaitAllFollow();
-        if (!leader.equals(fresh)) {
-            try (TidemarkConnection connection = leader.connect()) {
-                var unused = Patience.untilAnswered(() -> connection.transferLeadership(Optional.of(fresh.name())));
-            }
-        }
+        cluster.makeLeader(fresh);
         away.start();
         cluster.awaitAllFollow();
         commit(away, 2);
