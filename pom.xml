@@ -58,6 +58,8 @@
         <archunit.version>1.5.0</archunit.version>
         <jazzer.version>0.30.0</jazzer.version>
         <rocketmq.version>5.5.0</rocketmq.version>
+        <!-- The 4.x release that tests run in a class loader or process of its own. -->
+        <rocketmq4.version>4.9.7</rocketmq4.version>
         <!-- Peers that scripts/peers measures; no part of the build. -->
         <rheakv.version>1.3.15.bugfix</rheakv.version>
         <kafka.version>4.3.1</kafka.version>
