@@ -72,6 +72,12 @@
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
+        <!-- The release that scripts/test upgrades a cluster from. -->
+        <previous-release.commit>31196eac7ddeee2844804f61f2ee07d73f679031</previous-release.commit>
+
+        <!-- Test JVMs per module. Modules whose tests start nodes or brokers use one. -->
+        <forkCount>2</forkCount>
+
         <!-- Nodes start without it as well, but slower; it is made by classes of the tests. -->
         <start-archive.skip>${maven.test.skip}</start-archive.skip>
         <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>

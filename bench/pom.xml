@@ -13,6 +13,10 @@
     <name>Tidemark bench</name>
     <description>How fast it is: JMH benchmarks and a load generator.</description>
 
+    <properties>
+        <forkCount>1</forkCount>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.tidemark</groupId>

@@ -14,6 +14,10 @@
     <name>Tidemark dist</name>
     <description>What an operator installs: target/tidemark-VERSION.tar.gz of the whole tree. scripts/package makes it.</description>
 
+    <properties>
+        <forkCount>1</forkCount>
+    </properties>
+
     <dependencies>
         <!-- The package keeps what the command line needs (compile) apart from what only a node needs (provided). What both
              need has the wider scope, compile. -->

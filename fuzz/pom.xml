@@ -14,6 +14,7 @@
     <description>Fuzz tests of everything that reads bytes from outside.</description>
 
     <properties>
+        <forkCount>1</forkCount>
         <!-- 1: each test makes new inputs; 0: it runs those that are kept, and ends alike each time. -->
         <fuzz>0</fuzz>
         <!-- How long each test fuzzes, and after how many inputs it ends before that; 0: as many as there is time for. -->
@@ -65,9 +66,6 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- A JVM fuzzes one test and no more. -->
-                    <forkCount>2</forkCount>
-                    <reuseForks>false</reuseForks>
                     <!-- Where Jazzer keeps inputs that reached something new, and those that failed. -->
                     <workingDirectory>${project.build.directory}</workingDirectory>
                     <systemPropertyVariables>
@@ -86,4 +84,21 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- Jazzer fuzzes one test per JVM, while one JVM can replay the seeds of all tests. -->
+        <profile>
+            <id>fuzzing</id>
+            <activation>
+                <property>
+                    <name>fuzz</name>
+                    <value>1</value>
+                </property>
+            </activation>
+            <properties>
+                <forkCount>2</forkCount>
+                <reuseForks>false</reuseForks>
+            </properties>
+        </profile>
+    </profiles>
 </project>

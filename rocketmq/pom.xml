@@ -13,6 +13,10 @@
     <name>Tidemark for RocketMQ</name>
     <description>An offset store for RocketMQ's own consumers.</description>
 
+    <properties>
+        <forkCount>1</forkCount>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.tidemark</groupId>

@@ -13,6 +13,11 @@
     <name>Tidemark server</name>
     <description>The process: settings, remoting listener, handlers, wiring.</description>
 
+    <properties>
+        <!-- scripts/test raises it when it leaves out the tests tagged "slow". -->
+        <server.forkCount>1</server.forkCount>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.tidemark</groupId>
@@ -222,7 +227,9 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
+                    <forkCount>${server.forkCount}</forkCount>
                     <systemPropertyVariables>
+                        <tidemark.test.fork>fork-${surefire.forkNumber}</tidemark.test.fork>
                         <!-- Where RocketMQ's tools put their logs; nothing else of the tests has a home. -->
                         <user.home>${project.build.directory}/home</user.home>
                     </systemPropertyVariables>

@@ -24,11 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The load generator against three real processes. */
+@Tag("slow")
 class LoadCommandTest {
 
     /** What every load of these tests has: little of everything. */

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkList;
@@ -37,6 +38,7 @@ class BenchmarksTest {
     }
 
     @Test
+    @Tag("slow")
     void everyBenchmarkOfClustersGivesAFigure() throws RunnerException {
         assertEachRuns(small().include(OF_CLUSTERS)
                 .param("positions", "1000")

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +32,7 @@ class PeersCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void eachContestantDoesTheWorkThatItTakes() throws IOException {
         assertThat(execute(
                         "--only",

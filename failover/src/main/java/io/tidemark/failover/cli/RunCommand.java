@@ -130,6 +130,7 @@ final class RunCommand implements Callable<Integer> {
         results = run(faults, plan, launcher, results);
         Path page = new ReportPage(results).write(directory.path());
         out.printf("failover: %s, report in %s%n", results.isGood() ? "nothing failed" : "FAILED", page);
+        out.printf("failover: %s%n", results.totals());
         return results.isGood() ? 0 : 1;
     }
 

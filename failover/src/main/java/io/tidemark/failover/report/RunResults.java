@@ -66,6 +66,13 @@ public record RunResults(
         return faults.stream().allMatch(FaultResult::isGood);
     }
 
+    /** Counts the faults, as "N passed, N failed, N skipped". {@code scripts/test} parses this text. */
+    public String totals() {
+        long skipped = faults.stream().filter(FaultResult::isSkipped).count();
+        long failed = faults.stream().filter(fault -> !fault.isGood()).count();
+        return (faults.size() - failed - skipped) + " passed, " + failed + " failed, " + skipped + " skipped";
+    }
+
     /** Writes the file into this directory; one that is there is replaced as a whole. */
     public void write(Path directory) throws IOException {
         Path temporary = directory.resolve(FILE + ".tmp");

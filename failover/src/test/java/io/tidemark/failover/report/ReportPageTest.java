@@ -34,6 +34,11 @@ class ReportPageTest {
     }
 
     @Test
+    void totalsCountEachFaultOnce() {
+        assertThat(results(KILL, KILL, TORN, SKIPPED).totals()).isEqualTo("2 passed, 1 failed, 1 skipped");
+    }
+
+    @Test
     void resultsOfSomethingElseAreRefused() throws Exception {
         Files.writeString(directory.resolve("results.json"), "[]");
 

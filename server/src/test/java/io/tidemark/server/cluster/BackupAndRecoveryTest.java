@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster is backed up while it serves and while it loses its leader; then it loses its majority, and then
  * everything. All by the commands that docs/operations.md names.
  */
+@Tag("slow")
 class BackupAndRecoveryTest {
 
     /** As {@code scripts/server} documents it. */

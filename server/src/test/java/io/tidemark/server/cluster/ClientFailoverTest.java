@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Many threads commit through two clients, one of which sends again what has an unknown outcome, while the leader is
  * killed or hands over again and again. For longer: {@code -Dtidemark.test.minutes=5}.
  */
+@Tag("slow")
 class ClientFailoverTest {
 
     private static final String MINUTES = "tidemark.test.minutes";

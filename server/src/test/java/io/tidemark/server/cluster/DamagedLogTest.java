@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The log of a stopped follower is damaged: it says so and does not start, of which a client of the others sees nothing,
  * and its operator replaces it. The places of the damage are random; {@code -Dtidemark.test.seed=N} repeats them.
  */
+@Tag("slow")
 class DamagedLogTest {
 
     /** As {@code scripts/server} documents it. */

@@ -22,12 +22,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disks of the logs are full: nothing is proposed, or a node ends and comes back when there is space. */
+@Tag("slow")
 class FullLogDiskTest {
 
     private static final int DISK_MEGABYTES = 48;

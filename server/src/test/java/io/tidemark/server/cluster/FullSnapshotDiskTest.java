@@ -18,12 +18,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of one node's snapshots is full for several cycles, and its log is elsewhere: the node does all but save. */
+@Tag("slow")
 class FullSnapshotDiskTest {
 
     /** What a node says when it found in advance that a snapshot does not fit, and when it found out while writing. */

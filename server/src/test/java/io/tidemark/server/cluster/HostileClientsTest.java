@@ -20,12 +20,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients that send what is no frame, or hardly anything, or nothing, to every node of a cluster that serves another. */
+@Tag("slow")
 class HostileClientsTest {
 
     private static final int TRICKLES = 20;

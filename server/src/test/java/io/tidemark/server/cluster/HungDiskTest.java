@@ -18,12 +18,14 @@ import io.tidemark.failover.run.Requirement;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader's log hangs, where it is harder than in F10b: beside a follower's, and with more writes than may wait. */
+@Tag("slow")
 class HungDiskTest {
 
     private static final Position POSITION = new Position(PositionKey.of("", "orders", "billing", 0), 1);

@@ -23,12 +23,14 @@ import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node that the others cannot hear, and that cannot hear them, while its clients reach it as before. */
+@Tag("slow")
 class IsolatedNodeTest {
 
     /** Within which a node answers, whatever it can or cannot do. */

@@ -13,12 +13,14 @@ import io.tidemark.failover.load.RoamingConnection;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader is killed just when it has acknowledged a commit. */
+@Tag("slow")
 class LeaderKillTest {
 
     private static final int ROUNDS = 20;

@@ -9,12 +9,14 @@ import io.tidemark.core.protocol.Consistency;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The fixture itself, and the shortest life of a cluster. */
+@Tag("slow")
 class LocalClusterTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -18,12 +18,14 @@ import io.tidemark.failover.cluster.MemberChanges;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members come and go at run time, one at a time and under load, until none of those that founded the cluster is left. */
+@Tag("slow")
 class MembershipTest {
 
     private static final int COMMITS_BETWEEN = 100;

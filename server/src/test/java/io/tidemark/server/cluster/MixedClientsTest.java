@@ -30,12 +30,14 @@ import java.util.stream.IntStream;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.SerializeType;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** RocketMQ's clients in both header modes and our own with its batches, all at once on every node's port. */
+@Tag("slow")
 class MixedClientsTest {
 
     private static final int COMMITS = 100;

@@ -24,12 +24,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster as those see it who watch over it: by HTTP, and with a real Prometheus and a browser where there are both. */
+@Tag("slow")
 class MonitoredClusterTest {
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -18,16 +18,22 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 
 /**
- * The JVMs of the tests' nodes. They start from a {@link StartArchive}, which wants a class path of jars alone, so classes
- * that lie in directories are put into one. All are made once in each run of the tests, of what was compiled for it.
+ * Launches the JVMs of the tests' nodes. A test JVM that creates many clusters starts their nodes from a {@link
+ * StartArchive}. An archive needs a class path of jars only, so class directories are packed into jars first.
  */
 final class NodeJvm implements ServerLauncher {
 
-    private static final Path DIRECTORY = Path.of("target", "node-jvm").toAbsolutePath();
+    private static final Path DIRECTORY = Path.of(
+                    "target", "node-jvm", System.getProperty("tidemark.test.fork", "fork-1"))
+            .toAbsolutePath();
     private static final Path ARCHIVE = DIRECTORY.resolve("start-archive");
     private static final String TEST_CLASSES = "test-classes";
 
+    /** Creating the archive takes longer than it saves in a run with so few clusters. */
+    private static final int CLUSTERS_WITHOUT_ARCHIVE = 4;
+
     private static String classPath = "";
+    private static int clusters;
 
     private static final NodeJvm LAUNCHER = new NodeJvm();
 
@@ -54,20 +60,20 @@ final class NodeJvm implements ServerLauncher {
         return command;
     }
 
-    /** The launcher, with all made, unless this run has made it before. */
+    /** Returns the launcher for one more cluster. */
     static synchronized NodeJvm prepared() {
-        if (!classPath.isEmpty()) {
-            return LAUNCHER;
-        }
         try {
-            ClusterNode.deleteTree(DIRECTORY);
-            Files.createDirectories(DIRECTORY);
-            classPath = jars();
-            StartArchive.make(ARCHIVE, LAUNCHER);
+            if (classPath.isEmpty()) {
+                ClusterNode.deleteTree(DIRECTORY);
+                Files.createDirectories(DIRECTORY);
+                classPath = jars();
+            }
+            if (clusters++ == CLUSTERS_WITHOUT_ARCHIVE) {
+                StartArchive.make(ARCHIVE, LAUNCHER);
+            }
             return LAUNCHER;
         } catch (Exception e) {
-            classPath = "";
-            throw new AssertionError("what the nodes start from could not be made in " + DIRECTORY, e);
+            throw new AssertionError("cannot prepare the jars and class archive of the nodes in " + DIRECTORY, e);
         }
     }
 

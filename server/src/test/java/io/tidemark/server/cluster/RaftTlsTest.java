@@ -13,12 +13,14 @@ import io.tidemark.failover.cluster.MemberChanges;
 import io.tidemark.failover.wire.CertificateAuthority;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that speak TLS, those who want to be taken for one, and what strangers are told. */
+@Tag("slow")
 class RaftTlsTest {
 
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);

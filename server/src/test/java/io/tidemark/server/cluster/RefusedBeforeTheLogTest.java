@@ -17,12 +17,14 @@ import io.tidemark.failover.wire.BadRequest;
 import io.tidemark.failover.wire.RawClient;
 import io.tidemark.failover.wire.WireRequests;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Requests beyond the bounds, to every node of a cluster: the field is named, and nothing comes into the log. */
+@Tag("slow")
 class RefusedBeforeTheLogTest {
 
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);

@@ -15,6 +15,7 @@ import org.apache.rocketmq.remoting.protocol.SerializeType;
 import org.apache.rocketmq.remoting.protocol.body.ConsumerOffsetSerializeWrapper;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -46,6 +47,7 @@ class RocketMqClusterTest {
 
     /** A client names the broker of its queue in each request; one cluster may hold the offsets of several. */
     @Test
+    @Tag("slow")
     void aBrokerThatIsTheClustersOwnMakesRocketMqsTableAndAnotherStandsBesideIt() throws Exception {
         LocalCluster cluster = clusters.create(directory, 3);
         cluster.set("brokerName", "broker-a");
@@ -72,6 +74,7 @@ class RocketMqClusterTest {
 
     /** Its consumers would be told that they have no offset, and start from the end of their queues. */
     @Test
+    @Tag("slow")
     void aNodeRefusesTheNameOfABrokerThatItHasPositionsOfAlready() throws Exception {
         LocalCluster cluster = clusters.create(directory, 1);
         cluster.form();

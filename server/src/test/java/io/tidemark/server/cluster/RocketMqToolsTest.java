@@ -48,6 +48,7 @@ import org.apache.rocketmq.tools.command.offset.ResetOffsetByTimeCommand;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
  * RocketMQ's own tools, what a slave broker asks its master, and the offset store of its consumers, 5.5.0, with a cluster
  * for their only name server and broker.
  */
+@Tag("slow")
 class RocketMqToolsTest {
 
     private static final String BROKER = "broker-a";

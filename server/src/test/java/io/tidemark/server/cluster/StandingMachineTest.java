@@ -7,12 +7,14 @@ import io.tidemark.failover.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All nodes stand still together, as when the machine under them does. */
+@Tag("slow")
 class StandingMachineTest {
 
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(2);

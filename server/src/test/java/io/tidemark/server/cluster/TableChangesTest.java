@@ -12,12 +12,14 @@ import java.util.Map;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.SerializeType;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Deletes, clones and resets in a cluster: through followers, and across what kills leaders and all nodes. */
+@Tag("slow")
 class TableChangesTest {
 
     private static final PositionKey GONE = PositionKey.of("", "orders", "gone", 0);

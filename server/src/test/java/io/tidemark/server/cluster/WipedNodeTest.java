@@ -14,12 +14,14 @@ import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A voter that lost what its vote rests on: it does not vote, and its operator brings it back under load. */
+@Tag("slow")
 class WipedNodeTest {
 
     /** As {@code scripts/server} documents it. */
