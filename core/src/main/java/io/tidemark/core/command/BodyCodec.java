@@ -8,5 +8,5 @@ interface BodyCodec<C extends Command> {
 
     void write(C command, BodyWriter body);
 
-    C read(long timeMillis, BodyReader body) throws DamagedCommandException;
+    C read(long timeMillis, BodyReader body) throws CommandFormatException;
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.InvalidPositionException.Field;
 import io.tidemark.core.offset.OffsetEditor;
@@ -29,6 +30,11 @@ public record CloneGroup(long timeMillis, RowSelection source, String destinatio
     @Override
     public CloneGroup at(long otherMillis) {
         return new CloneGroup(otherMillis, source, destination);
+    }
+
+    @Override
+    public int formatLevel() {
+        return Math.max(FormatLevel.ofNames(source.topic(), source.group()), FormatLevel.ofNames("", destination));
     }
 
     @Override

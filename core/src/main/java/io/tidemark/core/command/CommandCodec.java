@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  *       0      2  magic       0x54 0x4D, "TM"
  *       2      1  version     1
  *       3      1  type        1 = CommitOffsets, 2 = ResetOffsets, 3 = ReleaseOffsets, 4 = DeleteOffsets,
- *                          5 = CloneGroup, 6 = NoOp
+ *                          5 = CloneGroup, 6 = NoOp, 7 = RaiseFormatLevel
  *       4      8  timeMillis  the leader's clock, milliseconds since the epoch, at least 0
  *      12    n-16 body        drawn on the type's own codec
  *     n-4      4  CRC32C      over all bytes before it
@@ -103,7 +103,7 @@ public final class CommandCodec {
         return FRAME_BYTES + CommandType.of(command).bodyBytes(command);
     }
 
-    private static Command decode(CommandType<?> type, byte[] bytes) throws DamagedCommandException {
+    private static Command decode(CommandType<?> type, byte[] bytes) throws CommandFormatException {
         if (bytes.length < FRAME_BYTES) {
             throw new DamagedCommandException("length=%d, expected at least %d".formatted(bytes.length, FRAME_BYTES));
         }

@@ -17,7 +17,8 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
             new CommandType<>(3, ReleaseOffsets.class, new ReleaseOffsetsCodec()),
             new CommandType<>(4, DeleteOffsets.class, new DeleteOffsetsCodec()),
             new CommandType<>(5, CloneGroup.class, new CloneGroupCodec()),
-            new CommandType<>(6, NoOp.class, new NoOpCodec()));
+            new CommandType<>(6, NoOp.class, new NoOpCodec()),
+            new CommandType<>(7, RaiseFormatLevel.class, new RaiseFormatLevelCodec()));
 
     static CommandType<?> of(Command command) {
         for (CommandType<?> type : ALL) {
@@ -47,7 +48,7 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
         codec.write(kind.cast(command), body);
     }
 
-    Command readBody(long timeMillis, BodyReader body) throws DamagedCommandException {
+    Command readBody(long timeMillis, BodyReader body) throws CommandFormatException {
         return codec.read(timeMillis, body);
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;
@@ -45,6 +46,11 @@ public final class CommitOffsets implements Command {
     @Override
     public CommitOffsets at(long otherMillis) {
         return new CommitOffsets(Command.requireTime(otherMillis), rows, rowEnds, queueIds, offsets);
+    }
+
+    @Override
+    public int formatLevel() {
+        return Arrays.stream(rows).mapToInt(FormatLevel::ofRow).max().orElseThrow();
     }
 
     @Override

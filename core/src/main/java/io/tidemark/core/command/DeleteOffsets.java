@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.RowSelection;
 
@@ -17,6 +18,11 @@ public record DeleteOffsets(long timeMillis, RowSelection rows) implements Comma
     @Override
     public DeleteOffsets at(long otherMillis) {
         return new DeleteOffsets(otherMillis, rows);
+    }
+
+    @Override
+    public int formatLevel() {
+        return FormatLevel.ofNames(rows.topic(), rows.group());
     }
 
     @Override

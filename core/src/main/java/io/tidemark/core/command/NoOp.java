@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 
 /** Changes nothing: a leader proposes it when the log itself has to go on. */
@@ -12,6 +13,11 @@ public record NoOp(long timeMillis) implements Command {
     @Override
     public NoOp at(long otherMillis) {
         return new NoOp(otherMillis);
+    }
+
+    @Override
+    public int formatLevel() {
+        return FormatLevel.OLDEST;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.core.command;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.PositionKey;
 import java.util.List;
@@ -23,6 +24,11 @@ public record ReleaseOffsets(long timeMillis, List<PositionKey> keys) implements
     @Override
     public ReleaseOffsets at(long otherMillis) {
         return new ReleaseOffsets(otherMillis, keys);
+    }
+
+    @Override
+    public int formatLevel() {
+        return keys.stream().mapToInt(key -> FormatLevel.ofRow(key.row())).max().orElseThrow();
     }
 
     @Override

@@ -3,21 +3,27 @@ package io.tidemark.core.offset;
 import io.tidemark.core.offset.InvalidPositionException.Field;
 
 /**
- * What a topic, a group and a broker may be called. Topics and groups follow RocketMQ 5.5.0 ({@code TopicValidator});
- * a broker's name may also hold dots, as names made from host names do.
+ * The valid names of topics, groups and brokers: those that a RocketMQ 4.9 or 5.x broker stores offsets under. That is
+ * more than {@code TopicValidator} allows, because a broker derives topics from the names of groups, brokers and
+ * clusters, and the last two may contain dots. {@link FormatLevel} defines which of these names a cluster can store.
  */
 final class NameRules {
 
     static final int TOPIC_LENGTH_MAX = 127;
 
-    /** Of a topic that RocketMQ derives from a group. */
-    static final int DERIVED_TOPIC_LENGTH_MAX = 255;
+    /** The limit of RocketMQ up to 5.3.3. */
+    static final int GROUP_LENGTH_MAX = 255;
 
-    static final int GROUP_LENGTH_MAX = 120;
     static final int BROKER_LENGTH_MAX = 127;
 
     static final String RETRY_PREFIX = "%RETRY%";
     static final String DEAD_LETTER_PREFIX = "%DLQ%";
+
+    /** Separates group and topic in a POP retry topic ({@code enableRetryTopicV2}). */
+    static final char POP_RETRY_SEPARATOR = '+';
+
+    /** Longest topic that RocketMQ derives from a group: {@code %RETRY%group+topic}. */
+    static final int DERIVED_TOPIC_LENGTH_MAX = RETRY_PREFIX.length() + GROUP_LENGTH_MAX + 1 + TOPIC_LENGTH_MAX;
 
     private static final String NAME_CHARACTERS = "%|-_0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
@@ -30,22 +36,26 @@ final class NameRules {
 
     /** Checks the part of {@code text} that names a topic. */
     static void requireTopic(String text, int from, int to) {
-        boolean derived = text.startsWith(RETRY_PREFIX, from) || text.startsWith(DEAD_LETTER_PREFIX, from);
-        require(Field.TOPIC, text, from, to, derived ? DERIVED_TOPIC_LENGTH_MAX : TOPIC_LENGTH_MAX);
+        if (text.startsWith(RETRY_PREFIX, from)) {
+            require(Field.TOPIC, text, from, to, DERIVED_TOPIC_LENGTH_MAX, "." + POP_RETRY_SEPARATOR);
+        } else {
+            boolean derived = text.startsWith(DEAD_LETTER_PREFIX, from);
+            require(Field.TOPIC, text, from, to, derived ? DERIVED_TOPIC_LENGTH_MAX : TOPIC_LENGTH_MAX, ".");
+        }
     }
 
     /** Checks the part of {@code text} that names a group. */
     static void requireGroup(String text, int from, int to) {
-        require(Field.GROUP, text, from, to, GROUP_LENGTH_MAX);
+        require(Field.GROUP, text, from, to, GROUP_LENGTH_MAX, "");
     }
 
     /** Checks the part of {@code text} that names a broker. */
     static void requireBroker(String text, int from, int to) {
-        require(Field.BROKER, text, from, to, BROKER_LENGTH_MAX);
+        require(Field.BROKER, text, from, to, BROKER_LENGTH_MAX, ".");
     }
 
-    /** The length comes first: a name of megabytes is refused without being looked at. */
-    private static void require(Field field, String text, int from, int to, int lengthMax) {
+    /** Checks the length first, so that a huge name is rejected without a scan. */
+    private static void require(Field field, String text, int from, int to, int lengthMax, String extraCharacters) {
         int length = to - from;
         if (length == 0 || length > lengthMax) {
             throw new InvalidPositionException(
@@ -53,11 +63,11 @@ final class NameRules {
         }
         for (int i = from; i < to; i++) {
             char c = text.charAt(i);
-            if (!isAllowed(c) && !(c == '.' && field == Field.BROKER)) {
+            if (!isAllowed(c) && extraCharacters.indexOf(c) < 0) {
                 throw new InvalidPositionException(
                         field,
                         "%s has character U+%04X at %d, expected only [%%|a-zA-Z0-9_-%s]"
-                                .formatted(nameOf(field), (int) c, i - from, field == Field.BROKER ? "." : ""));
+                                .formatted(nameOf(field), (int) c, i - from, extraCharacters));
             }
         }
     }

@@ -30,4 +30,7 @@ public interface OffsetEditor {
      * @param destination another group
      */
     void copy(RowSelection source, String destination);
+
+    /** Raises the table's {@link FormatLevel}; a level that is not higher has no effect. */
+    void raiseFormatLevel(int level);
 }

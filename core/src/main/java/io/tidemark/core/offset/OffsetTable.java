@@ -34,9 +34,16 @@ public final class OffsetTable {
     /** Written with {@link #summary}. */
     private volatile long heapBytes;
 
-    /** An empty table, to which nothing was applied. */
+    /** Creates an empty table at the oldest format level. */
     public OffsetTable() {
         this(new RowDirectory(), TableSummary.EMPTY);
+    }
+
+    /** Creates an empty table at a {@link FormatLevel}. */
+    public static OffsetTable empty(int formatLevel) {
+        Builder empty = new Builder();
+        empty.raiseFormatLevel(formatLevel);
+        return empty.build(0, 0, 0, 0);
     }
 
     private OffsetTable(RowDirectory rows, TableSummary summary) {
@@ -71,7 +78,8 @@ public final class OffsetTable {
             refusal = null;
             held = rows.held();
             heapBytes = rows.heapBytes();
-            summary = new TableSummary(index, term, time, before.commands() + 1, rows.positions(), rows.hash());
+            summary = new TableSummary(
+                    index, term, time, before.commands() + 1, rows.positions(), rows.hash(), rows.formatLevel());
             return rows.changed();
         } finally {
             lock.unlockWrite(stamp);
@@ -214,7 +222,8 @@ public final class OffsetTable {
         private String lastRow = "";
 
         /**
-         * Sets one position; the last value wins. Positions that come row by row cost least.
+         * Sets one position; the last value wins. Positions that come row by row cost least. Raises the table's
+         * format level to the one that the row's names need.
          *
          * @param row a row key as {@link RowKey#of} makes it
          * @throws IllegalArgumentException the queue id or the offset is out of its range
@@ -223,6 +232,7 @@ public final class OffsetTable {
         public void put(String row, int queueId, long offset) {
             if (!row.equals(lastRow)) {
                 lastRow = RowKey.requireValid(row);
+                raiseFormatLevel(FormatLevel.ofRow(row));
             }
             requireUnbuilt().put(row, queueId, offset);
         }
@@ -242,12 +252,25 @@ public final class OffsetTable {
             return true;
         }
 
+        /** Raises the table's {@link FormatLevel}; a level that is not higher has no effect. */
+        public void raiseFormatLevel(int level) {
+            requireUnbuilt().raiseFormatLevel(level);
+        }
+
         /** The table with this place in the log; nothing may be put any more. */
         public OffsetTable build(long index, long term, long timeMillis, long commands) {
             RowDirectory content = requireUnbuilt();
             rows = null;
             return new OffsetTable(
-                    content, new TableSummary(index, term, timeMillis, commands, content.positions(), content.hash()));
+                    content,
+                    new TableSummary(
+                            index,
+                            term,
+                            timeMillis,
+                            commands,
+                            content.positions(),
+                            content.hash(),
+                            content.formatLevel()));
         }
 
         private RowDirectory requireUnbuilt() {

@@ -37,6 +37,7 @@ final class RowDirectory implements OffsetEditor {
 
     private long held;
     private long hash;
+    private int formatLevel = FormatLevel.OLDEST;
 
     /** How many positions were set, removed or let go since {@link #beginChange}. */
     private int changed;
@@ -79,6 +80,15 @@ final class RowDirectory implements OffsetEditor {
     /** The {@linkplain TableHash table hash}. */
     long hash() {
         return hash;
+    }
+
+    int formatLevel() {
+        return formatLevel;
+    }
+
+    @Override
+    public void raiseFormatLevel(int level) {
+        formatLevel = Math.max(formatLevel, FormatLevel.requireSupported(level));
     }
 
     /** The offset at {@code key}, or {@link OffsetView#NONE}. */

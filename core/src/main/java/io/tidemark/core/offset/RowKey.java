@@ -17,9 +17,9 @@ public final class RowKey {
     private RowKey() {}
 
     /**
-     * Makes a row's key. Topic and group consist of {@code [%|a-zA-Z0-9_-]}; a topic has at most 127 characters (255
-     * when it begins with %RETRY% or %DLQ%), a group at most 120. A broker's name may also hold dots and has at most
-     * 127 characters.
+     * Makes a row's key. Names consist of {@code [%|a-zA-Z0-9_-]}. Topics and brokers may also contain '.', and a
+     * topic that begins with %RETRY% may contain '+'. A topic has at most 127 characters (390 when it begins with
+     * %RETRY% or %DLQ%), a group at most 255, and a broker at most 127.
      *
      * @param broker the broker's name, or "" for the default table
      * @throws InvalidPositionException names the first part that breaks RocketMQ's rules
@@ -103,9 +103,12 @@ public final class RowKey {
         return isDerivedTopic(topic(row), group(row));
     }
 
-    /** Whether a topic is one that RocketMQ derives from the group. */
+    /** Whether a topic is the group's retry topic, one of its POP retry topics, or its dead-letter topic. */
     public static boolean isDerivedTopic(String topic, String group) {
-        return topic.equals(NameRules.RETRY_PREFIX + group) || topic.equals(NameRules.DEAD_LETTER_PREFIX + group);
+        String retry = NameRules.RETRY_PREFIX + group;
+        return topic.equals(retry)
+                || topic.startsWith(retry + NameRules.POP_RETRY_SEPARATOR)
+                || topic.equals(NameRules.DEAD_LETTER_PREFIX + group);
     }
 
     /** Whether a valid key is of this topic; a look through a table asks it of every row, so nothing is cut out. */

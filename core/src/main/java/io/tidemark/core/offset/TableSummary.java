@@ -1,7 +1,7 @@
 package io.tidemark.core.offset;
 
 /**
- * What a table is, in six numbers; two replicas with the same index have the same summary.
+ * The state of a table in brief; two replicas with the same index have the same summary.
  *
  * @param index the log index of the last applied command, 0 before the first
  * @param term the Raft term of that entry
@@ -9,9 +9,16 @@ package io.tidemark.core.offset;
  * @param commands how many commands were ever applied; RocketMQ's {@code dataVersion.counter}
  * @param positions how many positions the table holds
  * @param hash the order-independent hash over all positions
+ * @param formatLevel the cluster's {@link FormatLevel} at this index
  */
-public record TableSummary(long index, long term, long timeMillis, long commands, long positions, long hash) {
+public record TableSummary(
+        long index, long term, long timeMillis, long commands, long positions, long hash, int formatLevel) {
 
     /** The summary of a table to which nothing was ever applied. */
     public static final TableSummary EMPTY = new TableSummary(0, 0, 0, 0, 0, 0);
+
+    /** Creates a summary at the oldest format level. */
+    public TableSummary(long index, long term, long timeMillis, long commands, long positions, long hash) {
+        this(index, term, timeMillis, commands, positions, hash, FormatLevel.OLDEST);
+    }
 }

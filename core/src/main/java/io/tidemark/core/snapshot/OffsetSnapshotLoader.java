@@ -42,11 +42,11 @@ public final class OffsetSnapshotLoader {
             failure.addSuppressed(e);
             return;
         }
-        if (format.isPresent() && !SnapshotText.isKnown(format.getAsLong())) {
+        if (format.isPresent() && !SnapshotFormat.isKnown(format.getAsLong())) {
             throw new SnapshotFormatException(
                     file,
-                    "format=" + format.getAsLong() + ", this version of Tidemark reads formats "
-                            + OffsetSnapshotWriter.FORMAT + " and " + OffsetSnapshotWriter.FORMAT_WITH_HELD,
+                    "format=" + format.getAsLong() + ", this version of Tidemark reads formats 1 to "
+                            + SnapshotFormat.NEWEST,
                     TOO_NEW,
                     failure);
         }

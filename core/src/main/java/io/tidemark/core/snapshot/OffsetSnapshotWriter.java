@@ -29,19 +29,13 @@ import java.util.TreeMap;
  * "broker-b":{
  * "topic@group":{"0":7}
  * }
- * },"held":{                                                     format 2 only: what a reset holds, of all brokers
+ * },"held":{                                                     held positions of all brokers, if there are any
  * "topic@group@broker-b":{"0":7}
  * }},
  * "crc32c":"8 hex digits"}                                       the trailer, see {@link SnapshotTrailer}
  * </pre>
  */
 public final class OffsetSnapshotWriter {
-
-    /** The layout's number when no position is held; a number that is not known is refused. */
-    static final int FORMAT = 1;
-
-    /** The number of the layout with {@code held}: a version that does not know it must not lose what is in it. */
-    static final int FORMAT_WITH_HELD = 2;
 
     /**
      * Writes the file and forces it to the disk; a file that is there is overwritten. The caller renames it and forces
@@ -112,7 +106,7 @@ public final class OffsetSnapshotWriter {
         json.end();
 
         json.startLine("tidemark");
-        json.member("format", held.isEmpty() ? FORMAT : FORMAT_WITH_HELD);
+        json.member("format", SnapshotFormat.of(summary.formatLevel(), !held.isEmpty()));
         json.member("clusterId", origin.clusterId());
         json.member("nodeId", origin.nodeId());
         json.member("index", summary.index());

@@ -61,12 +61,15 @@ final class SnapshotText {
 
     LoadedSnapshot read() throws IOException {
         json.readRoot(this::readMembers);
-        requireKnownFormat();
+        long format = number("tidemark.format");
+        positions.raiseFormatLevel(SnapshotFormat.formatLevel(format));
         OffsetTable table = positions.build(
                 number("tidemark.index"),
                 number("tidemark.term"),
                 number("tidemark.time"),
                 number("dataVersion.counter"));
+        requireEqual(
+                "tidemark.format", format, SnapshotFormat.of(table.summary().formatLevel(), hasHeld));
         requireEqual("dataVersion.timestamp", number("dataVersion.timestamp"), number("tidemark.time"));
         requireEqual("dataVersion.stateVersion", number("dataVersion.stateVersion"), 0);
         if (hasHeld && table.held() == 0) {
@@ -81,16 +84,6 @@ final class SnapshotText {
         }
         return new LoadedSnapshot(
                 table, new SnapshotOrigin(text("tidemark.clusterId"), text("tidemark.nodeId")), summary);
-    }
-
-    /** Whether this version reads files of a format. */
-    static boolean isKnown(long format) {
-        return format == OffsetSnapshotWriter.FORMAT || format == OffsetSnapshotWriter.FORMAT_WITH_HELD;
-    }
-
-    private void requireKnownFormat() throws SnapshotFormatException {
-        long expected = hasHeld ? OffsetSnapshotWriter.FORMAT_WITH_HELD : OffsetSnapshotWriter.FORMAT;
-        requireEqual("tidemark.format", number("tidemark.format"), expected);
     }
 
     private void readMembers() throws IOException {

@@ -29,6 +29,8 @@ class ChangeCodecTest {
 
     private static final String NO_OP = "544d 01 06 0000018bcfe5687b";
 
+    private static final String RAISE = "544d 01 07 0000018bcfe5687b";
+
     /** A command and its entry without the checksum. */
     private record Entry(Command command, String hex) {}
 
@@ -50,7 +52,8 @@ class ChangeCodecTest {
                         DELETE + "01 54 00 01 2a"),
                 new Entry(
                         new CloneGroup(TIME, new RowSelection("T", "G", "b"), "H"), CLONE + "01 54 01 47 01 62 01 48"),
-                new Entry(new NoOp(TIME), NO_OP));
+                new Entry(new NoOp(TIME), NO_OP),
+                new Entry(new RaiseFormatLevel(TIME, 2), RAISE + "02"));
     }
 
     @ParameterizedTest
@@ -102,6 +105,7 @@ class ChangeCodecTest {
                 CLONE + "00 01 47 00 00", // to none
                 CLONE + "00 01 47 00 01 40", // to one that cannot be
                 NO_OP + "00", // a byte left over
+                RAISE + "00", // no such level
             })
     void bodyThatContradictsItselfIsDamage(String hex) {
         assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(hex))))
@@ -126,8 +130,37 @@ class ChangeCodecTest {
                 assertThat(again).as("seed=%d round=%d", seed, round).isEqualTo(bytes);
             } catch (DamagedCommandException e) {
                 assertThat(e).as("seed=%d round=%d", seed, round).hasMessageStartingWith("at=");
+            } catch (UnknownCommandException e) {
+                assertThat(e).as("seed=%d round=%d", seed, round).hasMessageStartingWith("formatLevel=");
             }
         }
+    }
+
+    @Test
+    void raiseToALevelOfANewerBuildIsUnknownAndNotCorrupt() {
+        assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(RAISE + "03"))))
+                .isInstanceOf(UnknownCommandException.class)
+                .hasMessage("formatLevel=3, this node supports levels up to 2");
+    }
+
+    @Test
+    void everyNameInACommandCountsForItsFormatLevel() {
+        String longGroup = "g".repeat(121);
+        CommitOffsets mixed = new CommitOffsets.Builder()
+                .put("T@G", 0, 5)
+                .put("T@" + longGroup, 0, 5)
+                .build(TIME);
+
+        assertThat(List.of(
+                        mixed,
+                        new ResetOffsets(mixed),
+                        new ReleaseOffsets(TIME, List.of(new PositionKey("T@G", 0), new PositionKey("T.x@G", 0))),
+                        new DeleteOffsets(TIME, new RowSelection("T.x", "", "")),
+                        new CloneGroup(TIME, new RowSelection("", longGroup, ""), "H"),
+                        new CloneGroup(TIME, new RowSelection("", "G", ""), longGroup)))
+                .allSatisfy(command -> assertThat(command.formatLevel()).isEqualTo(2));
+        assertThat(entries().map(Entry::command).filter(command -> !(command instanceof RaiseFormatLevel)))
+                .allSatisfy(command -> assertThat(command.formatLevel()).isEqualTo(1));
     }
 
     @Test

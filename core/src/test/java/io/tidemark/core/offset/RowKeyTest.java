@@ -53,13 +53,13 @@ class RowKeyTest {
         }
 
         String letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz|";
-        assertThat(inTopics).hasToString("%-0123456789" + letters);
+        assertThat(inTopics).hasToString("%-.0123456789" + letters);
         assertThat(inGroups).hasToString("%-0123456789" + letters);
         assertThat(inBrokers).hasToString("%-.0123456789" + letters);
     }
 
     @ParameterizedTest
-    @CsvSource({"127, ''", "255, %RETRY%", "255, %DLQ%", "127, %RETRY", "127, x%DLQ%"})
+    @CsvSource({"127, ''", "390, %RETRY%", "390, %DLQ%", "127, %RETRY", "127, x%DLQ%"})
     void topicIsAsLongAsRocketMqAllows(int lengthMax, String prefix) {
         String longest = prefix + "t".repeat(lengthMax - prefix.length());
 
@@ -70,13 +70,31 @@ class RowKeyTest {
 
     @Test
     void groupAndBrokerHaveTheirGreatestLengths() {
-        String group = "g".repeat(120);
+        String group = "g".repeat(255);
         String broker = "b".repeat(127);
-        String topic = "%RETRY%" + "t".repeat(248);
+        String topic = "%RETRY%" + "t".repeat(383);
 
         assertThat(RowKey.of(broker, topic, group)).hasSize(RowKey.LENGTH_MAX);
         assertRefused(Field.GROUP, () -> RowKey.of("", "T", group + "g"));
         assertRefused(Field.BROKER, () -> RowKey.of(broker + "b", "T", "G"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%RETRY%billing+orders@billing", "rmq_sys_REVIVE_LOG_eu.prod@CID_RMQ_SYS_REVIVE_GROUP"})
+    void topicsThatBrokersDeriveAreAccepted(String row) {
+        assertThat(RowKey.requireValid(row)).isSameAs(row);
+    }
+
+    @Test
+    void plusIsAcceptedOnlyInRetryTopics() {
+        assertRefused(Field.TOPIC, () -> RowKey.of("", "%DLQ%billing+orders", "billing"));
+        assertRefused(Field.GROUP, () -> RowKey.of("", "%RETRY%billing+orders", "billing+orders"));
+    }
+
+    @Test
+    void popRetryTopicIsDerivedFromItsGroupOnly() {
+        assertThat(RowKey.isOfDerivedTopic("%RETRY%billing+orders@billing")).isTrue();
+        assertThat(RowKey.isOfDerivedTopic("%RETRY%billing2+orders@billing")).isFalse();
     }
 
     @Test
@@ -97,7 +115,7 @@ class RowKeyTest {
 
         assertThatThrownBy(() -> RowKey.of("", huge, "G")).hasMessage("topic length=65536, expected 1 to 127");
         assertThatThrownBy(() -> RowKey.of(huge, "T", "G")).hasMessage("broker length=65536, expected 1 to 127");
-        assertThatThrownBy(() -> RowKey.requireValid(huge)).hasMessage("row length=65536, expected at most 504");
+        assertThatThrownBy(() -> RowKey.requireValid(huge)).hasMessage("row length=65536, expected at most 774");
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -100,7 +102,7 @@ class DamagedSnapshotTest {
             TopicTest@CG_order":{"0":250 | T@CG@b":{"0":250  | T@CG@b
             TopicTest@CG_order":{"0":250 | T+@CG":{"0":250   | the name 'T+@CG'
             "format":1             | "format":2             | tidemark.format=2, expected 1
-            "format":1             | "format":3             | format=3
+            "format":1             | "format":4             | format=4
             "format":1             | "format":1,"format":1  | tidemark.format is there twice
             "format":1,            | NOTHING                | tidemark.format is missing
             "index":42,            | NOTHING                | tidemark.index is missing
@@ -150,12 +152,22 @@ class DamagedSnapshotTest {
 
     @Test
     void aNewerFormatIsNamedEvenWhenItsTableLooksDifferent() throws IOException {
-        String newer = text().replace("\"format\":1", "\"format\":3").replace("\"0\":250", "\"0\":[250,\"x\"]");
+        String newer = text().replace("\"format\":1", "\"format\":4").replace("\"0\":250", "\"0\":[250,\"x\"]");
         Files.writeString(path, withChecksum(newer));
 
         assertThatThrownBy(() -> loader.load(path))
                 .isInstanceOf(SnapshotFormatException.class)
-                .hasMessageContainingAll("format=3", "reads formats 1 and 2", "or a newer one");
+                .hasMessageContainingAll("format=4", "reads formats 1 to 3", "or a newer one");
+    }
+
+    @Test
+    void namesOfFormatLevelTwoAreRejectedInAnOlderFormat() throws IOException {
+        OffsetTable table = OffsetTable.empty(FormatLevel.EXTENDED_NAMES);
+        table.apply(1, 1, 0, editor -> editor.put("%RETRY%billing+orders@billing", 0, 3));
+        new OffsetSnapshotWriter().write(table.freeze(), Tables.ORIGIN, path);
+        Files.writeString(path, withChecksum(Files.readString(path).replace("\"format\":3", "\"format\":1")));
+
+        assertThatThrownBy(() -> loader.load(path)).hasMessageContaining("tidemark.format=1, expected 3");
     }
 
     @Test

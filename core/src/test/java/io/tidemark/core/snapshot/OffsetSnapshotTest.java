@@ -3,6 +3,7 @@ package io.tidemark.core.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
@@ -24,6 +25,8 @@ class OffsetSnapshotTest {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/consumerOffset-tidemark-1.json");
 
     private static final Path GOLDEN_2 = Path.of("src/test/resources/golden/consumerOffset-tidemark-2.json");
+
+    private static final Path GOLDEN_3 = Path.of("src/test/resources/golden/consumerOffset-tidemark-3.json");
 
     private final OffsetSnapshotWriter writer = new OffsetSnapshotWriter();
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
@@ -193,6 +196,28 @@ class OffsetSnapshotTest {
         assertThat(loaded.table().held()).isEqualTo(2);
         assertThat(loaded.table().<Boolean>read(view -> view.held(new PositionKey("TopicTest@CG_order", 3))))
                 .isTrue();
+    }
+
+    @Test
+    void theGoldenFileOfFormat3IsReadAndWrittenByteForByte() throws IOException {
+        OffsetTable table = OffsetTable.empty(FormatLevel.EXTENDED_NAMES);
+        table.apply(1_234, 5, 1_795_348_409_833L, editor -> {
+            editor.put("%RETRY%CG_order+TopicTest@CG_order", 0, 250);
+            editor.putHeld("%RETRY%CG_order+TopicTest@CG_order", 1, 251);
+        });
+        Path written = directory.resolve("written.json");
+        writer.write(table.freeze(), Tables.ORIGIN, written);
+        assertThat(written).hasSameBinaryContentAs(GOLDEN_3);
+
+        assertThat(loader.load(GOLDEN_3).summary()).isEqualTo(table.summary());
+    }
+
+    @Test
+    void formatLevelSurvivesARoundTripWithoutNamesThatNeedIt() throws IOException {
+        assertThat(roundTrip(OffsetTable.empty(FormatLevel.EXTENDED_NAMES))
+                        .summary()
+                        .formatLevel())
+                .isEqualTo(2);
     }
 
     @Test

@@ -1,0 +1,28 @@
+package io.tidemark.core.command;
+
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.OffsetEditor;
+
+/**
+ * Raises the cluster's {@link FormatLevel}. A leader proposes it only when every member has reported that it supports
+ * the level. A build that does not support the level cannot decode this command, and stops before the entries behind it.
+ *
+ * @param formatLevel the new level
+ */
+public record RaiseFormatLevel(long timeMillis, int formatLevel) implements Command {
+
+    public RaiseFormatLevel {
+        Command.requireTime(timeMillis);
+        FormatLevel.requireSupported(formatLevel);
+    }
+
+    @Override
+    public RaiseFormatLevel at(long otherMillis) {
+        return new RaiseFormatLevel(otherMillis, formatLevel);
+    }
+
+    @Override
+    public void applyTo(OffsetEditor editor) {
+        editor.raiseFormatLevel(formatLevel);
+    }
+}
