@@ -67,7 +67,8 @@ class OffsetsCommandTest {
     @Test
     void theClustersOwnBrokerCanBeNamed() throws IOException {
         String own = " --broker " + TableNode.BROKER;
-        assertThat(command("get --group billing" + own)).isEqualTo(command("get --group billing"));
+        assertThat(command("get --group billing" + own))
+                .isEqualTo(new CommandRun(0, command("get --group billing").out(), ""));
         assertThat(command("get --group billing --topic orders --queue 9" + own).rows())
                 .contains("- orders billing 9 - - - - 100");
 
@@ -130,6 +131,8 @@ class OffsetsCommandTest {
                         "- orders billing 1 200 150 -50 yes",
                         "- orders billing 2 - 150 - no");
         assertThat(result.err()).isEqualTo("""
+                        tidemark: This covers only the default broker. Left out: broker-b (1 position). \
+                        Run the command again with --broker NAME for each of them.
                         tidemark: 3 positions: 1 new, 1 forwards, 1 backwards.
                         tidemark: Committed at revision 101.
                         """);

@@ -18,6 +18,11 @@ final class AllBrokersOption {
         return all ? Optional.empty() : Optional.of(names.namedBroker(servers).orElse(""));
     }
 
+    /** Returns whether the command means the default broker only because no broker option was given. */
+    boolean isDefaulted(NameOptions names) {
+        return !all && names.broker().isEmpty();
+    }
+
     /** Fails when a broker is named beside all of them. */
     void requireOne(NameOptions names) {
         names.require(!all || names.broker().isEmpty(), "--broker and --all-brokers exclude each other");

@@ -8,9 +8,12 @@ import io.tidemark.client.cli.exit.ExitCode;
 import io.tidemark.client.cli.output.Terminal;
 import io.tidemark.client.cli.plan.Deletion;
 import io.tidemark.client.cli.plan.PlanOptions;
+import io.tidemark.client.cli.plan.PositionChoice;
+import io.tidemark.client.cli.plan.PresentOffsets;
 import io.tidemark.client.cli.server.Servers;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +54,10 @@ final class OffsetsDeleteCommand implements Callable<Integer> {
         Optional<String> broker = allBrokers.chosen(names, servers);
         OffsetSelection selection = new OffsetSelection(names.group(), names.topic(), broker, broker.isEmpty());
         try (TidemarkClient client = servers.client()) {
+            if (allBrokers.isDefaulted(names)) {
+                PositionChoice choice = new PositionChoice(names.group(), names.topic(), broker, Set.of());
+                OtherBrokers.read(new PresentOffsets(client, terminal), choice).report(terminal, OtherBrokers.INCLUDE);
+            }
             new Deletion(client, terminal).carryOut(selection, plans);
         }
         return ExitCode.DONE;

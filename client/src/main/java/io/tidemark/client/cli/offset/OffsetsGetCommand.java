@@ -79,7 +79,12 @@ final class OffsetsGetCommand implements Callable<Integer> {
                 rows.missing(key);
             }
         }
-        if (found.isEmpty() && missing.isEmpty()) {
+        OtherBrokers others = new OtherBrokers(choice);
+        if (allBrokers.isDefaulted(names)) {
+            group.positions().forEach(others::count);
+        }
+        others.report(terminal, OtherBrokers.INCLUDE);
+        if (found.isEmpty() && missing.isEmpty() && others.isEmpty()) {
             terminal.say("the group has no such position at revision " + group.revision()
                     + ". 'tidemark groups list' shows the groups that have some.");
         }

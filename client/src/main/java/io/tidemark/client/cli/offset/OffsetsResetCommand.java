@@ -106,13 +106,34 @@ final class OffsetsResetCommand implements Callable<Integer> {
     private List<PlannedMove> moves(PresentOffsets present)
             throws TidemarkException, CommandFailedException, IOException {
         if (target.fromFile().isPresent()) {
-            // Without a name a file's positions of all brokers are meant.
-            PositionChoice choice = choiceOf(names.namedBroker(servers));
-            return present.movesTo(positionsOf(target.fromFile().get()).stream()
-                    .filter(position -> choice.matches(position.key()))
-                    .toList());
+            return movesToFile(present, target.fromFile().get());
         }
         PositionChoice choice = choiceOf(allBrokers.chosen(names, servers));
+        List<PlannedMove> moves = movesToTarget(present, choice);
+        if (allBrokers.isDefaulted(names)) {
+            ShadowCheck.require(moves, present, servers);
+            OtherBrokers.read(present, choice).report(terminal, OtherBrokers.INCLUDE);
+        }
+        return moves;
+    }
+
+    private List<PlannedMove> movesToFile(PresentOffsets present, Path path)
+            throws TidemarkException, CommandFailedException, IOException {
+        // Without a name a file's positions of all brokers are meant.
+        PositionChoice choice = choiceOf(names.namedBroker(servers));
+        PositionFile file = read(path);
+        List<PlannedMove> moves = present.movesTo(file.positions().stream()
+                .filter(position -> choice.matches(position.key()))
+                .toList());
+        if (!file.namesBrokers() && names.broker().isEmpty()) {
+            ShadowCheck.require(moves, present, servers);
+            terminal.say(path + " names no brokers, so it applies to the default broker only."
+                    + " Use --broker NAME for another broker.");
+        }
+        return moves;
+    }
+
+    private List<PlannedMove> movesToTarget(PresentOffsets present, PositionChoice choice) throws TidemarkException {
         if (target.toOffset().isPresent()
                 && !queues.queues().isEmpty()
                 && choice.broker().isPresent()) {
@@ -134,7 +155,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
     }
 
     /** Of a file that names no brokers, --broker says whose all of it is; otherwise it is a choice among them. */
-    private List<Position> positionsOf(Path path) throws TidemarkException, IOException, CommandFailedException {
+    private PositionFile read(Path path) throws TidemarkException, IOException, CommandFailedException {
         PositionFileReader reader = new PositionFileReader(servers.defaultBroker());
         PositionFile file = reader.read(path, "");
         if (!file.namesBrokers() && names.broker().isPresent()) {
@@ -145,6 +166,6 @@ final class OffsetsResetCommand implements Callable<Integer> {
             throw new CommandFailedException(
                     ExitCode.FAILED, path + " has entries that no table can hold. Nothing was changed.");
         }
-        return file.positions();
+        return file;
     }
 }

@@ -7,12 +7,15 @@ import io.tidemark.client.cli.exit.ExitCode;
 import io.tidemark.client.cli.output.Terminal;
 import io.tidemark.client.cli.plan.ChangePlan;
 import io.tidemark.client.cli.plan.PlanOptions;
+import io.tidemark.client.cli.plan.PlannedMove;
+import io.tidemark.client.cli.plan.PositionChoice;
 import io.tidemark.client.cli.plan.PresentOffsets;
 import io.tidemark.client.cli.server.Servers;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,7 +64,15 @@ final class OffsetsSetCommand implements Callable<Integer> {
                 .map(queue -> new Position(PositionKey.of(broker, topic, group, queue), offset))
                 .toList();
         try (TidemarkClient client = servers.client()) {
-            ChangePlan plan = ChangePlan.of(new PresentOffsets(client, terminal).movesTo(wanted));
+            PresentOffsets present = new PresentOffsets(client, terminal);
+            List<PlannedMove> moves = present.movesTo(wanted);
+            if (names.broker().isEmpty()) {
+                ShadowCheck.require(moves, present, servers);
+                PositionChoice choice =
+                        new PositionChoice(names.group(), names.topic(), Optional.of(broker), queues.queues());
+                OtherBrokers.read(present, choice).report(terminal, OtherBrokers.CHOOSE);
+            }
+            ChangePlan plan = ChangePlan.of(moves);
             if (plans.approves(terminal, plan)) {
                 long revision = client.commitByOperator(plan.wanted());
                 terminal.say("Committed at revision " + revision + ".");
