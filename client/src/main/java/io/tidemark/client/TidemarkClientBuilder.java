@@ -29,12 +29,16 @@ public final class TidemarkClientBuilder {
 
     /**
      * Nodes of the cluster, some or all, as {@code host:port}; an IPv6 address stands in brackets. The leader is found
-     * through any of them.
+     * through any of them. One string may hold several addresses, separated by {@code ,} or {@code ;}.
      *
      * @throws IllegalArgumentException names the address that cannot be read
      */
     public TidemarkClientBuilder servers(String... addresses) {
-        return servers(Stream.of(addresses).map(ServerAddress::parse).toArray(ServerAddress[]::new));
+        return servers(Stream.of(addresses)
+                .flatMap(list -> Stream.of(list.split("[,;]")))
+                .map(String::strip)
+                .map(ServerAddress::parse)
+                .toArray(ServerAddress[]::new));
     }
 
     /** As {@link #servers(String...)}. */

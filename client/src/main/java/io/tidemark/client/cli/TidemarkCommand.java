@@ -53,6 +53,7 @@ final class TidemarkCommand {
                 .addSubcommand(new VerifyCommand(terminal))
                 .addSubcommand(new DumpLogCommand(terminal))
                 .addSubcommand(new CompletionCommand(terminal))
+                .setCaseInsensitiveEnumValuesAllowed(true)
                 .setOut(terminal.out())
                 .setErr(terminal.err())
                 .setDefaultValueProvider(new EnvironmentDefaults(terminal.environment()))

@@ -1,7 +1,10 @@
 package io.tidemark.client.cli;
 
 import io.tidemark.client.cli.exit.ExitCode;
+import io.tidemark.client.cli.output.PipeOutput;
 import io.tidemark.client.cli.output.Terminal;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
@@ -15,12 +18,13 @@ public final class TidemarkMain {
 
     /** Carries out one command and ends the process with its exit code. */
     public static void main(String[] arguments) {
-        PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
+        PrintWriter out =
+                new PrintWriter(new PipeOutput(new FileOutputStream(FileDescriptor.out)), true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
         Terminal terminal = new Terminal(out, err, Boolean.getBoolean(TERMINAL_PROPERTY), System.getenv());
         int exitCode = run(terminal, arguments);
         if (out.checkError() && exitCode == ExitCode.DONE) {
-            terminal.say("it was done, but not all output could be written: the disk is full, or nobody reads on.");
+            terminal.say("the command succeeded, but its output could not be written completely. Is the disk full?");
             exitCode = ExitCode.FAILED;
         }
         System.exit(exitCode);

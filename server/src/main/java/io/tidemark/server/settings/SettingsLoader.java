@@ -1,6 +1,7 @@
 package io.tidemark.server.settings;
 
 import io.tidemark.core.protocol.HostPort;
+import io.tidemark.core.spelling.NearestName;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.server.settings.SettingsFile.Entry;
 import java.nio.file.Path;

@@ -49,9 +49,12 @@ public final class FailureReport implements IExecutionExceptionHandler, IParamet
         print(command, Objects.toString(wrong.getMessage()).replaceFirst("^Error: ", ""));
         String name = command.getCommandSpec().qualifiedName();
         String commands = String.join(", ", command.getSubcommands().keySet());
-        print(
-                command,
-                (commands.isEmpty() ? "" : name + " has " + commands + ". ") + "'" + name + " --help' tells all.");
+        String help = command.getUnmatchedArguments().stream()
+                .findFirst()
+                .flatMap(word -> Suggestion.of(command, word))
+                .map(meant -> "Did you mean " + meant + "? ")
+                .orElse(commands.isEmpty() ? "" : name + " has " + commands + ". ");
+        print(command, help + "See '" + name + " --help'.");
         return ExitCode.USAGE;
     }
 

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 public final class OutputOption {
 
     @Option(
-            names = "--output",
+            names = {"-o", "--output"},
             defaultValue = "table",
             paramLabel = "FORMAT",
             description =

@@ -33,11 +33,12 @@ public final class Servers {
     @Option(
             names = EnvironmentDefaults.SERVER_OPTION,
             required = true,
-            split = ",",
+            split = "[,;]",
+            splitSynopsisLabel = ",",
             paramLabel = "HOST:PORT",
             converter = NamedServer.Converter.class,
             description = {
-                "Nodes to ask, in this order; each may be NAME=HOST:PORT.",
+                "Nodes to ask, in this order, separated by ',' or ';'. Each may be NAME=HOST:PORT.",
                 "Default: " + EnvironmentDefaults.SERVERS_VARIABLE + ", else " + EnvironmentDefaults.LOCAL_NODE + "."
             })
     private List<NamedServer> servers = List.of();

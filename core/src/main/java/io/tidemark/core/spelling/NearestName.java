@@ -1,21 +1,33 @@
-package io.tidemark.server.settings;
+package io.tidemark.core.spelling;
 
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Finds the name that somebody may have meant: the one with the fewest letters to change. */
-final class NearestName {
+public final class NearestName {
 
     private NearestName() {}
 
     /** The candidate nearest to {@code wrong}, without regard to case. */
-    static String of(String wrong, List<String> candidates) {
+    public static String of(String wrong, List<String> candidates) {
         String lower = wrong.toLowerCase(Locale.ROOT);
         return candidates.stream()
                 .min(Comparator.comparingInt(candidate -> distance(lower, candidate.toLowerCase(Locale.ROOT))))
                 .orElseThrow();
+    }
+
+    /** Returns the nearest candidate if {@code wrong} could be a typo of it or its beginning. */
+    public static Optional<String> likely(String wrong, List<String> candidates) {
+        String lower = wrong.toLowerCase(Locale.ROOT);
+        int editsMax = lower.length() <= 2 ? 1 : 2;
+        return candidates.stream()
+                .filter(candidate -> distance(lower, candidate.toLowerCase(Locale.ROOT)) <= editsMax
+                        || (lower.length() > 2
+                                && candidate.toLowerCase(Locale.ROOT).startsWith(lower)))
+                .min(Comparator.comparingInt(candidate -> distance(lower, candidate.toLowerCase(Locale.ROOT))));
     }
 
     /** Levenshtein's distance, one row of the matrix at a time. */

@@ -1,0 +1,5 @@
+/** Suggestions for mistyped settings, commands and options. Internal: not part of the Java API. */
+@NullMarked
+package io.tidemark.core.spelling;
+
+import org.jspecify.annotations.NullMarked;
