@@ -6,6 +6,7 @@ import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ChangedResponseHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.FormatLevelsBody;
 import io.tidemark.core.protocol.GroupListBody;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.InvalidFieldException;
@@ -86,6 +87,15 @@ final class Answer {
                 .toList();
         long revision = command.extFields().requireLong(FieldName.REVISION);
         return new OffsetsAnswer(offsets, revision, command.extFields().flag(FieldName.STALE));
+    }
+
+    /** Empty if the node runs the first release, which does not know the request. */
+    Optional<FormatLevelsBody> formatLevels() throws TidemarkException {
+        if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+            return Optional.empty();
+        }
+        requireSuccess();
+        return Optional.of(FormatLevelsBody.decode(command.body()));
     }
 
     ChangeAnswer changed() throws TidemarkException {

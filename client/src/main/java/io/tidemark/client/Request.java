@@ -166,6 +166,14 @@ final class Request {
         return new Request(RequestCode.TRANSFER_LEADERSHIP, new MemberRequestHeader(node).toFields(), NO_BODY, true);
     }
 
+    static Request formatLevels() {
+        return new Request(RequestCode.FORMAT_LEVELS, ExtFields.EMPTY, NO_BODY, false);
+    }
+
+    static Request upgradeCluster() {
+        return new Request(RequestCode.UPGRADE_CLUSTER, ExtFields.EMPTY, NO_BODY, true);
+    }
+
     /** Whether it may change something, so that the outcome is not known when no answer comes. */
     boolean changes() {
         return changes;

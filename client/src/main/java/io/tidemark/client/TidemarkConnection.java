@@ -3,6 +3,7 @@ package io.tidemark.client;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.FormatLevelsBody;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.time.Duration;
 import java.util.List;
@@ -176,6 +177,26 @@ public final class TidemarkConnection implements AutoCloseable {
      */
     public StepAnswer transferLeadership(Optional<String> node) throws TidemarkException {
         return ask(Request.transferLeadership(node.orElse("")), Answer::step);
+    }
+
+    /**
+     * Returns the cluster's format level and the highest level that each member supports.
+     *
+     * @return empty if this node's build supports only level 1
+     */
+    public Optional<FormatLevelsBody> formatLevels() throws TidemarkException {
+        return ask(Request.formatLevels(), Answer::formatLevels);
+    }
+
+    /**
+     * Raises the cluster's format level to the highest that this node supports. Older builds cannot run in the cluster
+     * afterwards. The request is safe to repeat.
+     *
+     * @throws RefusedException if a member is down or does not support the level
+     * @throws UnavailableException if this node is not the leader
+     */
+    public StepAnswer upgradeCluster() throws TidemarkException {
+        return ask(Request.upgradeCluster(), Answer::step);
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.tidemark.raft;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 
 /**
- * A change of membership or leadership. Each may be asked again after any failure, of any leader: it goes on from where
+ * A change of membership, leadership or format level. Each may be asked again after any failure, of any leader: it goes on from where
  * the configuration stands.
  */
 public sealed interface AdminRequest {
@@ -22,6 +22,9 @@ public sealed interface AdminRequest {
      * where it stands: a learner that has caught up is made a voter.
      */
     record ReplaceMember(String nodeId) implements AdminRequest {}
+
+    /** Raises the cluster's format level to the highest that the leader supports, if every member supports it. */
+    record UpgradeCluster() implements AdminRequest {}
 
     /** Hands leadership to a voter, or to any that answers when {@code nodeId} is empty. */
     record TransferLeadership(String nodeId) implements AdminRequest {}

@@ -2,6 +2,7 @@ package io.tidemark.raft;
 
 import io.tidemark.core.founding.Founding;
 import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.snapshot.LoadedSnapshot;
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
@@ -70,7 +71,7 @@ public final class BackupFounding {
     /** The offsets that the directory has; empty when there are none, or they are damaged. */
     private static Optional<LastTable> present(StoppedNode node) throws DirectoryFailedException {
         try {
-            return Optional.of(LastTable.read(node.directory()));
+            return Optional.of(LastTable.read(node.directory(), FormatLevel.OLDEST));
         } catch (DamagedStorageException e) {
             LOG.debug("Nothing can be read that a backup would take the place of", e);
             return Optional.empty();

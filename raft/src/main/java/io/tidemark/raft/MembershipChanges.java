@@ -5,11 +5,14 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.rpc.PeerStateReply;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * The leader's changes of who is a member. Each call goes one step on from where the configuration stands, so that it can
@@ -20,7 +23,7 @@ import java.util.function.Function;
  */
 final class MembershipChanges {
 
-    private static final AdminAnswer UNDER_WAY = AdminAnswer.askAgain(
+    static final AdminAnswer UNDER_WAY = AdminAnswer.askAgain(
             "a change of the members is under way; ask again, or restart the leader if it does not end");
 
     private final Members members;
@@ -29,21 +32,36 @@ final class MembershipChanges {
     private final LearnerPromotion promotion;
     private final LearnerPromotion.HandOver handOver;
 
-    /** Whom this leader was told to take out: another command that still goes on must not bring them back. */
-    private final Set<PeerId> removed = new HashSet<>();
+    private final IntSupplier formatLevel;
+    private final LongSupplier term;
 
-    /** @param askPeer asks a node how far it is, blocking for a bounded time; empty when it does not answer */
+    /**
+     * The term in which this node last began to promote or replace a member. Both take the member out of the
+     * configuration and put it back, and in between it looks like a removed node. Only the leader of that term knows the
+     * difference, so no other leader puts such a node back.
+     */
+    private final Map<PeerId, Long> inTransit = new HashMap<>();
+
+    /**
+     * @param askPeer requests a node's state, blocking for a bounded time; empty if the node does not respond
+     * @param formatLevel the cluster's current format level
+     * @param term the current Raft term
+     */
     MembershipChanges(
             Members members,
             GroupConfiguration group,
             Function<PeerId, Optional<PeerStateReply>> askPeer,
             LearnerPromotion promotion,
-            LearnerPromotion.HandOver handOver) {
+            LearnerPromotion.HandOver handOver,
+            IntSupplier formatLevel,
+            LongSupplier term) {
         this.members = members;
         this.group = group;
         this.askPeer = askPeer;
         this.promotion = promotion;
         this.handOver = handOver;
+        this.formatLevel = formatLevel;
+        this.term = term;
     }
 
     /**
@@ -78,6 +96,9 @@ final class MembershipChanges {
             return AdminAnswer.refused(
                     "the node at " + peer.getEndpoint() + " is " + ownName + " by its own settings; add it as that");
         }
+        if (isTooOld(state.get())) {
+            return tooOld(nodeId, state.get());
+        }
         Status added = group.addLearner(peer);
         return added.isOk()
                 ? AdminAnswer.done("node=" + nodeId + " is a learner now and catches up; promote it to make it a voter")
@@ -98,7 +119,11 @@ final class MembershipChanges {
         if (state.isEmpty()) {
             return ifSilent.take(nodeId, peer);
         }
+        if (isTooOld(state.get())) {
+            return tooOld(nodeId, state.get());
+        }
         if (members.inForce().getLearners().contains(peer)) {
+            inTransit.put(peer, term.getAsLong());
             return promotion.makeVoter(nodeId, peer, state.get());
         }
         if (members.inForce().contains(peer)) {
@@ -106,6 +131,16 @@ final class MembershipChanges {
         }
         // A promotion that broke off between its two changes has left it outside, if it is still the node of this name.
         return members.isCalled(peer, nodeId) ? putBack(nodeId, peer) : noMember(nodeId, peer);
+    }
+
+    private boolean isTooOld(PeerStateReply state) {
+        return state.formatLevelMax() < formatLevel.getAsInt();
+    }
+
+    private AdminAnswer tooOld(String nodeId, PeerStateReply state) {
+        return AdminAnswer.refused("node=" + nodeId + " supports format levels up to " + state.formatLevelMax()
+                + ", but the cluster is at level " + formatLevel.getAsInt()
+                + "; install the release that the other nodes run");
     }
 
     private AdminAnswer awaitAnswer(String nodeId, PeerId peer) {
@@ -116,8 +151,10 @@ final class MembershipChanges {
     }
 
     private static AdminAnswer noMember(String nodeId, PeerId peer) {
-        return AdminAnswer.refused(
-                "node=" + nodeId + " is no member; add it first, as " + nodeId + "=" + peer.getEndpoint());
+        return AdminAnswer.refused("node=" + nodeId
+                + " is not a member: it was removed, or a leader change interrupted its promotion or replacement."
+                + " To admit it, start it and add it first: tidemark member add " + nodeId + "=" + peer.getEndpoint()
+                + " --execute");
     }
 
     private String role(PeerId member) {
@@ -130,12 +167,12 @@ final class MembershipChanges {
     }
 
     private AdminAnswer remove(String nodeId, PeerId peer) throws InterruptedException {
+        inTransit.remove(peer);
         if (!members.isMember(peer)) {
-            removed.add(peer);
             return AdminAnswer.done("node=" + nodeId + " is no member");
         }
         if (members.inForce().getLearners().contains(peer)) {
-            return gone(nodeId, peer, group.removeLearner(peer));
+            return gone(nodeId, group.removeLearner(peer));
         }
         Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
@@ -148,14 +185,13 @@ final class MembershipChanges {
                     .orElseGet(() -> AdminAnswer.refused(
                             "node=" + nodeId + " leads, and no other voter could take over in time; try again"));
         }
-        return gone(nodeId, peer, group.removeVoter(peer));
+        return gone(nodeId, group.removeVoter(peer));
     }
 
-    private AdminAnswer gone(String nodeId, PeerId peer, Status outcome) {
+    private AdminAnswer gone(String nodeId, Status outcome) {
         if (!outcome.isOk()) {
             return AdminAnswer.unknown("removing node=" + nodeId + ": " + outcome.getErrorMsg());
         }
-        removed.add(peer);
         return AdminAnswer.done("node=" + nodeId + " is no member any more; stop it. "
                 + members.inForce().size() + " voters remain");
     }
@@ -182,6 +218,7 @@ final class MembershipChanges {
         if (quorumLost.isPresent()) {
             return AdminAnswer.refused(quorumLost.get());
         }
+        inTransit.put(peer, term.getAsLong());
         Status removed = group.removeVoter(peer);
         return removed.isOk()
                 ? putBack(nodeId, peer)
@@ -189,7 +226,7 @@ final class MembershipChanges {
     }
 
     private AdminAnswer putBack(String nodeId, PeerId peer) throws InterruptedException {
-        if (removed.contains(peer)) {
+        if (!Objects.equals(inTransit.get(peer), term.getAsLong())) {
             return noMember(nodeId, peer);
         }
         Status added = group.addLearner(peer);
@@ -214,14 +251,11 @@ final class MembershipChanges {
         if (isUnderWay()) {
             return UNDER_WAY;
         }
-        PeerId peer = known.get();
-        if (members.isMember(peer)) {
-            removed.remove(peer);
-        }
-        return step.take(nodeId, peer);
+        return step.take(nodeId, known.get());
     }
 
-    private boolean isUnderWay() {
+    /** Whether a membership change has no outcome yet. */
+    boolean isUnderWay() {
         return group.isChanging() || members.committed(group.committedIndex()).isEmpty();
     }
 

@@ -2,11 +2,13 @@ package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.tidemark.core.command.CommandCodec;
 import io.tidemark.raft.AdminRequest.AddMember;
 import io.tidemark.raft.AdminRequest.PromoteMember;
 import io.tidemark.raft.AdminRequest.RemoveMember;
 import io.tidemark.raft.AdminRequest.ReplaceMember;
 import io.tidemark.raft.AdminRequest.TransferLeadership;
+import io.tidemark.raft.AdminRequest.UpgradeCluster;
 import io.tidemark.raft.rpc.PeerStateReply;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,11 +21,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out changes of membership and leadership, one at a time, on a thread of its own; the leader's part only.
+ * Carries out changes of membership, leadership and format level, one at a time, on a thread of its own; the leader's part only.
  */
 final class NodeAdministration implements AutoCloseable {
 
@@ -34,20 +37,24 @@ final class NodeAdministration implements AutoCloseable {
     private final Leadership leadership;
     private final MembershipChanges membership;
     private final LeadershipTransfer transfer;
+    private final ClusterUpgrade upgrade;
 
     private final ExecutorService executor =
             Executors.newSingleThreadExecutor(task -> new Thread(task, "tidemark-administration"));
 
-    private NodeAdministration(Leadership leadership, MembershipChanges membership, LeadershipTransfer transfer) {
+    private NodeAdministration(
+            Leadership leadership, MembershipChanges membership, LeadershipTransfer transfer, ClusterUpgrade upgrade) {
         this.leadership = leadership;
         this.membership = membership;
         this.transfer = transfer;
+        this.upgrade = upgrade;
     }
 
     /**
      * Puts it together.
      *
      * @param askPeer asks a node how far it is, blocking for a bounded time; empty when it does not answer
+     * @param formatLevel the cluster's current format level
      * @param electionTimeout the longest that an election may be waited for
      */
     static NodeAdministration of(
@@ -56,13 +63,27 @@ final class NodeAdministration implements AutoCloseable {
             Leadership leadership,
             OffsetCommitBatcher batcher,
             Function<PeerId, Optional<PeerStateReply>> askPeer,
+            IntSupplier formatLevel,
             Duration electionTimeout) {
         GroupConfiguration group = new NodeConfiguration(node);
         LeadershipTransfer transfer =
                 new LeadershipTransfer(node, members, group, leadership, batcher, electionTimeout);
         LearnerPromotion promotion = new LearnerPromotion(members, group, transfer::handOver);
-        return new NodeAdministration(
-                leadership, new MembershipChanges(members, group, askPeer, promotion, transfer::handOver), transfer);
+        MembershipChanges membership = new MembershipChanges(
+                members,
+                group,
+                askPeer,
+                promotion,
+                transfer::handOver,
+                formatLevel,
+                () -> leadership.view().term());
+        ClusterUpgrade upgrade = new ClusterUpgrade(
+                members,
+                askPeer,
+                formatLevel,
+                (change, listener) -> batcher.submit(new ClientChange(
+                        change, CommandCodec.encodedBytes(change.command()), listener, batcher.deadlineFromNow())));
+        return new NodeAdministration(leadership, membership, transfer, upgrade);
     }
 
     void submit(AdminRequest request, AdminListener listener) {
@@ -118,6 +139,8 @@ final class NodeAdministration implements AutoCloseable {
             return membership.promote(promote.nodeId());
         } else if (request instanceof RemoveMember remove) {
             return membership.remove(remove.nodeId());
+        } else if (request instanceof UpgradeCluster) {
+            return membership.isUnderWay() ? MembershipChanges.UNDER_WAY : upgrade.upgrade();
         } else if (request instanceof ReplaceMember replace) {
             return membership.replace(replace.nodeId());
         } else if (request instanceof TransferLeadership move) {

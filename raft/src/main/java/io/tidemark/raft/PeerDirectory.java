@@ -121,7 +121,8 @@ final class PeerDirectory {
                 state.appliedIndex(),
                 last.behind(),
                 Duration.ofNanos(System.nanoTime() - last.atNanos()),
-                state.troubles().lines().toList());
+                state.troubles().lines().toList(),
+                state.formatLevelMax());
         // Of one that is heard, what both had applied at that moment counts; of a silent one, what it misses since.
         return peer.reachable() ? peer : peer.behind(appliedIndex.getAsLong() - state.appliedIndex());
     }

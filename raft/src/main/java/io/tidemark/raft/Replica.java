@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.ThreadPoolsFactory;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.OffsetCommitBatcher.BatchLimits;
 import io.tidemark.raft.identity.EstablishedIdentity;
@@ -146,6 +147,7 @@ final class Replica implements AutoCloseable {
                 leadership,
                 batcher,
                 peers::ask,
+                () -> table.summary().formatLevel(),
                 Duration.ofMillis(settings.electionTimeoutMillis() + settings.electionJitterMillis()));
         this.electionTimer = new ElectionTimerWatch(members, leadership);
         this.others = new OtherMembers(node, rpc, members, peers);
@@ -175,7 +177,8 @@ final class Replica implements AutoCloseable {
                         electionTimer.lacksTimer(),
                         role().name(),
                         leadership.view().term(),
-                        String.join("\n", troubles()))));
+                        String.join("\n", troubles()),
+                        FormatLevel.NEWEST)));
     }
 
     /** What a commit is told while the log's disk is nearly full. */

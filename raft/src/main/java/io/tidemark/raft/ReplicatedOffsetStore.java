@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     private final NodeSnapshots snapshots;
     private final OffsetStateMachine stateMachine;
     private final Closing closing;
+    private final FormatGate formatGate;
 
     private final TakeOverRead.Store takeOvers = new TakeOverRead.Store() {
         @Override
@@ -88,6 +90,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         this.snapshots = snapshots;
         this.stateMachine = stateMachine;
         this.closing = closing;
+        this.formatGate = new FormatGate(table);
     }
 
     /**
@@ -125,7 +128,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         rpc.start();
         EstablishedIdentity identity = nodeIdentity.establish();
 
-        OffsetTable table = new OffsetTable();
+        OffsetTable table = OffsetTable.empty(identity.initialFormatLevel());
         DiskSpace diskSpace = closing.add(new DiskSpace(directory.log(), settings.logFreeBytesMin()));
         diskSpace.start();
         EarlyFaults faults = new EarlyFaults(host.onFault());
@@ -225,6 +228,11 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void commit(OffsetCommit commit, CommitListener listener) {
+        StoreFailure rejection = formatGate.rejection(commit.positions(), Position::key);
+        if (rejection != null) {
+            listener.failed(rejection);
+            return;
+        }
         if (leadership.view().isLeader() && diskSpace.logDiskLow()) {
             listener.failed(Replica.noSpace(settings));
             return;
@@ -269,6 +277,11 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void change(TableChange change, ChangeListener listener) {
+        StoreFailure rejection = formatGate.rejection(change.command());
+        if (rejection != null) {
+            listener.failed(rejection);
+            return;
+        }
         change(change, listener, replica.batcher().deadlineFromNow());
     }
 
@@ -287,6 +300,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void query(OffsetQuery query, QueryListener listener) {
+        // "Not found" would start a consumer at the end of a queue whose offset it can never commit.
+        StoreFailure rejection = formatGate.rejection(query.keys(), Function.identity());
+        if (rejection != null) {
+            listener.failed(rejection);
+            return;
+        }
         long deadlineNanos = replica.reads().deadlineFromNow();
         PendingRead read = query.takeOver()
                 ? new TakeOverRead(query, listener, deadlineNanos, takeOvers)

@@ -58,6 +58,7 @@ public record StoreFigures(
      *     Negative when it is ahead
      * @param silent how long ago it was heard
      * @param troubles what of it needs a person's eye
+     * @param formatLevelMax the highest format level that its build supports
      */
     public record Peer(
             String nodeId,
@@ -66,11 +67,12 @@ public record StoreFigures(
             long appliedIndex,
             long behind,
             Duration silent,
-            List<String> troubles) {
+            List<String> troubles,
+            int formatLevelMax) {
 
         /** The same, but so many entries behind. */
         Peer behind(long entries) {
-            return new Peer(nodeId, role, term, appliedIndex, entries, silent, troubles);
+            return new Peer(nodeId, role, term, appliedIndex, entries, silent, troubles, formatLevelMax);
         }
 
         /** Whether it has answered of late. */

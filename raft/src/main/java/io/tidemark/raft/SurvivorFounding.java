@@ -25,7 +25,7 @@ public final class SurvivorFounding {
                 .presentCluster()
                 .orElseThrow(() -> new IOException(node.directory().root()
                         + " belongs to no cluster, so there is nothing to go on with. A backup can be restored."));
-        LastTable offsets = LastTable.read(node.directory());
+        LastTable offsets = LastTable.read(node.directory(), node.founder().initialFormatLevel());
         if (offsets.voters().isEmpty()) {
             throw new IOException(node.directory().root() + " knows of no voter of cluster " + cluster
                     + ": the node was never added to it, or lost what it had. Nothing was changed. Recover one that"

@@ -4,6 +4,7 @@ import io.tidemark.core.command.CloneGroup;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.command.DeleteOffsets;
+import io.tidemark.core.command.RaiseFormatLevel;
 import io.tidemark.core.command.ReleaseOffsets;
 import io.tidemark.core.command.ResetOffsets;
 import io.tidemark.core.offset.InvalidPositionException;
@@ -50,6 +51,11 @@ public final class TableChange {
     /** Lets positions go that a reset holds; at least one. */
     static TableChange release(List<PositionKey> keys) {
         return new TableChange(new ReleaseOffsets(0, keys), keys.size());
+    }
+
+    /** Raises the cluster's format level; only {@link ClusterUpgrade} may propose this. */
+    static TableChange raiseFormatLevel(int level) {
+        return new TableChange(new RaiseFormatLevel(0, level), 1);
     }
 
     /** Removes all positions of the selected rows. */

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RaftError;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.storage.ConfigurationHistory;
@@ -77,7 +78,27 @@ final class FakeGroup implements GroupConfiguration {
                         lacksElectionTimer,
                         "FOLLOWER",
                         1,
-                        ""));
+                        "",
+                        FormatLevel.NEWEST));
+    }
+
+    /** The node runs a build that supports only the oldest format level. */
+    void runsOldBuild(int number) {
+        PeerId peer = peer(number);
+        answering.add(peer);
+        states.put(
+                peer,
+                new PeerStateReply(
+                        "group",
+                        "n" + number,
+                        Members.address(peer),
+                        "client",
+                        Long.MAX_VALUE / 2,
+                        false,
+                        "FOLLOWER",
+                        1,
+                        "",
+                        FormatLevel.OLDEST));
     }
 
     /** The node answers nobody. */

@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.founding.Founding;
 import io.tidemark.core.founding.FoundingPlan;
 import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.SnapshotOrigin;
@@ -195,7 +196,8 @@ class LoneFoundingTest {
                 HelloRequest.class,
                 HelloReply.class,
                 Runnable::run,
-                (request, reply) -> reply.accept(HelloReply.formed("n2", "incarnation", cluster, "", replaced)));
+                (request, reply) -> reply.accept(
+                        HelloReply.formed("n2", "incarnation", cluster, "", replaced, FormatLevel.NEWEST)));
         rpc.start();
         return rpc;
     }

@@ -3,6 +3,7 @@ package io.tidemark.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.AdminAnswer.Ending;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import java.util.Optional;
@@ -15,12 +16,21 @@ class MembershipChangesTest {
     private Optional<PeerId> takesOver = Optional.of(FakeGroup.peer(2));
     private int handOvers;
 
-    private final MembershipChanges changes = new MembershipChanges(
-            group.members,
-            group,
-            group::ask,
-            new LearnerPromotion(group.members, group, this::handOver),
-            this::handOver);
+    private int formatLevel = FormatLevel.NEWEST;
+    private long term = 1;
+
+    private final MembershipChanges changes = leader();
+
+    private MembershipChanges leader() {
+        return new MembershipChanges(
+                group.members,
+                group,
+                group::ask,
+                new LearnerPromotion(group.members, group, this::handOver),
+                this::handOver,
+                () -> formatLevel,
+                () -> term);
+    }
 
     private Optional<PeerId> handOver(boolean onlyDrained) {
         handOvers++;
@@ -141,9 +151,9 @@ class MembershipChangesTest {
         requireRefused(changes.promote("n9"), "node=n9 is not known", "[n1, n2, n3]", "add it first");
         group.removeVoter(FakeGroup.peer(3));
         group.isDown(3);
-        requireRefused(changes.promote("n3"), "no member", "add it first", "n3=127.0.0.1:3");
+        requireRefused(changes.promote("n3"), "not a member", "add it first", "n3=127.0.0.1:3");
         group.runs(3, "n7", 0, false);
-        requireRefused(changes.promote("n3"), "no member");
+        requireRefused(changes.promote("n3"), "not a member");
         assertThat(group.changes).containsExactly("-voter n3");
     }
 
@@ -153,8 +163,8 @@ class MembershipChangesTest {
         group.runs(4);
         changes.add(member("n4", 4));
         requireDone(changes.remove("n4"), "no member any more");
-        requireRefused(changes.promote("n4"), "no member", "add it first");
-        requireRefused(changes.replace("n4"), "no member", "add it first");
+        requireRefused(changes.promote("n4"), "not a member", "add it first");
+        requireRefused(changes.replace("n4"), "not a member", "add it first");
         changes.add(member("n4", 4));
         requireAskAgain(changes.promote("n4"), "is a voter");
         group.isDown(4);
@@ -165,11 +175,52 @@ class MembershipChangesTest {
     void aPromotionThatBrokeOffBetweenItsTwoChangesGoesOn() throws InterruptedException {
         group.runs(4);
         changes.add(member("n4", 4));
-        group.removeLearner(FakeGroup.peer(4));
+        group.lastsAfter(0);
+        assertThat(changes.promote("n4").ending()).isEqualTo(Ending.UNKNOWN);
+        group.ends();
         requireAskAgain(changes.promote("n4"), "is a learner now");
         requireAskAgain(changes.promote("n4"), "is a voter");
         requireDone(changes.promote("n4"), "takes part");
         assertThat(group.voters()).isEqualTo("n1 n2 n3 n4");
+    }
+
+    @Test
+    void aLaterLeaderDoesNotReadmitARemovedNode() throws InterruptedException {
+        requireDone(changes.remove("n3"), "no member any more");
+        term++;
+        MembershipChanges later = leader();
+
+        requireRefused(later.promote("n3"), "not a member", "tidemark member add n3=127.0.0.1:3");
+        requireRefused(later.replace("n3"), "not a member");
+        group.isDown(3);
+        requireRefused(later.replace("n3"), "not a member");
+        assertThat(group.changes).containsExactly("-voter n3");
+    }
+
+    @Test
+    void aLeaderDoesNotReadmitANodeThatWasRemovedBetweenTwoOfItsTerms() throws InterruptedException {
+        group.runs(4);
+        changes.add(member("n4", 4));
+        changes.promote("n4");
+        term++;
+        requireDone(leader().remove("n4"), "no member any more");
+        term++;
+
+        requireRefused(changes.promote("n4"), "not a member");
+        assertThat(group.voters() + group.learners()).isEqualTo("n1 n2 n3");
+    }
+
+    @Test
+    void aNodeWhoseBuildIsTooOldIsNeitherAddedNorPromoted() throws InterruptedException {
+        group.runsOldBuild(4);
+        requireRefused(changes.add(member("n4", 4)), "node=n4 supports format levels up to 1", "cluster is at level 2");
+        assertThat(group.changes).isEmpty();
+
+        formatLevel = FormatLevel.OLDEST;
+        requireDone(changes.add(member("n4", 4)), "learner");
+        formatLevel = FormatLevel.NEWEST;
+        requireRefused(changes.promote("n4"), "supports format levels up to 1");
+        requireRefused(changes.replace("n4"), "supports format levels up to 1");
     }
 
     @Test

@@ -9,6 +9,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.identity.EstablishedIdentity;
@@ -54,7 +55,7 @@ class ReplicaTest {
                 DiskSpace diskSpace = new DiskSpace(directory, 0)) {
             Replica replica = new Replica(
                     settings,
-                    new EstablishedIdentity("c0ffee", "n1", List.of(new Endpoint("127.0.0.1", 1))),
+                    new EstablishedIdentity("c0ffee", "n1", List.of(new Endpoint("127.0.0.1", 1)), FormatLevel.NEWEST),
                     rpc,
                     table,
                     leadership,

@@ -1,6 +1,7 @@
 package io.tidemark.core.offset;
 
 import io.tidemark.core.offset.InvalidPositionException.Field;
+import java.util.Optional;
 
 /**
  * The key of a row: {@code topic@group}, and for another broker than the default one {@code topic@group@broker}.
@@ -105,10 +106,15 @@ public final class RowKey {
 
     /** Whether a topic is the group's retry topic, one of its POP retry topics, or its dead-letter topic. */
     public static boolean isDerivedTopic(String topic, String group) {
-        String retry = NameRules.RETRY_PREFIX + group;
-        return topic.equals(retry)
-                || topic.startsWith(retry + NameRules.POP_RETRY_SEPARATOR)
+        return topic.equals(NameRules.RETRY_PREFIX + group)
+                || retriedTopic(topic, group).isPresent()
                 || topic.equals(NameRules.DEAD_LETTER_PREFIX + group);
+    }
+
+    /** Returns the topic whose messages a POP retry topic of this group holds; empty for any other topic. */
+    public static Optional<String> retriedTopic(String topic, String group) {
+        String prefix = NameRules.RETRY_PREFIX + group + NameRules.POP_RETRY_SEPARATOR;
+        return topic.startsWith(prefix) ? Optional.of(topic.substring(prefix.length())) : Optional.empty();
     }
 
     /** Whether a valid key is of this topic; a look through a table asks it of every row, so nothing is cut out. */

@@ -68,5 +68,10 @@ public final class RequestCode {
      */
     public static final int READ_SNAPSHOT = 11_016;
 
+    /** The cluster's format level and the highest level of each member; the response has a {@link FormatLevelsBody}. */
+    public static final int FORMAT_LEVELS = 11_017;
+    /** Raises the cluster's format level to the highest that the leader supports. */
+    public static final int UPGRADE_CLUSTER = 11_018;
+
     private RequestCode() {}
 }

@@ -43,10 +43,10 @@ public final class MemberChanges {
         carryOut("add " + node, leader -> leader.addMember(node.name(), ServerAddress.parse(node.raftAddress())));
     }
 
-    /** Makes a learner a voter, as soon as it has caught up; adds it again for a leader that never heard its name. */
+    /** Makes a learner a voter, as soon as it has caught up; adds it again if a leader change left it outside. */
     public void promote(ClusterNode node) {
         carryOut("promote " + node, leader -> leader.promoteMember(node.name()), remark -> {
-            if (remark.contains("is not known, expected")) {
+            if (isOutside(remark)) {
                 add(node);
             }
         });
@@ -66,17 +66,24 @@ public final class MemberChanges {
         boolean[] started = new boolean[1];
         carryOut("replace " + lost, leader -> leader.replaceMember(lost.name()), remark -> {
             if (lost.isRunning()) {
+                if (isOutside(remark)) {
+                    add(lost);
+                }
                 return;
             }
             if (started[0]) {
                 throw new IllegalStateException(
                         lost + " ended with exit code " + lost.awaitExit() + " while it came back");
             }
-            if (remark.contains("is a learner")) {
+            if (remark.contains("is a learner") || isOutside(remark)) {
                 lost.start();
                 started[0] = true;
             }
         });
+    }
+
+    private static boolean isOutside(String remark) {
+        return remark.contains("add it first");
     }
 
     private void carryOut(String name, Step step) {

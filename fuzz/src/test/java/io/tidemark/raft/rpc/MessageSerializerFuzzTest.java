@@ -33,13 +33,14 @@ class MessageSerializerFuzzTest {
         Stream.Builder<byte[]> messages = Stream.builder();
         for (Object message : List.of(
                 new HelloRequest("n1", "abc", "n1=127.0.0.1:10922,n2=127.0.0.1:10932"),
-                HelloReply.formed("n1", "abc", "7f0d0c1e", "n1=abc", "").leading("127.0.0.1:10922", "127.0.0.1:10932"),
+                HelloReply.formed("n1", "abc", "7f0d0c1e", "n1=abc", "", 2)
+                        .leading("127.0.0.1:10922", "127.0.0.1:10932"),
                 new ForwardRequest("tidemark-7f0d", "n2", 5, 0, 3, GoldenFiles.hex("commit-offsets-v1.hex")),
                 ForwardReply.applied(17, 3),
                 ForwardReply.refused("BUSY", "too much"),
                 ForwardReply.refusedInPart("HELD", "some"),
                 new PeerStateRequest("tidemark-7f0d"),
-                new PeerStateReply("g", "n1", "127.0.0.1:10922", "127.0.0.1:10921", 17, false, "LEADER", 3, ""))) {
+                new PeerStateReply("g", "n1", "127.0.0.1:10922", "127.0.0.1:10921", 17, false, "LEADER", 3, "", 2))) {
             messages.add(MESSAGES.serialize(message));
         }
         return messages.build();

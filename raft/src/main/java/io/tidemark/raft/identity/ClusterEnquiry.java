@@ -35,11 +35,12 @@ final class ClusterEnquiry {
             String clusterId,
             SortedMap<String, Founder> founders,
             String replaced,
+            int initialFormatLevel,
             Standing standing) {
 
         /** The identity of a node that joins the cluster. */
         Identity identity(String nodeId, String incarnation) {
-            return new Identity(clusterId, nodeId, incarnation, founders, replaced);
+            return new Identity(clusterId, nodeId, incarnation, founders, replaced, initialFormatLevel);
         }
 
         /** Whether the cluster counts on this node's vote. */
@@ -85,6 +86,7 @@ final class ClusterEnquiry {
                 reply.clusterId(),
                 founders == null ? new TreeMap<>() : founders,
                 reply.replaced(),
+                reply.formatLevel(),
                 isAmong(reply.voters())
                         ? Standing.VOTER
                         : isAmong(reply.learners()) ? Standing.LEARNER : Standing.NO_MEMBER);

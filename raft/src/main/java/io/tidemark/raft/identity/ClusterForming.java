@@ -1,5 +1,6 @@
 package io.tidemark.raft.identity;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.start.StartCancelledException;
 import java.util.List;
@@ -61,8 +62,13 @@ final class ClusterForming {
         for (HelloReply reply : formed) {
             SortedMap<String, Founder> founders = Founder.parse(reply.founders());
             if (founders != null && Founder.isListed(founders, settings.nodeId(), incarnation)) {
-                return Optional.of(
-                        new Identity(reply.clusterId(), settings.nodeId(), incarnation, founders, reply.replaced()));
+                return Optional.of(new Identity(
+                        reply.clusterId(),
+                        settings.nodeId(),
+                        incarnation,
+                        founders,
+                        reply.replaced(),
+                        reply.formatLevel()));
             }
         }
         LOG.info(
@@ -77,7 +83,9 @@ final class ClusterForming {
             HelloReply reply = replies.get(nodeId);
             founders.put(nodeId, new Founder(reply == null ? incarnation : reply.incarnation(), address));
         });
-        return new Identity(UUID.randomUUID().toString(), settings.nodeId(), incarnation, founders, "");
+        int formatLevel =
+                replies.values().stream().mapToInt(HelloReply::formatLevel).reduce(FormatLevel.NEWEST, Math::min);
+        return new Identity(UUID.randomUUID().toString(), settings.nodeId(), incarnation, founders, "", formatLevel);
     }
 
     private boolean allReady(Map<String, HelloReply> replies) {

@@ -9,5 +9,7 @@ import java.util.List;
  * @param clusterId the cluster's UUID, part of the Raft group's id
  * @param initialVoters the configuration with which an empty log begins; empty for a node that joined, which waits to be
  *     added
+ * @param initialFormatLevel the format level of the cluster's table before its first log entry
  */
-public record EstablishedIdentity(String clusterId, String nodeId, List<Endpoint> initialVoters) {}
+public record EstablishedIdentity(
+        String clusterId, String nodeId, List<Endpoint> initialVoters, int initialFormatLevel) {}

@@ -42,7 +42,8 @@ final class HelloResponder {
                 identity.incarnation(),
                 identity.clusterId(),
                 Founder.text(identity.founders()),
-                identity.replaced());
+                identity.replaced(),
+                identity.initialFormatLevel());
     }
 
     void answerWith(MembershipSource source, Supplier<List<Endpoint>> knownMembers) {

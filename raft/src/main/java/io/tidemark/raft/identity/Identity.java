@@ -13,9 +13,15 @@ import java.util.SortedMap;
  * @param founders the nodes that founded the cluster; empty when this node joined one whose leader did not know them
  * @param replaced the ids of the clusters that this one took the place of, comma separated: it goes on with their
  *     offsets, and what is left of them must not serve any more
+ * @param initialFormatLevel the format level of the cluster's table before its first log entry
  */
 record Identity(
-        String clusterId, String nodeId, String incarnation, SortedMap<String, Founder> founders, String replaced) {
+        String clusterId,
+        String nodeId,
+        String incarnation,
+        SortedMap<String, Founder> founders,
+        String replaced,
+        int initialFormatLevel) {
 
     /** Whether this very directory took part in the founding, so that it may vote from the first day. */
     boolean isFounder() {

@@ -1,5 +1,6 @@
 package io.tidemark.raft.identity;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.storage.ChecksummedFile;
 import io.tidemark.raft.storage.DataDirectory;
@@ -15,6 +16,9 @@ final class IdentityFile {
 
     /** Not there unless there is something to say, so that the file of a common cluster is as it always was. */
     private static final String REPLACED = "replaced";
+
+    /** Omitted at the oldest level, so that such a file is the one that the first release writes. */
+    private static final String INITIAL_FORMAT_LEVEL = "initialFormatLevel";
 
     private final ChecksummedFile file;
 
@@ -35,7 +39,13 @@ final class IdentityFile {
                     fields.getOrDefault("nodeId", ""),
                     fields.getOrDefault("incarnation", ""),
                     founders,
-                    fields.getOrDefault(REPLACED, "")));
+                    fields.getOrDefault(REPLACED, ""),
+                    fields.containsKey(INITIAL_FORMAT_LEVEL)
+                            ? Integer.parseInt(fields.get(INITIAL_FORMAT_LEVEL))
+                            : FormatLevel.OLDEST));
+        } catch (NumberFormatException e) {
+            throw new IOException(
+                    "file=" + file.path() + " has an " + INITIAL_FORMAT_LEVEL + " that is not a number", e);
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -49,6 +59,9 @@ final class IdentityFile {
         fields.put("founders", Founder.text(identity.founders()));
         if (!identity.replaced().isEmpty()) {
             fields.put(REPLACED, identity.replaced());
+        }
+        if (identity.initialFormatLevel() != FormatLevel.OLDEST) {
+            fields.put(INITIAL_FORMAT_LEVEL, Integer.toString(identity.initialFormatLevel()));
         }
         try {
             file.write(fields);

@@ -1,5 +1,6 @@
 package io.tidemark.raft.identity;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.snapshot.SnapshotOrigin;
 import io.tidemark.raft.start.DamagedStorageException;
@@ -45,6 +46,11 @@ public final class LoneFounder {
         return present().map(Identity::clusterId);
     }
 
+    /** Returns the format level at which the directory's cluster started; the oldest level if there is no cluster. */
+    public int initialFormatLevel() throws StoreStartException {
+        return present().map(Identity::initialFormatLevel).orElse(FormatLevel.OLDEST);
+    }
+
     private Optional<Identity> present() throws StoreStartException {
         Optional<Identity> present;
         try {
@@ -85,7 +91,8 @@ public final class LoneFounder {
                     Math.max(1, offsets.term()),
                     settings.address());
             TableSummary expected = offsets.table().summary();
-            TableSummary found = LastTable.read(next).table().summary();
+            TableSummary found =
+                    LastTable.read(next, FormatLevel.OLDEST).table().summary();
             if (!found.equals(expected)) {
                 throw new IOException("the disk does not keep what is written to it: wrote " + expected + " to "
                         + next.root() + ", read " + found + ". Nothing was changed.");
@@ -93,7 +100,9 @@ public final class LoneFounder {
             FoundingRecord founding = new FoundingRecord(
                     Instant.now(), System.getProperty("user.name", ""), command, index, clusterId, replaced);
             new FoundingFile(next).write(founding);
-            new IdentityFile(next).write(new Identity(clusterId, settings.nodeId(), incarnation, founders, replaced));
+            new IdentityFile(next)
+                    .write(new Identity(
+                            clusterId, settings.nodeId(), incarnation, founders, replaced, expected.formatLevel()));
         } catch (Throwable e) {
             dropUnfinished(e);
             throw e;

@@ -1,11 +1,12 @@
 package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.raft.start.BuildTooOldException;
 import io.tidemark.raft.start.DamagedStorageException;
-import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.ForeignClusterException;
 import io.tidemark.raft.start.ForeignClusterException.Relation;
 import io.tidemark.raft.start.NodeWipedException;
@@ -112,7 +113,8 @@ public final class NodeIdentity implements AutoCloseable {
                 identity.clusterId(),
                 identity.incarnation(),
                 identity.isFounder());
-        return new EstablishedIdentity(identity.clusterId(), identity.nodeId(), identity.initialVoters());
+        return new EstablishedIdentity(
+                identity.clusterId(), identity.nodeId(), identity.initialVoters(), identity.initialFormatLevel());
     }
 
     /**
@@ -169,6 +171,7 @@ public final class NodeIdentity implements AutoCloseable {
                 throw new WrongNodeException(
                         directory.identityFile(), known.get().nodeId(), settings.nodeId());
             }
+            requireSupported(known.get());
             // It takes a while to look through a large table. Who is about to found another cluster meanwhile, or comes
             // back from one whose place this one took, must hear of it.
             responder.formed(known.get());
@@ -248,11 +251,18 @@ public final class NodeIdentity implements AutoCloseable {
         return record(answer.identity(settings.nodeId(), incarnation));
     }
 
-    private Identity record(Identity identity) throws DirectoryFailedException {
+    private Identity record(Identity identity) throws StoreStartException {
+        requireSupported(identity);
         NewStorage.create(directory);
         identityFile.write(identity);
         incarnationFile.delete();
         return identity;
+    }
+
+    private void requireSupported(Identity identity) throws BuildTooOldException {
+        if (identity.initialFormatLevel() > FormatLevel.NEWEST) {
+            throw new BuildTooOldException(identity.clusterId(), identity.initialFormatLevel());
+        }
     }
 
     private void requireSameCluster(Optional<Identity> known, ClusterEnquiry.Answer answer)

@@ -2,6 +2,7 @@ package io.tidemark.raft.rpc;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,19 +30,23 @@ public final class HelloReply {
     private String learners = "";
     private String known = "";
 
+    /** The first release does not send this field. */
+    private int formatLevel = FormatLevel.OLDEST;
+
     /** For {@link MessageSerializer}. */
     HelloReply() {}
 
-    private HelloReply(int kind, String nodeId, String incarnation, String members) {
+    private HelloReply(int kind, String nodeId, String incarnation, String members, int formatLevel) {
         this.kind = kind;
         this.nodeId = nodeId;
         this.incarnation = incarnation;
         this.members = members;
+        this.formatLevel = formatLevel;
     }
 
     /** A node without a cluster. */
     public static HelloReply unformed(int kind, String nodeId, String incarnation, String members) {
-        return new HelloReply(kind, nodeId, incarnation, members);
+        return new HelloReply(kind, nodeId, incarnation, members, FormatLevel.NEWEST);
     }
 
     /**
@@ -50,10 +55,11 @@ public final class HelloReply {
      * @param founders the founding nodes, each as "n1=incarnation@host:port", comma separated; empty when this node joined
      *     later and was never told
      * @param replaced the ids of the clusters that this one took the place of, comma separated
+     * @param formatLevel the format level at which the cluster started
      */
     public static HelloReply formed(
-            String nodeId, String incarnation, String clusterId, String founders, String replaced) {
-        HelloReply reply = new HelloReply(FORMED, nodeId, incarnation, "");
+            String nodeId, String incarnation, String clusterId, String founders, String replaced, int formatLevel) {
+        HelloReply reply = new HelloReply(FORMED, nodeId, incarnation, "", formatLevel);
         reply.clusterId = clusterId;
         reply.founders = founders;
         reply.replaced = replaced;
@@ -67,7 +73,7 @@ public final class HelloReply {
      * @param learners raft addresses, comma separated
      */
     public HelloReply leading(String voters, String learners) {
-        HelloReply reply = formed(nodeId, incarnation, clusterId, founders, replaced);
+        HelloReply reply = formed(nodeId, incarnation, clusterId, founders, replaced, formatLevel);
         reply.leading = true;
         reply.voters = voters;
         reply.learners = learners;
@@ -80,7 +86,7 @@ public final class HelloReply {
      * @param addresses raft addresses, comma separated
      */
     public HelloReply knowing(String addresses) {
-        HelloReply reply = formed(nodeId, incarnation, clusterId, founders, replaced);
+        HelloReply reply = formed(nodeId, incarnation, clusterId, founders, replaced, formatLevel);
         reply.known = addresses;
         return reply;
     }
@@ -112,6 +118,11 @@ public final class HelloReply {
     /** The ids of the clusters that the answering node's took the place of, comma separated. */
     public String replaced() {
         return replaced;
+    }
+
+    /** Returns the format level at which the node's cluster started or, without a cluster, the highest that it supports. */
+    public int formatLevel() {
+        return formatLevel;
     }
 
     /** Whether the answering node leads its cluster, so that its word on the membership counts. */

@@ -1,5 +1,7 @@
 package io.tidemark.raft.rpc;
 
+import io.tidemark.core.offset.FormatLevel;
+
 /** Who a node is, how far it is, and where its clients reach it. */
 public final class PeerStateReply {
 
@@ -16,6 +18,9 @@ public final class PeerStateReply {
     private long term;
     private String troubles = "";
 
+    /** The first release does not send this field. */
+    private int formatLevelMax = FormatLevel.OLDEST;
+
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
 
@@ -29,6 +34,7 @@ public final class PeerStateReply {
      * @param role what it does in its cluster
      * @param term the term it last heard of through a leader
      * @param troubles what of it needs a person's eye, a line each
+     * @param formatLevelMax the highest format level that its build supports
      */
     public PeerStateReply(
             String groupId,
@@ -39,7 +45,8 @@ public final class PeerStateReply {
             boolean lacksElectionTimer,
             String role,
             long term,
-            String troubles) {
+            String troubles,
+            int formatLevelMax) {
         this.groupId = groupId;
         this.nodeId = nodeId;
         this.raftAddress = raftAddress;
@@ -49,6 +56,7 @@ public final class PeerStateReply {
         this.role = role;
         this.term = term;
         this.troubles = troubles;
+        this.formatLevelMax = formatLevelMax;
     }
 
     public String groupId() {
@@ -85,5 +93,9 @@ public final class PeerStateReply {
 
     public String troubles() {
         return troubles;
+    }
+
+    public int formatLevelMax() {
+        return formatLevelMax;
     }
 }

@@ -5,7 +5,8 @@ package io.tidemark.raft.start;
  * person: what is wrong, where, and what to do.
  */
 public abstract sealed class StoreStartException extends Exception
-        permits DamagedStorageException,
+        permits BuildTooOldException,
+                DamagedStorageException,
                 DirectoryFailedException,
                 DirectoryInUseException,
                 ForeignClusterException,

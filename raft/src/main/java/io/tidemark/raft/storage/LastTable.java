@@ -34,12 +34,15 @@ public record LastTable(OffsetTable table, long index, long term, List<Endpoint>
     /**
      * Reads it, and changes nothing.
      *
+     * @param initialFormatLevel the table's format level if there is no snapshot
      * @throws DamagedStorageException a part is missing or damaged, or the parts do not fit together
      * @throws DirectoryFailedException this user may not read a part
      */
-    public static LastTable read(DataDirectory directory) throws DamagedStorageException, DirectoryFailedException {
+    public static LastTable read(DataDirectory directory, int initialFormatLevel)
+            throws DamagedStorageException, DirectoryFailedException {
         SavedTable saved = StorageInspection.readSnapshot(directory, new SnapshotTables())
-                .orElseGet(() -> new SavedTable(SnapshotMeta.getDefaultInstance(), new OffsetTable()));
+                .orElseGet(
+                        () -> new SavedTable(SnapshotMeta.getDefaultInstance(), OffsetTable.empty(initialFormatLevel)));
         LogEnd.Place recorded = StorageInspection.readLogEnd(directory).recorded();
         if (!RocksLog.exists(directory.log())) {
             throw StorageInspection.missing(directory.log());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.start.StartCancelledException;
 import io.tidemark.raft.storage.ChecksummedFile;
 import io.tidemark.raft.storage.DataDirectory;
@@ -70,6 +71,7 @@ class ClusterFormingTest {
         for (TestNode node : cluster.running()) {
             assertThat(node.await().clusterId()).isEqualTo(clusterId);
             assertThat(node.await().initialVoters()).hasSize(3);
+            assertThat(node.await().initialFormatLevel()).isEqualTo(FormatLevel.NEWEST);
         }
     }
 

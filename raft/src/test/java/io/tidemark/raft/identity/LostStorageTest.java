@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.NodeWipedException;
 import io.tidemark.raft.storage.DataDirectory;
@@ -149,7 +150,7 @@ class LostStorageTest {
         leader.await();
         leader.lead(List.of(cluster.address("n1"), cluster.address("n3")), List.of(cluster.address("n2")));
         TestNode replaced = cluster.start("n2", false);
-        assertThat(replaced.await()).isEqualTo(new EstablishedIdentity(clusterId, "n2", List.of()));
+        assertThat(replaced.await()).isEqualTo(new EstablishedIdentity(clusterId, "n2", List.of(), FormatLevel.NEWEST));
         assertThat(cluster.identity("n2").incarnation()).isNotEqualTo(before);
         assertThat(directory.root().resolve("raft.lost-1/meta/log-end")).exists();
         assertThat(directory.root().resolve("identity.lost-1")).exists();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.ForeignClusterException;
 import io.tidemark.raft.start.WrongNodeException;
@@ -116,7 +117,8 @@ class NodeIdentityTest {
         String founded = found("n1");
         assertThat(founded).isNotEqualTo(old);
         TestNode survivor = cluster.start("n1", false);
-        assertThat(survivor.await()).isEqualTo(new EstablishedIdentity(founded, "n1", List.of(cluster.address("n1"))));
+        assertThat(survivor.await())
+                .isEqualTo(new EstablishedIdentity(founded, "n1", List.of(cluster.address("n1")), FormatLevel.OLDEST));
         // They agree with each other, and have a majority of their cluster.
         TestNode second = cluster.start("n2", false);
         TestNode third = cluster.start("n3", false);
@@ -180,6 +182,9 @@ class NodeIdentityTest {
     private String found(String nodeId) throws Exception {
         DataDirectory directory = cluster.directory(nodeId);
         LoneFounder founder = new LoneFounder(new IdentitySettings(nodeId, cluster.members, false), directory);
-        return founder.found(LastTable.read(directory), founder.presentCluster().orElseThrow(), "recover");
+        return founder.found(
+                LastTable.read(directory, FormatLevel.OLDEST),
+                founder.presentCluster().orElseThrow(),
+                "recover");
     }
 }

@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.snapshot.SnapshotOrigin;
 import io.tidemark.raft.start.DamagedStorageException;
@@ -31,7 +32,7 @@ class LastTableTest {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         OffsetTable expected = writeThreeSavedAndThreeLogged(fixture);
 
-        LastTable last = LastTable.read(fixture.directory);
+        LastTable last = LastTable.read(fixture.directory, FormatLevel.OLDEST);
 
         assertThat(last.table().summary()).isEqualTo(expected.summary());
         assertThat(last.index()).isEqualTo(7);
@@ -48,7 +49,7 @@ class LastTableTest {
             log.delete(7, 8, 1);
         }
 
-        assertThatThrownBy(() -> LastTable.read(fixture.directory))
+        assertThatThrownBy(() -> LastTable.read(fixture.directory, FormatLevel.OLDEST))
                 .isInstanceOf(DamagedStorageException.class)
                 .hasMessageContaining("entries up to index=7 were acknowledged");
     }
@@ -57,14 +58,14 @@ class LastTableTest {
     void aStorageThatIsMadeOfItHasTheSameAndBeginsBehindIt() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         writeThreeSavedAndThreeLogged(fixture);
-        LastTable last = LastTable.read(fixture.directory);
+        LastTable last = LastTable.read(fixture.directory, FormatLevel.OLDEST);
         for (Path logPath : List.of(temporary.resolve("new/raft"), temporary.resolve("disk"))) {
             DataDirectory made = new DataDirectory(temporary.resolve("new"), logPath);
 
             NewStorage.create(
                     made, new SnapshotOrigin("new", "n1"), last.table().freeze(), last.index(), last.term(), HERE);
 
-            LastTable read = LastTable.read(made);
+            LastTable read = LastTable.read(made, FormatLevel.OLDEST);
             assertThat(read.table().summary()).isEqualTo(last.table().summary());
             assertThat(read.index()).isEqualTo(7);
             assertThat(read.term()).isEqualTo(3);

@@ -30,6 +30,7 @@ final class ClusterResource implements HttpResource {
             long term,
             long positions,
             String tableHash,
+            int formatLevel,
             List<Member> members) {}
 
     /**
@@ -62,6 +63,7 @@ final class ClusterResource implements HttpResource {
                         status.term(),
                         status.table().positions(),
                         "%016x".formatted(status.table().hash()),
+                        status.table().formatLevel(),
                         members(status, store.figures())));
     }
 

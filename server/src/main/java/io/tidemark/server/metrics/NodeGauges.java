@@ -80,6 +80,10 @@ final class NodeGauges {
                 "The Raft term that the node last heard of through a leader",
                 moment -> moment.status().term());
         gauge(
+                "format.level",
+                "The cluster's format level, as far as the node has applied the log",
+                moment -> moment.status().table().formatLevel());
+        gauge(
                 "troubles",
                 "Things that need a person's eye, as the cluster's status tells them",
                 moment -> moment.status().troubles().size());

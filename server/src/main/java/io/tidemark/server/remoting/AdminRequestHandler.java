@@ -12,12 +12,13 @@ import io.tidemark.raft.AdminRequest.PromoteMember;
 import io.tidemark.raft.AdminRequest.RemoveMember;
 import io.tidemark.raft.AdminRequest.ReplaceMember;
 import io.tidemark.raft.AdminRequest.TransferLeadership;
+import io.tidemark.raft.AdminRequest.UpgradeCluster;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import java.util.function.Function;
 
-/** Our requests that change who is a member and who leads. */
+/** Serves the requests that change the members, the leader or the format level. */
 final class AdminRequestHandler implements RequestHandler {
 
     private final OffsetStore store;
@@ -66,6 +67,11 @@ final class AdminRequestHandler implements RequestHandler {
                 store,
                 fields ->
                         new TransferLeadership(MemberRequestHeader.from(fields).node()));
+    }
+
+    /** Serves {@code cluster upgrade}. */
+    static AdminRequestHandler upgradeCluster(OffsetStore store) {
+        return new AdminRequestHandler(store, fields -> new UpgradeCluster());
     }
 
     @Override

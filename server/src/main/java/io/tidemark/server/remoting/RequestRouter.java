@@ -128,6 +128,8 @@ final class RequestRouter {
             OffsetStore store, BrokerNames brokers, String clientAddress) {
         return Map.ofEntries(
                 entry(RequestCode.NODE_STATUS, new NodeStatusHandler(store, brokers, clientAddress)),
+                entry(RequestCode.FORMAT_LEVELS, new FormatLevelsHandler(store)),
+                entry(RequestCode.UPGRADE_CLUSTER, AdminRequestHandler.upgradeCluster(store)),
                 entry(RequestCode.REPLACE_MEMBER, AdminRequestHandler.replaceMember(store)),
                 entry(RequestCode.TRANSFER_LEADERSHIP, AdminRequestHandler.transferLeadership(store)),
                 entry(RequestCode.ADD_MEMBER, AdminRequestHandler.addMember(store)),

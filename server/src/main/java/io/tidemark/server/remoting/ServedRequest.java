@@ -68,10 +68,12 @@ enum ServedRequest {
     PROMOTE_MEMBER(RequestCode.PROMOTE_MEMBER, ADMIN, ServedRequest::everything),
     REMOVE_MEMBER(RequestCode.REMOVE_MEMBER, ADMIN, ServedRequest::everything),
     REPLACE_MEMBER(RequestCode.REPLACE_MEMBER, ADMIN, ServedRequest::everything),
+    UPGRADE_CLUSTER(RequestCode.UPGRADE_CLUSTER, ADMIN, ServedRequest::everything),
     TRANSFER_LEADERSHIP(RequestCode.TRANSFER_LEADERSHIP, ADMIN, ServedRequest::everything),
 
     // Where the nodes are and how they are, how many queues a topic has, and what is answered the same to everybody.
     NODE_STATUS(RequestCode.NODE_STATUS),
+    FORMAT_LEVELS(RequestCode.FORMAT_LEVELS),
     GET_BROKER_CLUSTER_INFO(RequestCode.GET_BROKER_CLUSTER_INFO),
     GET_ROUTEINFO_BY_TOPIC(RequestCode.GET_ROUTEINFO_BY_TOPIC),
     GET_TOPIC_CONFIG(RequestCode.GET_TOPIC_CONFIG),

@@ -1,6 +1,7 @@
 package io.tidemark.server.cluster;
 
 import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.failover.cluster.ServerLauncher;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,7 +34,16 @@ final class LocalClusters implements AfterEachCallback {
 
     /** A cluster with one node on each of these addresses of this machine; none is started. */
     LocalCluster create(Path directory, List<String> hosts) {
-        LocalCluster cluster = new LocalCluster(directory, hosts, NodeJvm.prepared());
+        return create(directory, hosts, NodeJvm.prepared());
+    }
+
+    /** Creates a cluster on loopback whose nodes start through this launcher; none is started. */
+    LocalCluster create(Path directory, int nodes, ServerLauncher launcher) {
+        return create(directory, Collections.nCopies(nodes, LOOPBACK), launcher);
+    }
+
+    private LocalCluster create(Path directory, List<String> hosts, ServerLauncher launcher) {
+        LocalCluster cluster = new LocalCluster(directory, hosts, launcher);
         // Ten times as often as by default, so that every kind of fault meets every step of a snapshot.
         cluster.set("flushConsumerOffsetInterval", "500");
         made.add(cluster);

@@ -169,8 +169,8 @@ class ApiResourcesTest {
                 0,
                 StoreFigures.NONE.snapshots(),
                 List.of(
-                        new Peer("n2", "LEADER", 4, 100, -3, Duration.ofSeconds(1), List.of()),
-                        new Peer("n3", "FOLLOWER", 3, 50, 47, Duration.ofSeconds(9), List.of("cut off")))));
+                        new Peer("n2", "LEADER", 4, 100, -3, Duration.ofSeconds(1), List.of(), 2),
+                        new Peer("n3", "FOLLOWER", 3, 50, 47, Duration.ofSeconds(9), List.of("cut off"), 2))));
 
         JsonNode cluster = client.json("/api/v1/cluster");
 

@@ -144,6 +144,6 @@ class NodeMetricsTest {
     }
 
     private static Peer peer(String name, long behind) {
-        return new Peer(name, "FOLLOWER", 12, 900 - behind, behind, Duration.ZERO, List.of());
+        return new Peer(name, "FOLLOWER", 12, 900 - behind, behind, Duration.ZERO, List.of(), 2);
     }
 }

@@ -78,7 +78,9 @@ class ServedRequestTest {
                 "DELETE_OFFSETS | topic=t consumerGroup=g | ADMIN for t@g",
                 "CLONE_GROUP | srcGroup=g destGroup=h | GET for *@g, ADMIN for *@h",
                 "CLONE_GROUP_OFFSET | srcGroup=g destGroup=h topic=t | GET for t@g, ADMIN for t@h",
+                "UPGRADE_CLUSTER | - | ADMIN for *@*",
                 "TRANSFER_LEADERSHIP | - | ADMIN for *@*",
+                "FORMAT_LEVELS | - | ''",
                 "NODE_STATUS | - | ''"
             })
     void whatItTakesIsInItsFields(ServedRequest served, String fields, String needs) {
