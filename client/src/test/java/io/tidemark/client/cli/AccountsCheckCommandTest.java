@@ -44,6 +44,16 @@ class AccountsCheckCommandTest {
     }
 
     @Test
+    void warnsAboutAQuotedSecret() throws IOException {
+        Path file = Files.writeString(directory.resolve("accounts.conf"), "ops.secretKey=\"" + SECRET + "\"\n");
+
+        CommandRun result = run("accounts check " + file);
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).contains(":1: ops.secretKey is in quotes").doesNotContain(SECRET);
+    }
+
+    @Test
     void ofABadOneEachLineIsNamedWithWhatWasExpected() throws IOException {
         Path file = Files.writeString(directory.resolve("accounts.conf"), "ops.secretKey=short\nops.*@*=ALL\n");
 

@@ -9,7 +9,8 @@ import java.util.OptionalInt;
 /** One account: what its requests are signed with, and what it may do. */
 public final class Account {
 
-    private static final int SECRETS_MAX = 2;
+    /** The current and the previous secret, each with and without its quotes. */
+    private static final int SECRETS_MAX = 4;
 
     private final String name;
     private final List<RequestSigner> signers;
@@ -30,7 +31,7 @@ public final class Account {
 
     /**
      * Whether the request's signature is this account's. Finding that it is not takes as long with one secret as with
-     * two: it shall tell nothing of the account.
+     * several: it shall tell nothing of the account.
      */
     boolean hasSigned(RemotingCommand request) {
         for (int i = 0; i < SECRETS_MAX && !signers.isEmpty(); i++) {

@@ -21,15 +21,22 @@ public final class Accounts {
             new Account("", List.of(new RequestSigner("nobody knows it")), List.of(), Map.of());
 
     private final Map<String, Account> byName;
+    private final List<String> warnings;
 
     /** @param byName in the order of the file */
-    Accounts(Map<String, Account> byName) {
+    Accounts(Map<String, Account> byName, List<String> warnings) {
+        this.warnings = List.copyOf(warnings);
         this.byName = byName;
     }
 
     /** Reads a file, whose form is told in docs/security.md. */
     public static Accounts read(Path file) throws AccountsException {
         return new AccountsFile(file).read();
+    }
+
+    /** Returns a line for each entry that was accepted but should be corrected. No line contains a secret. */
+    public List<String> warnings() {
+        return warnings;
     }
 
     /** In the order of the file. */

@@ -1,12 +1,13 @@
 package io.tidemark.core.access;
 
+import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.file.Quotes;
+import io.tidemark.core.file.TextFile;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.RequestSigner;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -34,6 +36,8 @@ final class AccountsFile {
     /** Whoever sees one request can try secrets as fast as his machines reckon. */
     private static final Pattern SECRET = Pattern.compile("[!-~]{16,}");
 
+    private static final Pattern INLINE_COMMENT = Pattern.compile("\\s#");
+
     private static final Pattern LIMIT = Pattern.compile("[0-9]{1,7}");
 
     private static final String EXPECTED = "expected ACCOUNT.secretKey=SECRET, ACCOUNT.previousSecretKey=SECRET,"
@@ -42,6 +46,7 @@ final class AccountsFile {
 
     private final Path file;
     private final List<Problem> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
     private final Map<String, Integer> linesOfKeys = new HashMap<>();
     private final Map<String, Found> accounts = new LinkedHashMap<>();
 
@@ -85,20 +90,20 @@ final class AccountsFile {
                         found.secrets().stream().map(RequestSigner::new).toList(),
                         found.grants(),
                         found.limits())));
-        return new Accounts(Collections.unmodifiableMap(read));
+        return new Accounts(Collections.unmodifiableMap(read), warnings);
     }
 
     private List<String> lines() throws AccountsException {
         try {
-            return Files.readAllLines(file);
+            return TextFile.lines(file);
         } catch (NoSuchFileException e) {
             throw unreadable("there is no such file", e);
         } catch (AccessDeniedException e) {
             throw unreadable("this user may not read it", e);
-        } catch (CharacterCodingException e) {
-            throw unreadable("it is no text in UTF-8", e);
+        } catch (NotTextException e) {
+            throw unreadable(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw unreadable("it cannot be read: " + e, e);
+            throw unreadable("it cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -120,15 +125,20 @@ final class AccountsFile {
             problem(line, EXPECTED + ", and ACCOUNT to be 1 to 64 letters, digits, '.', '_' or '-'");
         } else if (earlier != null) {
             problem(line, "this is at line " + earlier + " already, expected it once");
+        } else if (INLINE_COMMENT.matcher(value).find()) {
+            found(name, line);
+            problem(line, "a comment follows the value, expected it on a line of its own");
         } else if (what.equals(SECRET_KEY) || what.equals(PREVIOUS_SECRET_KEY)) {
             readSecret(line, name, what, value);
         } else if (what.indexOf('@') >= 0) {
-            readGrant(line, name, what, value);
+            readGrant(line, name, what, unquoted(line, value));
         } else {
             Arrays.stream(AccountLimit.values())
                     .filter(limit -> limit.key().equals(what))
                     .findFirst()
-                    .ifPresentOrElse(limit -> readLimit(line, name, limit, value), () -> problem(line, EXPECTED));
+                    .ifPresentOrElse(
+                            limit -> readLimit(line, name, limit, unquoted(line, value)),
+                            () -> problem(line, EXPECTED));
         }
     }
 
@@ -149,7 +159,33 @@ final class AccountsFile {
                             + " openssl rand -base64 24");
         } else {
             account.secrets().add(secret);
+            Quotes.inside(secret).ifPresent(inside -> readQuotedSecret(line, name + '.' + what, inside, account));
         }
+    }
+
+    /** Accepts both spellings: the author most likely meant the text inside, but clients may sign with the quotes. */
+    private void readQuotedSecret(int line, String key, String inside, Found account) {
+        if (SECRET.matcher(inside).matches()) {
+            account.secrets().add(inside);
+            warn(
+                    line,
+                    key + " is in quotes, so the secret is accepted with and without them; remove the quotes once no"
+                            + " client signs with them");
+        } else {
+            warn(line, key + " is in quotes, which are part of the secret: it is too short without them");
+        }
+    }
+
+    private String unquoted(int line, String value) {
+        Optional<String> inside = Quotes.inside(value);
+        if (inside.isPresent()) {
+            warn(line, "the quotes around the value are ignored; remove them");
+        }
+        return inside.orElse(value);
+    }
+
+    private void warn(int line, String text) {
+        warnings.add(file + ":" + line + ": " + text);
     }
 
     private void readLimit(int line, String name, AccountLimit limit, String value) {

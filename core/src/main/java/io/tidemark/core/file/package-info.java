@@ -1,4 +1,4 @@
-/** What several parts of the code have to know of files: whether one has changed, and who can read it. */
+/** File handling shared by several modules: text decoding, change detection and permissions. */
 @NullMarked
 package io.tidemark.core.file;
 

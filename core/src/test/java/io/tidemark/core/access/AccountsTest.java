@@ -13,6 +13,7 @@ import io.tidemark.core.protocol.RequestSigner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +90,50 @@ class AccountsTest {
         assertThat(account.limit(AccountLimit.POSITIONS)).hasValue(20_000);
         assertThat(account.limit(AccountLimit.CONNECTIONS)).hasValue(0);
         assertThat(account.limit(AccountLimit.COMMITS)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsAFileWithAByteOrderMark(String encoding) throws Exception {
+        byte[] bytes = ("\ufeff# consumers\r\na.secretKey=" + SECRET + "\r\n").getBytes(encoding);
+        Accounts accounts = Accounts.read(Files.write(directory.resolve("accounts.conf"), bytes));
+
+        assertThat(accounts.hasSigned("a", signed(SECRET))).isTrue();
+        assertThat(accounts.warnings()).isEmpty();
+    }
+
+    @Test
+    void acceptsQuotedSecretsInBothSpellingsAndWarns() throws Exception {
+        String current = '"' + SECRET + '"';
+        String previous = "'" + SECRET + "old'";
+        Accounts accounts = read("a.secretKey=" + current + "\na.previousSecretKey=" + previous + "\na.*@*=\"GET\"");
+
+        assertThat(List.of(current, SECRET, previous, SECRET + "old"))
+                .allMatch(secret -> accounts.hasSigned("a", signed(secret)));
+        assertThat(accounts.hasSigned("a", signed('"' + SECRET))).isFalse();
+        assertThat(accounts.find("a").orElseThrow().may(GET, "orders", "billing"))
+                .isTrue();
+        assertThat(accounts.warnings()).hasSize(3).noneMatch(warning -> warning.contains(SECRET));
+        assertThat(accounts.warnings().get(0)).contains(":1: a.secretKey is in quotes");
+    }
+
+    @Test
+    void keepsTheQuotesOfASecretThatIsTooShortWithoutThem() throws Exception {
+        Accounts accounts = read("a.secretKey=\"fourteen-chars\"");
+
+        assertThat(accounts.hasSigned("a", signed("\"fourteen-chars\""))).isTrue();
+        assertThat(accounts.hasSigned("a", signed("fourteen-chars"))).isFalse();
+        assertThat(accounts.warnings()).singleElement().asString().contains("part of the secret");
+    }
+
+    @Test
+    void namesACommentAfterAValueAndNulBytesAsTheCause() {
+        assertThat(refused("a.secretKey=" + SECRET + " # rotated").problems())
+                .singleElement()
+                .asString()
+                .contains(":1: a comment follows the value")
+                .doesNotContain(SECRET);
+        assertThat(refused("\0".repeat(64))).hasMessageContaining("NUL bytes");
     }
 
     private static RemotingCommand signed(String secret) {

@@ -47,6 +47,7 @@ final class WatchedAccounts {
 
     private static Accounts read(Path file) throws AccountsException {
         Accounts accounts = Accounts.read(file);
+        accounts.warnings().forEach(LOG::warn);
         SecretFile.exposure(file).ifPresent(LOG::warn);
         LOG.info(
                 "{}: accounts={}, requests without a signature are {}",

@@ -40,6 +40,10 @@ record Setting<T>(String name, @Nullable String defaultText, Kind<T> kind) {
 
     /** Whether its value is nobody's business, by its name: what is called a password, a secret or a token. */
     boolean isSecret() {
+        return isSecret(name);
+    }
+
+    static boolean isSecret(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return Stream.of("password", "secret", "token").anyMatch(lower::contains);
     }

@@ -1,23 +1,30 @@
 package io.tidemark.server.settings;
 
+import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.file.Quotes;
+import io.tidemark.core.file.TextFile;
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
- * A properties file in UTF-8, with the line of every entry, which {@link Properties} does not tell.
+ * A properties file, decoded by {@link TextFile}, with the line of every entry, which {@link Properties} does not tell.
  *
  * @param entries in the order of the file; a key may occur twice
  * @param problems lines that are no entries
+ * @param warnings entries that were accepted but should be corrected; no warning contains a value
  */
-record SettingsFile(List<Entry> entries, List<Problem> problems) {
+record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> warnings) {
+
+    private static final Pattern INLINE_COMMENT = Pattern.compile("\\s#");
 
     /**
      * One key with its value and where it stands.
@@ -34,20 +41,21 @@ record SettingsFile(List<Entry> entries, List<Problem> problems) {
     static SettingsFile read(Path file) throws SettingsException {
         List<String> lines;
         try {
-            lines = Files.readAllLines(file);
+            lines = TextFile.lines(file);
         } catch (NoSuchFileException e) {
             throw unusable(file + ": there is no such file, expected the node's settings", e);
-        } catch (CharacterCodingException e) {
-            throw unusable(file + ": is not UTF-8 text, expected a properties file in UTF-8", e);
+        } catch (NotTextException e) {
+            throw unusable(file + ": " + e.getMessage() + ", expected a properties file in UTF-8", e);
         } catch (IOException e) {
-            throw unusable(file + ": cannot be read, expected the node's settings: " + e, e);
+            throw unusable(file + ": cannot be read, expected the node's settings: " + e.getMessage(), e);
         }
         return parse(file.toString(), lines);
     }
 
-    private static SettingsFile parse(String file, List<String> lines) {
+    private static SettingsFile parse(String file, List<String> lines) throws SettingsException {
         List<Entry> entries = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         int next = 0;
         while (next < lines.size()) {
             int line = next + 1;
@@ -59,14 +67,45 @@ record SettingsFile(List<Entry> entries, List<Problem> problems) {
             try {
                 Properties one = new Properties();
                 one.load(new StringReader(logicalLine.toString()));
-                for (Map.Entry<Object, Object> entry : one.entrySet()) {
-                    entries.add(new Entry((String) entry.getKey(), ((String) entry.getValue()).strip(), place, line));
+                for (String key : one.stringPropertyNames()) {
+                    String value = one.getProperty(key).strip();
+                    if ((key + value).indexOf(TextFile.UNDECODABLE) >= 0) {
+                        throw new SettingsException(
+                                List.of(place + ": is not UTF-8 text, expected a properties file in UTF-8"));
+                    }
+                    entries.add(
+                            new Entry(key, meant(key, value, text -> warnings.add(place + ": " + text)), place, line));
                 }
             } catch (IOException | IllegalArgumentException e) {
                 problems.add(new Problem(line, place + ": cannot be read, expected key=value: " + e.getMessage()));
             }
         }
-        return new SettingsFile(entries, problems);
+        return new SettingsFile(entries, problems, warnings);
+    }
+
+    /**
+     * Removes the quotes around a value, unless a working node may depend on them: a password may contain quotes, and a
+     * directory whose name has quotes may hold the node's data.
+     */
+    private static String meant(String key, String value, Consumer<String> warnings) {
+        Optional<String> inside = Quotes.inside(value);
+        if (inside.isEmpty()) {
+            if (INLINE_COMMENT.matcher(value).find()) {
+                warnings.accept(key + " has a '#' in its value, which does not start a comment; put comments on their"
+                        + " own lines");
+            }
+            return value;
+        } else if (Setting.isSecret(key)) {
+            warnings.accept(
+                    key + " is in quotes, which are part of the password; remove them unless they belong to it");
+            return value;
+        } else if (new File(value).exists()) {
+            warnings.accept(key + " is in quotes, which are part of the path because a file of that name exists; move"
+                    + " the file and remove the quotes");
+            return value;
+        }
+        warnings.accept(key + " is in quotes, which are ignored; remove them");
+        return inside.get();
     }
 
     /** A line goes on when it ends in an odd number of backslashes and is no comment. */

@@ -12,12 +12,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes settings of a file and overrides, once. It checks every key before it uses any, so that all problems are told
  * together, in the order of the file.
  */
 final class SettingsLoader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SettingsLoader.class);
 
     private final Keys keys = new Keys();
     private final TlsLoader tls = new TlsLoader(keys, this);
@@ -37,6 +41,8 @@ final class SettingsLoader {
     }
 
     private void collect(SettingsFile settingsFile, Map<String, String> overrides) {
+        // Logged before the checks, because a warning often explains why one of them fails.
+        settingsFile.warnings().forEach(LOG::warn);
         problems.addAll(settingsFile.problems());
         for (Entry entry : settingsFile.entries()) {
             Entry earlier = entries.putIfAbsent(entry.key(), entry);

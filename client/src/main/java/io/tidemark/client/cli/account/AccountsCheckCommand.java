@@ -52,6 +52,7 @@ final class AccountsCheckCommand implements Callable<Integer> {
             e.problems().forEach(terminal::say);
             return ExitCode.FAILED;
         }
+        accounts.warnings().forEach(terminal::say);
         SecretFile.exposure(file).ifPresent(terminal::say);
         try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
             for (Account account : accounts.all()) {

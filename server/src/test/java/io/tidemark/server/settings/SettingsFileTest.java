@@ -1,0 +1,76 @@
+package io.tidemark.server.settings;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.tidemark.server.settings.SettingsFile.Entry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code tidemark.conf} as editors save it and as people type it. */
+class SettingsFileTest {
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8, \ufeff# node", "UTF-16LE, \ufeff# node", "UTF-16BE, # node", "GBK, # 节点"})
+    void readsCommonEncodings(String encoding, String comment) throws Exception {
+        SettingsFile file = read(comment + "\r\nnodeId=n1\r\n", encoding);
+
+        assertThat(file.entries()).extracting(Entry::key, Entry::value).containsExactly(tuple("nodeId", "n1"));
+        assertThat(file.warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "nodeId=\"n1\" | n1 | which are ignored",
+                "storePathRootDir='/srv/n1' | /srv/n1 | which are ignored",
+                "tls.server.keyPassword=\"hunter2\" | \"hunter2\" | part of the password",
+                "logPath=/log # fast disk | /log # fast disk | does not start a comment"
+            })
+    void warnsAboutQuotesAndCommentsInValues(String line, String value, String warning) throws Exception {
+        SettingsFile file = read(line, "UTF-8");
+
+        assertThat(file.entries()).extracting(Entry::value).containsExactly(value);
+        assertThat(file.warnings())
+                .singleElement()
+                .asString()
+                .contains(":1: ", warning)
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void keepsQuotesThatArePartOfAnExistingDirectory() throws Exception {
+        // A value that starts with a quote is a relative path, so the directory must be in the working directory.
+        Path quoted = Files.createDirectory(Path.of("'" + directory.getFileName() + "'"));
+        try {
+            SettingsFile file = read("storePathRootDir=" + quoted, "UTF-8");
+
+            assertThat(file.entries()).extracting(Entry::value).containsExactly(quoted.toString());
+            assertThat(file.warnings()).singleElement().asString().contains("part of the path");
+        } finally {
+            Files.delete(quoted);
+        }
+    }
+
+    @Test
+    void rejectsAFileOfNulBytes() {
+        assertThatThrownBy(() -> read("\0".repeat(64), "UTF-8"))
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining("NUL bytes");
+    }
+
+    private SettingsFile read(String text, String encoding) throws IOException, SettingsException {
+        return SettingsFile.read(Files.write(directory.resolve("tidemark.conf"), text.getBytes(encoding)));
+    }
+}
