@@ -147,7 +147,7 @@ class OffsetFilesTest {
             assertThat(run("offsets import " + csv(",orders,audit,0,3", TableNode.BROKER + ",orders,audit,0,4")
                                     + server)
                             .err())
-                    .contains("line 3: the position stands in a line before");
+                    .contains("line 3: duplicate of a position on an earlier line");
         }
     }
 
@@ -345,7 +345,7 @@ class OffsetFilesTest {
         assertThat(refused.err())
                 .contains("line 3: ")
                 .contains("line 4: queueId=70000")
-                .contains("line 5: the position stands in a line before")
+                .contains("line 5: duplicate of a position on an earlier line")
                 .contains("--skip-invalid");
         assertThat(node.table()).isEmpty();
 

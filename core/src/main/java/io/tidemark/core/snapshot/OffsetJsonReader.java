@@ -1,17 +1,23 @@
 package io.tidemark.core.snapshot;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.tidemark.core.file.Excerpt;
+import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.file.TextFile;
 import java.io.CharConversionException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,15 +35,17 @@ final class OffsetJsonReader implements Closeable {
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .build();
 
-    /** Takes RocketMQ's unquoted queue ids, too. */
+    /** Also accepts RocketMQ's unquoted queue ids, and the comments and trailing commas of an edited file. */
     private static final JsonFactory LENIENT = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .enable(JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES)
+            .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
+            .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .build();
 
-    /** Longer than the longest row key. */
-    private static final int TOLD_LENGTH_MAX = 600;
+    /** Starts the part of a Jackson message that lists alternatives, features and class names. */
+    private static final Pattern PARSER_DETAILS = Pattern.compile(": | \\((?:for|start|from) |`");
 
     private final Path file;
     private final String advice;
@@ -51,39 +59,56 @@ final class OffsetJsonReader implements Closeable {
 
     /** @param advice what to do when the file is refused */
     static OffsetJsonReader strict(Path file, String advice) throws IOException {
-        return open(STRICT, file, advice);
-    }
-
-    /** @param advice what to do when the file is refused */
-    static OffsetJsonReader lenient(Path file, String advice) throws IOException {
-        return open(LENIENT, file, advice);
-    }
-
-    private static OffsetJsonReader open(JsonFactory json, Path file, String advice) throws IOException {
         InputStream bytes = Files.newInputStream(file);
         try {
-            return new OffsetJsonReader(file, advice, json.createParser(bytes));
+            return new OffsetJsonReader(file, advice, STRICT.createParser(bytes));
         } catch (CharConversionException e) {
-            // Its first four bytes tell the encoding, and there is none like that.
             bytes.close();
-            throw new SnapshotFormatException(file, String.valueOf(e.getMessage()), advice, e);
+            throw new SnapshotFormatException(file, "the file is not text in UTF-8", advice, e);
+        }
+    }
+
+    /**
+     * Opens a file from outside Tidemark, in any encoding that {@link TextFile} detects.
+     *
+     * @param advice what to do when the file is rejected
+     */
+    static OffsetJsonReader lenient(Path file, String advice) throws IOException {
+        try {
+            return new OffsetJsonReader(file, advice, LENIENT.createParser(TextFile.open(file)));
+        } catch (NotTextException e) {
+            throw new SnapshotFormatException(file, CorruptFile.problem(file, e), advice, e);
         }
     }
 
     /** Reads the whole file as one object, whose members {@code body} takes. */
     void readRoot(Body body) throws IOException {
         try {
-            json.nextToken();
+            if (json.nextToken() == null) {
+                throw new SnapshotFormatException(file, CorruptFile.problem(file, "the file is empty"), advice);
+            }
             startObject("the file");
             body.read();
             if (json.nextToken() != null) {
                 throw refused("more text follows the end of the object");
             }
         } catch (JsonProcessingException e) {
-            throw refused(e.getOriginalMessage(), e.getLocation(), e);
+            throw refused(syntaxProblem(e), e.getLocation(), e);
+        } catch (NotTextException e) {
+            throw new SnapshotFormatException(file, CorruptFile.problem(file, e), advice, e);
         } catch (CharConversionException e) {
-            throw refused(String.valueOf(e.getMessage()), json.currentLocation(), e);
+            throw refused("the file is not text in UTF-8", json.currentLocation(), e);
         }
+    }
+
+    private String syntaxProblem(JsonProcessingException failure) {
+        String message = String.valueOf(failure.getOriginalMessage());
+        if (failure instanceof StreamConstraintsException) {
+            return "a name or value is too long, or objects are nested too deeply";
+        } else if (message.startsWith("Unexpected end-of-input")) {
+            return CorruptFile.problem(file, "the file is cut off");
+        }
+        return "invalid JSON: " + Excerpt.of(PARSER_DETAILS.split(message, 2)[0].strip());
     }
 
     /** The next member's name, with its value as the current token; null at the object's end. */
@@ -139,6 +164,12 @@ final class OffsetJsonReader implements Closeable {
         json.skipChildren();
     }
 
+    /** Writes the current value, with everything that it holds, as a member of another file. */
+    void copyMember(String name, JsonGenerator out) throws IOException {
+        out.writeFieldName(name);
+        out.copyCurrentStructure(json);
+    }
+
     /** The current value in a few words. */
     String describe() throws SnapshotFormatException {
         JsonToken token = json.currentToken();
@@ -166,7 +197,7 @@ final class OffsetJsonReader implements Closeable {
 
     /** A text from the file, short enough for a message. */
     static String abbreviate(String text) {
-        return text.length() <= TOLD_LENGTH_MAX ? text : text.substring(0, TOLD_LENGTH_MAX) + "…";
+        return Excerpt.of(text);
     }
 
     @Override

@@ -12,7 +12,8 @@ import java.nio.file.Path;
  * files that have lived for years hold a few that nobody can use; they are left out and told by name, and it is for
  * whoever imports to go on without them or not.
  *
- * <p>As for RocketMQ, the last of several equal keys wins, and everything but {@code offsetTable} is passed over.
+ * <p>Broadcast rows and {@code lmqOffsetTable} are valid, but only the broker uses them: they are counted and named.
+ * Other members are ignored. As in RocketMQ, the last of several equal keys wins.
  */
 public final class RocketMqOffsetLoader {
 

@@ -6,15 +6,22 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One pass over the text of a RocketMQ broker's file. */
 final class RocketMqText {
 
+    /** Ends the rows of a 5.x broker's {@code BroadcastOffsetManager}. A broker's file never names a broker in a row. */
+    private static final String BROADCAST_SUFFIX = "@broadcast";
+
     private final OffsetJsonReader json;
+    private final BrokerOnlyRows broadcast = new BrokerOnlyRows("broadcast");
+    private final BrokerOnlyRows lmq = new BrokerOnlyRows("LMQ");
     private final RefusedEntries refused = new RefusedEntries();
     private boolean tableFound;
 
@@ -36,13 +43,16 @@ final class RocketMqText {
                 table.put(key, row.queueId(i), row.offset(i));
             }
         });
-        return new RocketMqOffsets(table.build(0, 0, 0, 0), refused);
+        List<String> notes =
+                Stream.of(broadcast, lmq).flatMap(kind -> kind.note().stream()).toList();
+        return new RocketMqOffsets(table.build(0, 0, 0, 0), refused, notes);
     }
 
     private void readMembers() throws IOException {
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
             switch (name) {
                 case "offsetTable" -> readTable();
+                case "lmqOffsetTable" -> readLmqTable();
                 case "tidemark" -> throw json.refused("it was written by Tidemark, not by RocketMQ");
                 default -> json.skip();
             }
@@ -54,6 +64,11 @@ final class RocketMqText {
         tableFound = true;
         rows.clear();
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
+            if (isBroadcast(name)) {
+                broadcast.add(name);
+                json.skip();
+                continue;
+            }
             String problem = problemOfRow(name);
             if (problem == null) {
                 rows.put(name, readRow(name));
@@ -61,6 +76,20 @@ final class RocketMqText {
                 refuse(name, problem);
                 json.skip();
             }
+        }
+    }
+
+    /** Matches {@code topic@group@broadcast}, but not the ordinary row of a group called "broadcast". */
+    private static boolean isBroadcast(String row) {
+        return row.endsWith(BROADCAST_SUFFIX)
+                && row.chars().filter(c -> c == '@').count() == 2;
+    }
+
+    private void readLmqTable() throws IOException {
+        json.startObject("lmqOffsetTable");
+        for (String name = json.nextMember(); name != null; name = json.nextMember()) {
+            lmq.add(name);
+            json.skip();
         }
     }
 

@@ -133,6 +133,58 @@ class RocketMqOffsetLoaderTest {
                 .hasMessageContaining("written by Tidemark");
     }
 
+    @Test
+    void namesBroadcastAndLmqRowsAsLeftToTheBroker() throws IOException {
+        RocketMqOffsets loaded = loader.load(write("""
+                {"lmqOffsetTable":{"%LMQ%a@%LMQ%r":17,"%LMQ%b@%LMQ%r":18},
+                 "offsetTable":{"T@G":{0:1},"T@cache@broadcast":{0:2},"T@broadcast":{0:3}}}"""));
+
+        assertThat(Tables.content(loaded.table().freeze()))
+                .isEqualTo(Map.of("T@G", Map.of(0, 1L), "T@broadcast", Map.of(0, 3L)));
+        assertThat(loaded.refused().count()).isZero();
+        assertThat(loaded.notes())
+                .containsExactly(
+                        "1 broadcast row is left to the broker and not imported: T@cache@broadcast",
+                        "2 LMQ rows are left to the broker and not imported: %LMQ%a@%LMQ%r, %LMQ%b@%LMQ%r");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
+    void readsEveryUnicodeEncodingWithAndWithoutAByteOrderMark(String encoding) throws IOException {
+        for (String mark : List.of("", "\ufeff")) {
+            byte[] bytes = (mark + "{\"offsetTable\":{\"T@G\":{0:7}}}").getBytes(encoding);
+            RocketMqOffsets loaded = loader.load(Files.write(directory.resolve("file"), bytes));
+
+            assertThat(Tables.content(loaded.table().freeze())).isEqualTo(Map.of("T@G", Map.of(0, 7L)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " \n", "\0\0\0\0\0\0\0\0", "{\"offsetTable\":{\0\0\0\0", "{\"offsetTable\":{\"T@"})
+    void pointsToTheBakWhenTheContentIsLost(String text) throws IOException {
+        Path path = write(text);
+
+        assertThatThrownBy(() -> loader.load(path)).hasMessageContaining("corrupt; use the .bak");
+    }
+
+    @Test
+    void keepsParserInternalsOutOfMessages() throws IOException {
+        for (String text :
+                List.of("{a:NaN}", "{a:[}", "{a:+1}", "{a:1 #", "{a:" + "[".repeat(2_000), "{a:\033}", "{a:1")) {
+            Path path = write(text);
+
+            assertThat(catchThrowable(() -> loader.load(path)).getMessage())
+                    .doesNotContain("`", "Feature", "Constraints", "Source", "\033");
+        }
+    }
+
+    @Test
+    void escapesControlCharactersInTheNamesOfInvalidRows() throws IOException {
+        RocketMqOffsets loaded = loader.load(write("{\"offsetTable\":{\"T\\n\\u001b@G\":{0:1}}}"));
+
+        assertThat(loaded.refused().lines(FILE)).singleElement().asString().startsWith("f: T\\u000a\\u001b@G: ");
+    }
+
     private Path write(String text) throws IOException {
         return Files.writeString(directory.resolve("consumerOffset.json"), text);
     }

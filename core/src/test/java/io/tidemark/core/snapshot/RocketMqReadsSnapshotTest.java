@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.core.offset.OffsetTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
@@ -81,6 +84,37 @@ class RocketMqReadsSnapshotTest {
         RocketMqOffsets loaded = new RocketMqOffsetLoader().load(directory.resolve("consumerOffset.json"));
         assertThat(Tables.content(loaded.table().freeze())).isEqualTo(Tables.defaultContent(table.freeze()));
         assertThat(loaded.refused().count()).isZero();
+    }
+
+    @Test
+    void aBrokerLoadsAMergedFileWithAllItsOtherOffsets() throws IOException {
+        ConsumerOffsetManager before = broker();
+        Map<String, Map<Integer, Long>> others = Map.of(
+                "orders@stayed", Map.of(0, 150L),
+                "orders@cache@broadcast", Map.of(0, 118L),
+                "odd name@stayed", Map.of(70_000, -1L));
+        others.forEach((row, queues) -> before.getOffsetTable().put(row, new ConcurrentHashMap<>(queues)));
+        before.getOffsetTable().put("orders@moved", new ConcurrentHashMap<>(Map.of(0, 100L, 1, 5L)));
+        before.commitPullOffset("client", "stayed", "orders", 0, 160);
+        before.persist();
+        Path file = directory.resolve("consumerOffset.json");
+        OffsetTable.Builder ours = new OffsetTable.Builder();
+        ours.put("orders@moved", 0, 200);
+        ours.put("orders@moved", 2, 7);
+        ours.put("refunds@moved", 0, 9);
+
+        ByteArrayOutputStream merged = new ByteArrayOutputStream();
+        new RocketMqOffsetMerger(ours.build(1, 1, 5_000, 1).freeze(), RocketMqOffsetMerger.Precedence.GREATER)
+                .merge(file, merged);
+        Files.write(file, merged.toByteArray());
+
+        ConsumerOffsetManager after = broker();
+        assertThat(after.load()).isTrue();
+        Map<String, Map<Integer, Long>> expected = new HashMap<>(others);
+        expected.put("orders@moved", Map.of(0, 200L, 1, 5L, 2, 7L));
+        expected.put("refunds@moved", Map.of(0, 9L));
+        assertThat(after.getOffsetTable()).isEqualTo(expected);
+        assertThat(after.getDataVersion().getCounter().get()).isEqualTo(5_000);
     }
 
     private void assertLoadedByBroker(OffsetTable table) {

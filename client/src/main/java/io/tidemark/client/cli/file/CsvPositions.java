@@ -1,120 +1,194 @@
 package io.tidemark.client.cli.file;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.dataformat.csv.CsvMapper;
-import com.fasterxml.jackson.dataformat.csv.CsvParser;
-import io.tidemark.client.cli.exit.CommandFailedException;
-import io.tidemark.client.cli.exit.ExitCode;
+import io.tidemark.client.cli.server.DefaultBroker;
+import io.tidemark.core.file.TextFile;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.snapshot.RefusedEntries;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.io.Reader;
+import java.io.StringReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over a file of comma-separated positions. The header names the columns, in any order; others than these are
- * passed over, and the broker's may be missing. A line that is no position is told with its number; of a position that
- * comes twice the second line is.
+ * One pass over a table of positions. The header is the first line that names the required columns, and it also
+ * determines the separator. An invalid line is reported by its number; so is the second line of a duplicate position.
  */
 final class CsvPositions {
 
-    static final List<String> COLUMNS = List.of("broker", "topic", "group", "queueId", "offset");
+    static final List<String> COLUMNS =
+            Arrays.stream(CsvColumn.values()).map(CsvColumn::name).toList();
 
-    private static final CsvMapper MAPPER = CsvMapper.builder()
-            .enable(CsvParser.Feature.WRAP_AS_ARRAY)
-            .enable(CsvParser.Feature.TRIM_SPACES)
-            .build();
+    /** Lines that are searched for the header. */
+    private static final int TITLE_LINES_MAX = 100;
 
-    private final Path path;
-    private final UnaryOperator<String> brokers;
-    private final Map<PositionKey, Position> positions = new LinkedHashMap<>();
+    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
+
+    /** An empty cell, or part of a rule or code fence in a Markdown or SQL table. */
+    private static final Pattern DECORATION = Pattern.compile("[-+=:`]*");
+
+    private final DefaultBroker defaultBroker;
+    private final String broker;
+    private final boolean selecting;
+    private final HeapBudget budget;
+    private final Map<PositionKey, Position> positions = new HashMap<>();
     private final RefusedEntries refused = new RefusedEntries();
-    private boolean namesBrokers;
 
-    /** @param brokers how positions name a broker, by its name in a line, which may be "" */
-    CsvPositions(Path path, UnaryOperator<String> brokers) {
-        this.path = path;
-        this.brokers = brokers;
+    private record Layout(CsvHeader header, char separator) {}
+
+    /**
+     * @param broker the broker of lines that name none, or "" for the default broker
+     * @param selecting whether {@code broker} applies only if the file has no broker column
+     */
+    CsvPositions(DefaultBroker defaultBroker, String broker, boolean selecting, HeapBudget budget) {
+        this.defaultBroker = defaultBroker;
+        this.broker = broker;
+        this.selecting = selecting;
+        this.budget = budget;
     }
 
-    PositionFile read() throws IOException, CommandFailedException {
-        long line = 1;
-        try (InputStream in = Files.newInputStream(path);
-                MappingIterator<String[]> lines =
-                        MAPPER.readerFor(String[].class).readValues(in)) {
-            List<String> header = lines.hasNextValue() ? Arrays.asList(lines.nextValue()) : List.of();
-            requireColumns(header);
-            namesBrokers = header.contains("broker");
-            for (line = 2; lines.hasNextValue(); line++) {
-                take(line, header, lines.nextValue());
+    PositionFile read(Path path) throws IOException {
+        try (BufferedReader text = new BufferedReader(TextFile.open(path))) {
+            List<String> titles = new ArrayList<>();
+            Layout layout = findHeader(text, titles);
+            CsvHeader header = layout.header();
+            header.requireUnambiguous(!broker.isEmpty());
+            List<String> notes = new ArrayList<>(header.notes(!broker.isEmpty()));
+            if (titles.stream().anyMatch(title -> !title.isBlank())) {
+                notes.add("the header is on line " + (titles.size() + 1) + "; the lines above it are ignored");
             }
-        } catch (JacksonException e) {
-            throw refusedWhole("line " + line + ": " + e.getOriginalMessage());
+            refusePositionsAmong(titles, layout);
+            try (CsvLines lines = new CsvLines(text, layout.separator(), titles.size() + 2L)) {
+                for (List<String> cells = lines.next(); cells != null; cells = lines.next()) {
+                    take(lines.line(), header, cells);
+                }
+            }
+            return new PositionFile(
+                    FileFormat.csv, header.namesBrokers(), List.copyOf(positions.values()), refused, notes);
         }
-        return new PositionFile(FileFormat.csv, namesBrokers, List.copyOf(positions.values()), refused);
     }
 
-    private void requireColumns(List<String> header) throws CommandFailedException {
-        for (String column : COLUMNS) {
-            if (!header.contains(column) && !column.equals("broker")) {
-                throw refusedWhole("line 1 has no column " + column + ", expected the header "
-                        + String.join(",", COLUMNS) + ", or a consumerOffset.json");
+    /** Reads up to and including the header, and adds the lines above it to {@code titles}. */
+    private static Layout findHeader(BufferedReader text, List<String> titles) throws IOException {
+        List<CsvColumn> fewestMissing = new CsvHeader(List.of()).missing();
+        int nearestLine = 1;
+        for (int number = 1; number <= TITLE_LINES_MAX; number++) {
+            String line = readLine(text, number);
+            if (line == null) {
+                break;
+            }
+            for (char separator : SEPARATORS) {
+                CsvHeader header = new CsvHeader(split(line, separator));
+                List<CsvColumn> missing = header.missing();
+                if (missing.isEmpty()) {
+                    return new Layout(header, separator);
+                } else if (missing.size() < fewestMissing.size()) {
+                    fewestMissing = missing;
+                    nearestLine = number;
+                }
+            }
+            titles.add(line);
+        }
+        throw new UnusableFileException("line " + nearestLine + " has no column "
+                + fewestMissing.stream().map(CsvColumn::name).collect(Collectors.joining(", "))
+                + "; expected the header " + String.join(",", COLUMNS)
+                + " with commas, semicolons, tabs or pipes, or a consumerOffset.json");
+    }
+
+    /** Works like {@link BufferedReader#readLine}, with a bound on the length. */
+    private static @Nullable String readLine(BufferedReader text, int number) throws IOException {
+        StringBuilder line = new StringBuilder();
+        int c = text.read();
+        while (c >= 0 && c != '\n' && c != '\r') {
+            if (line.length() == CsvLines.LENGTH_MAX) {
+                throw CsvLines.tooLong(number);
+            }
+            line.append((char) c);
+            c = text.read();
+        }
+        text.mark(1);
+        if (c == '\r' && text.read() != '\n') {
+            text.reset();
+        }
+        return c < 0 && line.isEmpty() ? null : line.toString();
+    }
+
+    private static List<String> split(String line, char separator) throws IOException {
+        try (Reader text = new StringReader(line);
+                CsvLines lines = new CsvLines(text, separator, 1)) {
+            List<String> cells = lines.next();
+            return cells == null ? List.of() : cells;
+        } catch (UnusableFileException e) {
+            return List.of(); // a title, or a quoted header with another separator
+        }
+    }
+
+    /** Sorting a file moves its header below some positions, which must not be mistaken for titles. */
+    private void refusePositionsAmong(List<String> titles, Layout layout) throws IOException {
+        CsvHeader header = layout.header();
+        for (int i = 0; i < titles.size(); i++) {
+            List<String> cells = split(titles.get(i), layout.separator());
+            if (header.misalignment(cells).isEmpty()
+                    && startsWithDigit(header.cell(cells, CsvColumn.queueId))
+                    && startsWithDigit(header.cell(cells, CsvColumn.offset))) {
+                refused.refuse("line " + (i + 1), "a position above the header; move the header to the top");
             }
         }
     }
 
-    private void take(long line, List<String> header, String[] cells) {
-        if (cells.length == 0 || (cells.length == 1 && cells[0].isEmpty())) {
+    private static boolean startsWithDigit(String cell) {
+        return !cell.isEmpty() && Character.isDigit(cell.charAt(0));
+    }
+
+    private void take(long line, CsvHeader header, List<String> cells) throws UnusableFileException {
+        if (cells.stream().allMatch(cell -> DECORATION.matcher(cell).matches()) || header.isRepeatedBy(cells)) {
+            return;
+        }
+        Optional<String> misalignment = header.misalignment(cells);
+        if (misalignment.isPresent()) {
+            refused.refuse("line " + line, misalignment.get());
             return;
         }
         try {
             PositionKey key = PositionKey.of(
-                    brokers.apply(cell(header, cells, "broker")),
-                    cell(header, cells, "topic"),
-                    cell(header, cells, "group"),
-                    queueId(number(header, cells, "queueId")));
-            Position position = new Position(key, number(header, cells, "offset"));
-            if (positions.putIfAbsent(key, position) != null) {
-                refused.refuse("line " + line, "the position stands in a line before already");
+                    broker(header, cells),
+                    header.cell(cells, CsvColumn.topic),
+                    header.cell(cells, CsvColumn.group),
+                    queueId(header.cell(cells, CsvColumn.queueId)));
+            long offset = CsvNumber.parse(CsvColumn.offset, header.cell(cells, CsvColumn.offset));
+            if (positions.putIfAbsent(key, new Position(key, offset)) == null) {
+                budget.addPosition(key.row());
+            } else {
+                refused.refuse("line " + line, "duplicate of a position on an earlier line");
             }
         } catch (InvalidPositionException | NumberFormatException e) {
             refused.refuse("line " + line, String.valueOf(e.getMessage()));
         }
     }
 
-    private static String cell(List<String> header, String[] cells, String column) {
-        int place = header.indexOf(column);
-        return place < 0 || place >= cells.length ? "" : cells[place];
+    /** Tidemark's tables print an empty cell as a dash. */
+    private String broker(CsvHeader header, List<String> cells) {
+        String cell = header.cell(cells, CsvColumn.broker);
+        String unnamed = selecting && header.namesBrokers() ? "" : broker;
+        return defaultBroker.inPositions(cell.isEmpty() || cell.equals("-") ? unnamed : cell);
     }
 
-    private static long number(List<String> header, String[] cells, String column) {
-        String text = cell(header, cells, column);
-        try {
-            return Long.parseLong(text);
-        } catch (NumberFormatException e) {
-            NumberFormatException told = new NumberFormatException(column + "=" + text + ", expected a whole number");
-            told.initCause(e);
-            throw told;
-        }
-    }
-
-    private static int queueId(long number) {
+    private static int queueId(String cell) {
+        long number = CsvNumber.parse(CsvColumn.queueId, cell);
         if (number < 0 || number > PositionKey.QUEUE_ID_MAX) {
             throw new NumberFormatException("queueId=" + number + ", expected 0 to " + PositionKey.QUEUE_ID_MAX);
         }
         return (int) number;
-    }
-
-    private CommandFailedException refusedWhole(String problem) {
-        return new CommandFailedException(ExitCode.FAILED, path + ": " + problem + ". Nothing was taken from it.");
     }
 }

@@ -3,17 +3,23 @@ package io.tidemark.client.cli.file;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.cli.exit.CommandFailedException;
+import io.tidemark.client.cli.exit.ExitCode;
 import io.tidemark.client.cli.output.OutputFormat;
 import io.tidemark.client.cli.output.RowPrinter;
 import io.tidemark.client.cli.output.Terminal;
 import io.tidemark.client.cli.plan.PositionChoice;
 import io.tidemark.client.cli.plan.PresentOffsets;
+import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.NodeStatusBody;
+import io.tidemark.core.snapshot.CorruptFile;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
+import io.tidemark.core.snapshot.RocketMqOffsetMerger;
+import io.tidemark.core.snapshot.RocketMqOffsetMerger.Precedence;
+import io.tidemark.core.snapshot.SnapshotFormatException;
 import io.tidemark.core.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -71,8 +77,8 @@ public final class ExportedPositions {
     }
 
     /** Writes them; returns how many. */
-    public long write(NewFile file, FileFormat format) throws IOException, CommandFailedException {
-        return file.write(part -> {
+    public long write(ExportTarget target, FileFormat format) throws IOException, CommandFailedException {
+        return target.write(part -> {
             switch (format) {
                 case csv -> writeCsv(part);
                 case rocketmq -> writeRocketMq(part);
@@ -80,6 +86,31 @@ public final class ExportedPositions {
             }
             return size();
         });
+    }
+
+    /** Writes a copy of a broker's file with these positions merged into it. */
+    public RocketMqOffsetMerger.Result merge(Path brokerFile, Precedence precedence, ExportTarget target)
+            throws IOException, CommandFailedException {
+        HeapBudget budget = HeapBudget.ofJvm();
+        Path name = InputFile.name(brokerFile);
+        try (InputFile input = InputFile.open(brokerFile, budget)) {
+            budget.addJson(input.path(), false);
+            return target.write(part -> {
+                try (OutputStream out = Files.newOutputStream(part)) {
+                    return new RocketMqOffsetMerger(table, precedence).merge(input.path(), out);
+                }
+            });
+        } catch (SnapshotFormatException e) {
+            throw notMerged(name, e.problem(), e);
+        } catch (NotTextException e) {
+            throw notMerged(name, CorruptFile.problem(name, e), e);
+        } catch (UnusableFileException e) {
+            throw notMerged(name, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static CommandFailedException notMerged(Path name, String problem, IOException cause) {
+        return new CommandFailedException(ExitCode.FAILED, name + ": " + problem + ". Nothing was written.", cause);
     }
 
     /** In the order of topic, group, broker and queue. */

@@ -3,19 +3,18 @@ package io.tidemark.client.cli.file;
 import io.tidemark.client.cli.exit.CommandFailedException;
 import io.tidemark.client.cli.exit.ExitCode;
 import io.tidemark.client.cli.server.DefaultBroker;
+import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.snapshot.CorruptFile;
 import io.tidemark.core.snapshot.OffsetFile;
 import io.tidemark.core.snapshot.OffsetFileLoader;
 import io.tidemark.core.snapshot.RefusedEntries;
 import io.tidemark.core.snapshot.RocketMqOffsets;
 import io.tidemark.core.snapshot.SnapshotFormatException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,55 +28,73 @@ public final class PositionFileReader {
             .thenComparing(position -> position.key().row())
             .thenComparing(position -> position.key().queueId());
 
-    /** How far to look for a file's first character that is no white space. */
-    private static final int BEGIN_BYTES = 4_096;
-
     private final DefaultBroker defaultBroker;
+    private final long heapBytes;
 
     /** @param defaultBroker that of the cluster which the positions are for: a file may call it by its name */
     public PositionFileReader(DefaultBroker defaultBroker) {
+        this(defaultBroker, Runtime.getRuntime().maxMemory());
+    }
+
+    PositionFileReader(DefaultBroker defaultBroker, long heapBytes) {
         this.defaultBroker = defaultBroker;
+        this.heapBytes = heapBytes;
     }
 
     /**
-     * Reads a file.
+     * Reads a file, a pipe, or standard input for the path {@code -}.
      *
-     * @param broker whose positions a RocketMQ broker's file and lines of CSV without a broker hold, or "" for the default
-     *     one
-     * @throws CommandFailedException the file as a whole cannot be trusted, or names its brokers itself although one is
-     *     given; nothing of it was taken
+     * @param broker the broker of a RocketMQ broker's file and of CSV lines without a broker, or "" for the default one
+     * @throws CommandFailedException the file as a whole is unusable, or names its brokers itself although one is given
      */
     public PositionFile read(Path path, String broker) throws IOException, CommandFailedException {
-        if (Files.isDirectory(path)) {
-            throw new CommandFailedException(ExitCode.FAILED, path + " is a directory, expected a file.");
-        }
-        if (!begin(path).startsWith("{")) {
-            return sorted(path, new CsvPositions(path, called -> inPositions(called, broker)).read());
-        }
-        try {
-            OffsetFile file = new OffsetFileLoader().load(path);
+        return read(path, broker, false);
+    }
+
+    /**
+     * Reads like {@link #read(Path, String)}, but applies the broker only to a file that names no brokers itself. The
+     * caller uses the broker to select among the positions of any other file.
+     */
+    public PositionFile readForSelection(Path path, String broker) throws IOException, CommandFailedException {
+        return read(path, broker, true);
+    }
+
+    private PositionFile read(Path path, String broker, boolean selecting) throws IOException, CommandFailedException {
+        Path name = InputFile.name(path);
+        HeapBudget budget = new HeapBudget(heapBytes);
+        try (InputFile input = InputFile.open(path, budget)) {
+            if (!input.isJson()) {
+                return sorted(name, new CsvPositions(defaultBroker, broker, selecting, budget).read(input.path()));
+            }
+            budget.addJson(input.path(), true);
+            OffsetFile file = new OffsetFileLoader().load(input.path());
             if (file instanceof OffsetFile.RocketMq rocketMq) {
                 RocketMqOffsets offsets = rocketMq.offsets();
                 List<Position> positions = positions(offsets.table(), broker);
-                return sorted(path, new PositionFile(FileFormat.rocketmq, false, positions, offsets.refused()));
+                return sorted(
+                        name,
+                        new PositionFile(FileFormat.rocketmq, false, positions, offsets.refused(), offsets.notes()));
             }
-            if (!broker.isEmpty()) {
+            if (!broker.isEmpty() && !selecting) {
                 throw new CommandFailedException(
                         ExitCode.USAGE,
-                        path + " is Tidemark's and names the brokers of its positions itself. Leave --broker out.");
+                        name + " is Tidemark's and names the brokers of its positions itself. Leave --broker out.");
             }
             List<Position> positions = positions(file.table(), "");
-            return sorted(path, new PositionFile(FileFormat.tidemark, true, positions, new RefusedEntries()));
+            return sorted(
+                    name, new PositionFile(FileFormat.tidemark, true, positions, new RefusedEntries(), List.of()));
         } catch (SnapshotFormatException e) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED, path + ": " + e.problem() + ". Nothing was taken from it.");
+            throw unusable(name, e.problem(), e);
+        } catch (NotTextException e) {
+            throw unusable(name, CorruptFile.problem(name, e), e);
+        } catch (UnusableFileException e) {
+            throw unusable(name, String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static String begin(Path path) throws IOException {
-        try (InputStream in = Files.newInputStream(path)) {
-            return new String(in.readNBytes(BEGIN_BYTES), StandardCharsets.ISO_8859_1).stripLeading();
-        }
+    private static CommandFailedException unusable(Path name, String problem, IOException cause) {
+        return new CommandFailedException(
+                ExitCode.FAILED, name + ": " + problem + ". Nothing was taken from it.", cause);
     }
 
     /**
@@ -114,6 +131,6 @@ public final class PositionFileReader {
                                 + " stands twice. Nothing was taken from it. Export one of them with --broker.");
             }
         }
-        return new PositionFile(file.format(), file.namesBrokers(), positions, file.refused());
+        return new PositionFile(file.format(), file.namesBrokers(), positions, file.refused(), file.notes());
     }
 }

@@ -2,7 +2,9 @@ package io.tidemark.client.cli.file;
 
 import io.tidemark.client.cli.exit.FileFailure;
 import io.tidemark.client.cli.output.RowPrinter;
+import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.core.snapshot.CorruptFile;
 import io.tidemark.core.snapshot.LoadedSnapshot;
 import io.tidemark.core.snapshot.OffsetFile;
 import io.tidemark.core.snapshot.OffsetFileLoader;
@@ -41,13 +43,17 @@ record VerifiedFile(
             "file", "writtenBy", "clusterId", "nodeId", "index", "term", "time", "positions", "tableHash", "problem");
 
     static VerifiedFile verify(Path path) {
-        try {
-            OffsetFile file = new OffsetFileLoader().load(path);
+        HeapBudget budget = HeapBudget.ofJvm();
+        try (InputFile input = InputFile.open(path, budget)) {
+            budget.addJson(input.path(), false);
+            OffsetFile file = new OffsetFileLoader().load(input.path());
             return file instanceof OffsetFile.Ours ours
                     ? ofTidemark(path, ours.snapshot())
                     : ofRocketMq(path, ((OffsetFile.RocketMq) file).offsets());
         } catch (SnapshotFormatException e) {
             return unusable(path, e.problem());
+        } catch (NotTextException e) {
+            return unusable(path, CorruptFile.problem(path, e));
         } catch (IOException e) {
             return unusable(path, FileFailure.describe(e));
         }
@@ -80,6 +86,7 @@ record VerifiedFile(
     private static VerifiedFile ofRocketMq(Path path, RocketMqOffsets offsets) {
         List<String> notes = new ArrayList<>();
         notes.add(path + " has no checksum, as all files of RocketMQ: a changed digit would not be seen.");
+        offsets.notes().forEach(note -> notes.add(path + ": " + note));
         notes.addAll(offsets.refused().lines(path));
         long refused = offsets.refused().count();
         TableSummary summary = offsets.table().summary();

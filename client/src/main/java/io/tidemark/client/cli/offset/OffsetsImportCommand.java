@@ -10,14 +10,17 @@ import io.tidemark.client.cli.output.Terminal;
 import io.tidemark.client.cli.plan.BatchedCommits;
 import io.tidemark.client.cli.plan.ChangePlan;
 import io.tidemark.client.cli.plan.PlanOptions;
+import io.tidemark.client.cli.plan.PositionChoice;
 import io.tidemark.client.cli.plan.PresentOffsets;
 import io.tidemark.client.cli.server.Servers;
+import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.snapshot.RefusedEntries;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -36,7 +39,10 @@ import picocli.CommandLine.Parameters;
                     + "left."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark offsets import consumerOffset.json --broker broker-b --execute")
+        footer = {
+            "  tidemark offsets import consumerOffset.json --broker broker-b --execute",
+            "  tidemark offsets import backup.json --group billing --reset --allow-backwards"
+        })
 final class OffsetsImportCommand implements Callable<Integer> {
 
     /** How many held positions are named one by one; a reset may have left thousands. */
@@ -47,7 +53,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
     @Mixin
     private final Servers servers = new Servers();
 
-    @Parameters(paramLabel = "FILE", description = "What to import.")
+    @Parameters(paramLabel = "FILE", description = "What to import, or - for standard input.")
     private Path path = Path.of("");
 
     @Option(
@@ -57,6 +63,18 @@ final class OffsetsImportCommand implements Callable<Integer> {
                     "Whose positions a RocketMQ broker's file holds, and lines of CSV without a broker; without it,"
                             + " the cluster's default broker's.")
     private String broker = "";
+
+    @Option(names = "--group", paramLabel = "GROUP", description = "Import only this group's positions.")
+    private Optional<String> group = Optional.empty();
+
+    @Option(names = "--topic", paramLabel = "TOPIC", description = "Import only this topic's positions.")
+    private Optional<String> topic = Optional.empty();
+
+    @Option(
+            names = "--reset",
+            description = "Write the positions as 'offsets reset' does: replace an earlier reset, and hold them so that"
+                    + " running consumers cannot overwrite them. Restart those consumers afterwards.")
+    private boolean reset;
 
     @Option(
             names = "--allow-backwards",
@@ -76,10 +94,15 @@ final class OffsetsImportCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         PositionFile file = new PositionFileReader(servers.defaultBroker()).read(path, broker);
-        tell(file.refused());
+        file.messages(path).forEach(terminal::say);
+        if (file.refused().count() > 0) {
+            terminal.say(
+                    "Invalid entries, left out of the plan: " + file.refused().count() + ".");
+        }
+        List<Position> selected = selected(file);
         try (TidemarkClient client = servers.client()) {
-            ChangePlan plan = ChangePlan.of(new PresentOffsets(client, terminal).movesTo(file.positions()));
-            plans.show(terminal, plan, plan.backwards());
+            ChangePlan plan = ChangePlan.of(new PresentOffsets(client, terminal).movesTo(selected));
+            plans.show(terminal, plan, reset ? plan.moves() : plan.backwards());
             boolean approved = plans.admits(terminal, objection(file, plan), "Nothing")
                     && !plan.isEmpty()
                     && plans.approves(terminal);
@@ -87,11 +110,33 @@ final class OffsetsImportCommand implements Callable<Integer> {
         }
     }
 
+    private List<Position> selected(PositionFile file) throws CommandFailedException {
+        PositionChoice choice = new PositionChoice(group, topic, Optional.empty(), Set.of());
+        if (choice.isAll()) {
+            return file.positions();
+        }
+        List<Position> selected = file.positions().stream()
+                .filter(position -> choice.matches(position.key()))
+                .toList();
+        if (selected.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "the file has no position that matches"
+                            + group.map(" --group "::concat).orElse("")
+                            + topic.map(" --topic "::concat).orElse("")
+                            + ". Nothing was changed. Check the spelling: names are case-sensitive.");
+        }
+        return selected;
+    }
+
     private int carryOut(ChangePlan plan, TidemarkClient client) throws TidemarkException, CommandFailedException {
-        BatchedCommits.Result result = new BatchedCommits(client, terminal).commit(plan.moves());
+        BatchedCommits.Result result = new BatchedCommits(client, terminal, reset).commit(plan.moves());
         if (result.committed() > 0) {
             terminal.say("Committed " + ChangePlan.count(result.committed(), "position")
                     + ", the last of them at revision " + result.revision() + ".");
+            if (reset) {
+                terminal.say("They are held until a consumer reads them. Restart the consumers that are running.");
+            }
         }
         if (result.overtaken() > 0) {
             terminal.say("Left " + ChangePlan.count(result.overtaken(), "position")
@@ -100,7 +145,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
         if (!result.held().isEmpty()) {
             terminal.say("Left " + ChangePlan.count(result.held().size(), "position")
                     + " alone that a reset holds until a consumer takes over: " + names(result.held())
-                    + ". Start their consumers, or move them with 'tidemark offsets reset'.");
+                    + ". Add --reset to replace that reset with the file's offsets.");
         }
         return result.overtaken() == 0 && result.held().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
@@ -114,21 +159,14 @@ final class OffsetsImportCommand implements Callable<Integer> {
         return more <= 0 ? named : named + String.format(Locale.ROOT, " and %,d more", more);
     }
 
-    private void tell(RefusedEntries refused) {
-        refused.lines(path).forEach(terminal::say);
-        if (refused.count() > 0) {
-            terminal.say(path + ": entries that no table can hold, left out: " + refused.count() + ".");
-        }
-    }
-
     /** What speaks against it as the command line stands, or "". */
     private String objection(PositionFile file, ChangePlan plan) {
         if (file.refused().count() > 0 && !skipInvalid) {
             return "the file has entries that no table can hold. Correct it, or add --skip-invalid.";
         }
         if (!plan.backwards().isEmpty() && !allowBackwards) {
-            return "positions would move backwards, and their consumers read messages again. Take them out of the file,"
-                    + " or add --allow-backwards.";
+            return "positions would move backwards, and their consumers read messages again. Select fewer with --group or"
+                    + " --topic, or add --allow-backwards.";
         }
         return "";
     }

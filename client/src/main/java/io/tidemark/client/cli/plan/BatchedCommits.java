@@ -21,13 +21,16 @@ import java.util.stream.IntStream;
  */
 public final class BatchedCommits {
 
-    /** A batch fits a log entry of 1 MiB however long its names are: a position takes at most some 530 bytes. */
+    /** A batch fits a log entry of 1 MiB however long its names are: a position takes less than 700 bytes. */
     static final int BATCH_POSITIONS_MAX = 1_000;
 
     private final TidemarkClient client;
     private final Terminal terminal;
+    private final boolean reset;
 
-    public BatchedCommits(TidemarkClient client, Terminal terminal) {
+    /** @param reset whether each batch is a reset, which overrides held positions and holds what it writes */
+    public BatchedCommits(TidemarkClient client, Terminal terminal, boolean reset) {
+        this.reset = reset;
         this.client = client;
         this.terminal = terminal;
     }
@@ -66,7 +69,7 @@ public final class BatchedCommits {
                 List<Position> wanted = asPlanned(batch);
                 try {
                     if (!wanted.isEmpty()) {
-                        revision = client.commitByOperator(wanted);
+                        revision = reset ? client.reset(wanted).revision() : client.commitByOperator(wanted);
                     }
                     committed += wanted.size();
                     batchPositions = Math.min(BATCH_POSITIONS_MAX, 2 * batchPositions);

@@ -69,7 +69,7 @@ class PositionFileReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "topic,group,queueId\n", "t,g,0,1\n", "broker;topic;group;queueId;offset\n"})
+    @ValueSource(strings = {"topic,group,queueId\n", "t,g,0,1\n", "topic,group,queueId,Broker Offset\n"})
     void aFileWithoutTheColumnsIsRefused(String text) {
         assertThatThrownBy(() -> read(text, ""))
                 .isInstanceOf(CommandFailedException.class)

@@ -1,0 +1,24 @@
+package io.tidemark.core.snapshot;
+
+import io.tidemark.core.file.NotTextException;
+import java.nio.file.Path;
+
+/** Describes an offset file whose content is lost, together with the remedy. */
+public final class CorruptFile {
+
+    private CorruptFile() {}
+
+    /** Returns the message for a file that is corrupt for the given reason. */
+    public static String problem(Path file, String reason) {
+        String remedy = file.toString().endsWith(".bak")
+                ? "use the file of the broker's slave, or a backup"
+                : "use the .bak that a broker or node keeps beside its file, or another copy";
+        return "corrupt; " + remedy + " (" + reason + ")";
+    }
+
+    /** Returns the message for a file that does not hold text. */
+    public static String problem(Path file, NotTextException failure) {
+        String reason = String.valueOf(failure.getMessage());
+        return failure.isCorrupt() ? problem(file, reason) : reason;
+    }
+}
