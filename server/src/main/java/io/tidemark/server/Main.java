@@ -1,5 +1,6 @@
 package io.tidemark.server;
 
+import ch.qos.logback.classic.LoggerContext;
 import io.tidemark.raft.ReplicatedOffsetStore;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
@@ -35,6 +36,7 @@ public final class Main {
 
     /** Runs a node with stores of this factory, then ends the process. */
     static void exit(StoreFactory storeFactory, String... arguments) {
+        LogEscaper.install((LoggerContext) LoggerFactory.getILoggerFactory());
         Runtime runtime = Runtime.getRuntime();
         StopDeadline deadline = new StopDeadline(STOP_LIMIT, BROKEN_LIMIT, code -> runtime.halt(code.code()));
         NodeProcess node = new NodeProcess(storeFactory, deadline, System.err);
