@@ -85,12 +85,13 @@ public final class AccessControl {
         }
         Accounts present = accounts.current();
         String accessKey = request.extFields().get(FieldName.ACCESS_KEY);
-        if (accessKey == null) {
+        // RocketMQ's C++ and Python clients always sign, with an empty key when they have no credentials.
+        if (accessKey == null || accessKey.isEmpty()) {
             if (present.find(Caller.ANONYMOUS).isEmpty()) {
                 throw new NoPermissionException(
                         connection,
                         "the request is not signed, and this node asks for an account: " + FieldName.ACCESS_KEY
-                                + " and " + FieldName.SIGNATURE + " are missing");
+                                + " and " + FieldName.SIGNATURE + " are missing or empty");
             }
             return connection;
         }

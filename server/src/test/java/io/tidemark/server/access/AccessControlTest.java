@@ -80,6 +80,17 @@ class AccessControlTest {
     }
 
     @Test
+    void anEmptyAccessKeyIsAnonymous() throws Exception {
+        assertThatThrownBy(() -> access.identify(signed("", SECRET), SOMEBODY))
+                .hasMessageStartingWith("the request is not signed");
+
+        replace(BILLING + "anonymous.*@open=COMMIT");
+        access.refresh();
+
+        assertThat(access.identify(signed("", SECRET), SOMEBODY)).isEqualTo(SOMEBODY);
+    }
+
+    @Test
     void whoIsRefusedForADenyIsToldSo() throws Exception {
         replace(BILLING + "billing.*@*=GET\nbilling.*@payroll=DENY");
         access.refresh();
