@@ -242,6 +242,47 @@
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <!-- RocketMQ 4's client, which tests load in a class loader of its own. -->
+                    <execution>
+                        <id>rocketmq4-client</id>
+                        <phase>generate-test-resources</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${project.build.directory}/rocketmq4-client</outputDirectory>
+                            <stripVersion>true</stripVersion>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-acl</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-client</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-common</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-logging</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-remoting</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                            </artifactItems>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
             <plugin>
                 <groupId>org.codehaus.mojo</groupId>

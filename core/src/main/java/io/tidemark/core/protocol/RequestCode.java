@@ -13,6 +13,7 @@ public final class RequestCode {
     public static final int GET_CONSUMER_LIST_BY_GROUP = 38;
     public static final int GET_ALL_CONSUMER_OFFSET = 43;
     public static final int CHECK_CLIENT_CONFIG = 46;
+    public static final int DELETE_KV_CONFIG = 102;
     public static final int GET_ROUTEINFO_BY_TOPIC = 105;
     public static final int GET_BROKER_CLUSTER_INFO = 106;
     public static final int GET_CONSUMER_CONNECTION_LIST = 203;

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Request 317: how far all groups of a broker are. Its {@code isOrder} has no effect: which topics are consumed in order
+ * Request 317: how far all groups are, on the brokers of its {@link BrokerScope}. Its {@code isOrder} has no effect: which topics are consumed in order
  * is not known here.
  */
 final class BrokerConsumeStatsHandler implements RequestHandler {
@@ -29,28 +29,30 @@ final class BrokerConsumeStatsHandler implements RequestHandler {
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
         ExtFields fields = request.extFields();
-        scans.submit(exchange, Consistency.from(fields), new GroupsScan(brokers.resolve(fields)));
+        scans.submit(exchange, Consistency.from(fields), new GroupsScan(BrokerScope.of(fields, brokers)));
     }
 
-    /** Collects the broker's rows, as long as their text can fit a frame. */
+    /** Collects the covered rows, as long as their text can fit a frame. */
     private final class GroupsScan implements TableScan {
 
-        private final String broker;
+        private final BrokerScope scope;
+
+        /** By group, then by the row's key. */
         private final SortedMap<String, SortedMap<String, OffsetRow>> groups = new TreeMap<>();
 
         private long bytes;
 
-        GroupsScan(String broker) {
-            this.broker = broker;
+        GroupsScan(BrokerScope scope) {
+            this.scope = scope;
         }
 
         @Override
         public void row(String row, OffsetRow offsets) {
-            if (bytes > scans.bodyBytesMax() || !RowKey.isOfBroker(row, broker)) {
+            if (bytes > scans.bodyBytesMax() || !scope.covers(row)) {
                 return;
             }
             bytes += (long) ConsumeStatsJson.QUEUE_BYTES_MIN * offsets.size();
-            groups.computeIfAbsent(RowKey.group(row), group -> new TreeMap<>()).put(RowKey.topic(row), offsets);
+            groups.computeIfAbsent(RowKey.group(row), group -> new TreeMap<>()).put(row, offsets);
         }
 
         @Override
@@ -59,13 +61,12 @@ final class BrokerConsumeStatsHandler implements RequestHandler {
                 answer.refuseTooLarge();
                 return;
             }
-            String told = brokers.told(broker);
             RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
             json.name("brokerAddr").value(clientAddress);
             json.name("consumeStatsList").beginArray();
             groups.forEach((group, rows) -> {
                 json.beginObject().name(group).beginArray();
-                rows.forEach((topic, offsets) -> ConsumeStatsJson.write(json, told, Map.of(topic, offsets)));
+                rows.forEach((row, offsets) -> ConsumeStatsJson.write(json, brokers, Map.of(row, offsets)));
                 json.endArray().endObject();
             });
             json.endArray().name("totalDiff").value(0).name("totalInflightDiff").value(0);

@@ -15,7 +15,8 @@ final class ClientHandlers {
 
     /**
      * Requests 34 (heartbeat), 35 (a client leaves), 46 (whether a subscription can be served: there are no messages to
-     * choose from) and 216 (a topic is taken off a name server: routes come from positions).
+     * choose from), 216 (a topic is taken off a name server: routes come from positions) and 102 (a name server's
+     * key-value setting is deleted: nodes store none).
      */
     static void accept(RemotingCommand request, RequestExchange exchange) {
         exchange.succeed(ExtFields.EMPTY);

@@ -6,12 +6,14 @@ import io.tidemark.core.protocol.CloneGroupRequestHeader;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.TableChange;
 
 /**
  * Sets a group's positions to those of another one, in one log entry: our request, and RocketMQ's (314), whose fields
- * are among ours. Without a topic all of the group's are cloned; RocketMQ's own broker then clones none.
+ * are among ours. Without a topic all of the group's are cloned; RocketMQ's own broker then clones none. Without a broker's name
+ * ours covers the default broker, and 314 all brokers (see {@link BrokerScope}).
  */
 final class CloneGroupHandler implements RequestHandler {
 
@@ -29,8 +31,10 @@ final class CloneGroupHandler implements RequestHandler {
         if (header.sourceGroup().isEmpty()) {
             throw InvalidFieldException.missing(FieldName.SOURCE_GROUP);
         }
+        boolean allBrokers = header.allBrokers()
+                || (request.code() == RequestCode.CLONE_GROUP_OFFSET && BrokerScope.isAll(request.extFields()));
         RowSelection source = new SelectedRows(brokers, FieldName.SOURCE_GROUP)
-                .of(header.topic(), header.sourceGroup(), header.brokerName(), header.allBrokers());
+                .of(header.topic(), header.sourceGroup(), header.brokerName(), allBrokers);
         TableChange clone;
         try {
             clone = TableChange.clone(source, header.destinationGroup());

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Request 106: which brokers there are, as a name server tells it. There is one, the cluster. Answered from cached
+ * Request 106: which brokers there are, as a name server tells it. It lists the default broker alone: tools send their changes
+ * there, and those cover all brokers. Answered from cached
  * values, with or without a leader.
  */
 final class ClusterInfoHandler implements RequestHandler {

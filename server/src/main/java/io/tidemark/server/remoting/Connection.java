@@ -52,6 +52,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements AnswerTak
 
     private final ClientLimits.@Nullable Quota quota;
     private final RequestRouter router;
+    private final ReadBarrier barrier;
     private final ListenSettings settings;
     private final RequestObserver observer;
     private final StalledBytes.Share stalled;
@@ -94,6 +95,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements AnswerTak
         this.caller = Caller.at(channel.remoteAddress());
         this.quota = channel.attr(ClientLimits.QUOTA).get();
         this.router = router;
+        this.barrier = router.newBarrier(channel.eventLoop());
         this.settings = settings;
         this.observer = observer;
         this.stalled = stalled;
@@ -110,7 +112,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements AnswerTak
         inRead = true;
         openRequests++;
         openRequestBytes += frame.bytes();
-        router.route(frame.command(), caller, new RequestExchange(this, quota, frame.command(), frame.bytes()));
+        router.route(
+                frame.command(), caller, new RequestExchange(this, quota, frame.command(), frame.bytes()), barrier);
         // After each, since one wake-up may read many times; what a single read brought is taken in any case.
         readOrPause();
     }
@@ -166,6 +169,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements AnswerTak
     private void write(Queue<RequestExchange> answers, long firstReadyNanos) {
         int written = 0;
         ByteBuf piece = null;
+        boolean disconnect = false;
         for (RequestExchange next = answers.poll(); next != null; next = answers.poll()) {
             written++;
             if (next.error() != null) {
@@ -173,7 +177,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements AnswerTak
             }
             openRequests--;
             openRequestBytes -= next.frameBytes();
-            RemotingCommand response = next.response();
+            barrier.answered(next);
+            RemotingCommand response = deliverable(next);
+            disconnect |= response == null && next.response() != null;
             if (response != null && channel.isActive()) {
                 piece = add(next.request(), response, piece);
             }
@@ -189,11 +195,35 @@ final class Connection extends ChannelInboundHandlerAdapter implements AnswerTak
             write(piece, null);
         }
         channel.flush();
+        if (disconnect) {
+            ChannelFuture unused = channel.close();
+        }
         stalled.set(unwrittenBytes);
         if (written > 0) {
             observer.answered(written, System.nanoTime() - firstReadyNanos);
         }
         readOrPause();
+    }
+
+    /** Returns the response in a form that the client does not misread; null for a oneway request, and to disconnect. */
+    private @Nullable RemotingCommand deliverable(RequestExchange exchange) {
+        RemotingCommand request = exchange.request();
+        RemotingCommand response = exchange.response();
+        ErrorKind error = exchange.error();
+        if (response == null || error == null) {
+            return response;
+        }
+        ErrorDelivery delivery = ErrorDelivery.of(request, error);
+        if (delivery == ErrorDelivery.CODE) {
+            return response;
+        }
+        String remark = String.valueOf(response.remark());
+        boolean disconnect = delivery == ErrorDelivery.DISCONNECT;
+        faultLog.warn((disconnect ? "closing connection" : "returning offset=-2 to") + " remote="
+                + channel.remoteAddress() + ": its client (version=" + request.version()
+                + ") would take an error for \"never committed\", and its offset query failed with " + error + ": "
+                + remark);
+        return disconnect ? null : ErrorDelivery.unknownOffset(request, error, remark);
     }
 
     /** Adds an answer to a piece, or to a new one; null when there is no memory for it, and the connection is closed. */

@@ -12,10 +12,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Request 208: how far a group is, in all its topics or in those that are named. */
+/** Request 208: how far a group is, in all its topics or in those that are named, on the brokers of its {@link BrokerScope}. */
 final class ConsumeStatsHandler implements RequestHandler {
 
     private static final String TOPIC_SEPARATOR = ";";
+
+    private static final String OLD_TOOL =
+            "the group has positions on a broker other than the default one, and this release of RocketMQ's tools"
+                    + " commits without a broker's name, so its cloneGroupOffset would mix them up; use the tools of"
+                    + " 4.9.5 or newer, or 'tidemark groups describe'";
 
     private final BrokerNames brokers;
     private final TableScans scans;
@@ -32,7 +37,11 @@ final class ConsumeStatsHandler implements RequestHandler {
         scans.submit(
                 exchange,
                 Consistency.from(fields),
-                new GroupScan(group, brokers.resolve(fields), topics(fields), brokers));
+                new GroupScan(
+                        group,
+                        BrokerScope.of(fields, brokers),
+                        topics(fields),
+                        ClientVersions.commitsWithoutBrokerName(request)));
     }
 
     /** The topics that are asked about; none means all of the group's. RocketMQ lets a list go before the one topic. */
@@ -47,36 +56,41 @@ final class ConsumeStatsHandler implements RequestHandler {
     }
 
     /** Collects the group's rows. */
-    private static final class GroupScan implements TableScan {
+    private final class GroupScan implements TableScan {
 
         private final String group;
-        private final String broker;
+        private final BrokerScope scope;
         private final Set<String> topics;
-        private final BrokerNames brokers;
+        private final boolean oldTool;
+
+        /** By the row's key. */
         private final SortedMap<String, OffsetRow> rows = new TreeMap<>();
 
-        GroupScan(String group, String broker, Set<String> topics, BrokerNames brokers) {
+        /** @param oldTool whether the sender would commit the offsets of all brokers to the default one */
+        GroupScan(String group, BrokerScope scope, Set<String> topics, boolean oldTool) {
             this.group = group;
-            this.broker = broker;
+            this.scope = scope;
             this.topics = topics;
-            this.brokers = brokers;
+            this.oldTool = oldTool;
         }
 
         @Override
         public void row(String row, OffsetRow offsets) {
-            if (!RowKey.isOfGroup(row, group) || !RowKey.isOfBroker(row, broker)) {
-                return;
-            }
-            String topic = RowKey.topic(row);
-            if (topics.isEmpty() || topics.contains(topic)) {
-                rows.put(topic, offsets);
+            if (RowKey.isOfGroup(row, group)
+                    && scope.covers(row)
+                    && (topics.isEmpty() || topics.contains(RowKey.topic(row)))) {
+                rows.put(row, offsets);
             }
         }
 
         @Override
         public void answer(TableAnswer answer) {
+            if (oldTool && scope.all() && rows.keySet().stream().anyMatch(row -> !RowKey.isOfBroker(row, ""))) {
+                answer.refuse(OLD_TOOL);
+                return;
+            }
             RocketMqJson json = new RocketMqJson(answer.bodyBytesMax());
-            ConsumeStatsJson.write(json, brokers.told(broker), rows);
+            ConsumeStatsJson.write(json, brokers, rows);
             answer.succeed(json.toBytes());
         }
     }

@@ -1,6 +1,7 @@
 package io.tidemark.server.remoting;
 
 import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.offset.RowKey;
 import java.util.Map;
 
 /**
@@ -18,12 +19,13 @@ final class ConsumeStatsJson {
     /**
      * Writes the queues of one group.
      *
-     * @param broker as clients are told it
-     * @param rows the group's rows by topic
+     * @param rows the group's rows by their keys
      */
-    static void write(RocketMqJson json, String broker, Map<String, OffsetRow> rows) {
+    static void write(RocketMqJson json, BrokerNames brokers, Map<String, OffsetRow> rows) {
         json.beginObject().name("consumeTps").value(0).name("offsetTable").beginObject();
-        rows.forEach((topic, offsets) -> {
+        rows.forEach((row, offsets) -> {
+            String broker = brokers.told(RowKey.broker(row));
+            String topic = RowKey.topic(row);
             for (int i = 0; i < offsets.size(); i++) {
                 json.queue(broker, topic, offsets.queueId(i));
                 long offset = offsets.offset(i);

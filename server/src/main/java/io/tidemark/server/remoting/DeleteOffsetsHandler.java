@@ -11,7 +11,7 @@ import java.util.Set;
 
 /**
  * The requests that delete positions in one log entry: ours, and RocketMQ's for a group (207) and for a topic (215).
- * Without a broker's name RocketMQ's are about the default table.
+ * RocketMQ's cover the brokers of their {@link BrokerScope}.
  */
 final class DeleteOffsetsHandler implements RequestHandler {
 
@@ -54,7 +54,7 @@ final class DeleteOffsetsHandler implements RequestHandler {
         String group = fields.require(FieldName.GROUP_NAME);
         if (fields.flag(FieldName.CLEAN_OFFSET)) {
             SelectedRows rows = new SelectedRows(brokers, FieldName.GROUP_NAME);
-            delete(rows, "", group, fields.getOr(FieldName.BROKER_NAME, ""), false, exchange);
+            delete(rows, "", group, fields.getOr(FieldName.BROKER_NAME, ""), BrokerScope.isAll(fields), exchange);
         } else {
             exchange.succeed(ExtFields.EMPTY);
         }
@@ -74,7 +74,7 @@ final class DeleteOffsetsHandler implements RequestHandler {
                     "no system topic of RocketMQ's; 'tidemark offsets delete' deletes the offsets of those too");
         }
         SelectedRows rows = new SelectedRows(brokers, FieldName.CONSUMER_GROUP);
-        delete(rows, topic, "", fields.getOr(FieldName.BROKER_NAME, ""), false, exchange);
+        delete(rows, topic, "", fields.getOr(FieldName.BROKER_NAME, ""), BrokerScope.isAll(fields), exchange);
     }
 
     private void delete(

@@ -74,11 +74,12 @@ final class NameHandlers {
             NamesScan.Picker picker,
             BiConsumer<RocketMqJson, SortedSet<String>> members) {
         ExtFields fields = request.extFields();
-        NamesScan scan = new NamesScan(brokers.resolve(fields), scans.bodyBytesMax(), picker, (answer, names) -> {
-            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
-            members.accept(json, names);
-            answer.succeed(json.endObject().toBytes());
-        });
+        NamesScan scan =
+                new NamesScan(BrokerScope.of(fields, brokers), scans.bodyBytesMax(), picker, (answer, names) -> {
+                    RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+                    members.accept(json, names);
+                    answer.succeed(json.endObject().toBytes());
+                });
         scans.submit(exchange, Consistency.from(fields), scan);
     }
 }

@@ -1,19 +1,18 @@
 package io.tidemark.server.remoting;
 
 import io.tidemark.core.offset.OffsetRow;
-import io.tidemark.core.offset.RowKey;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Collects names from the rows of one broker, each once, and lists them in their order; no more than fit a frame. */
+/** Collects names from the rows of some brokers, each once, and lists them in their order; no more than fit a frame. */
 final class NamesScan implements TableScan {
 
     /** What a name takes in a list besides its characters: quotes and a comma. */
     private static final int NAME_OVERHEAD_BYTES = 3;
 
-    private final String broker;
+    private final BrokerScope scope;
     private final int bytesMax;
     private final Picker picker;
     private final BiConsumer<TableAnswer, SortedSet<String>> listed;
@@ -24,12 +23,11 @@ final class NamesScan implements TableScan {
     private long bytes;
 
     /**
-     * @param broker the name as in a row's key
      * @param bytesMax how long the list may be
      * @param listed told the names, to answer with
      */
-    NamesScan(String broker, int bytesMax, Picker picker, BiConsumer<TableAnswer, SortedSet<String>> listed) {
-        this.broker = broker;
+    NamesScan(BrokerScope scope, int bytesMax, Picker picker, BiConsumer<TableAnswer, SortedSet<String>> listed) {
+        this.scope = scope;
         this.bytesMax = bytesMax;
         this.picker = picker;
         this.listed = listed;
@@ -44,7 +42,7 @@ final class NamesScan implements TableScan {
 
     @Override
     public void row(String row, OffsetRow offsets) {
-        if (bytes <= bytesMax && RowKey.isOfBroker(row, broker)) {
+        if (bytes <= bytesMax && scope.covers(row)) {
             picker.pick(row, this::add);
         }
     }

@@ -47,6 +47,9 @@ final class RequestExchange {
     /** Set before the handler answers. */
     private @Nullable BiConsumer<RemotingCommand, @Nullable ErrorKind> listener;
 
+    /** Set in a write of a connection. Accessed only by the connection's event loop. */
+    private ReadBarrier.@Nullable Segment segment;
+
     /**
      * @param quota what its sender may take of the node; null for the node itself
      * @param frameBytes the size of the request's frame with the length word
@@ -65,6 +68,14 @@ final class RequestExchange {
 
     int frameBytes() {
         return frameBytes;
+    }
+
+    void joinSegment(ReadBarrier.Segment joined) {
+        segment = joined;
+    }
+
+    ReadBarrier.@Nullable Segment segment() {
+        return segment;
     }
 
     /** Answers a request of somebody who has too many connections; whether it did. */

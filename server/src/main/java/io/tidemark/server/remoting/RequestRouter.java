@@ -13,6 +13,9 @@ import io.tidemark.server.access.NoPermissionException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +32,8 @@ final class RequestRouter {
 
     private final AccessControl access;
     private final RequestAudit audit;
+
+    private final Semaphore waitingReadBytes = new Semaphore(ReadBarrier.NODE_BYTES_MAX);
 
     /** What a request takes, and who answers it. */
     private record Route(ServedRequest served, RequestHandler handler) {}
@@ -117,6 +122,7 @@ final class RequestRouter {
                         RequestCode.GET_BROKER_CLUSTER_INFO,
                         new ClusterInfoHandler(store, brokers, scans.bodyBytesMax())),
                 entry(RequestCode.DELETE_TOPIC_IN_NAMESRV, ClientHandlers::accept),
+                entry(RequestCode.DELETE_KV_CONFIG, ClientHandlers::accept),
                 entry(RequestCode.HEART_BEAT, ClientHandlers::accept),
                 entry(RequestCode.UNREGISTER_CLIENT, ClientHandlers::accept),
                 entry(RequestCode.CHECK_CLIENT_CONFIG, ClientHandlers::accept),
@@ -137,12 +143,23 @@ final class RequestRouter {
                 entry(RequestCode.REMOVE_MEMBER, AdminRequestHandler.removeMember(store)));
     }
 
+    /** Creates the barrier of a new connection. */
+    ReadBarrier newBarrier(ScheduledExecutorService eventLoop) {
+        return new ReadBarrier(eventLoop, waitingReadBytes);
+    }
+
+    /** Routes a request that belongs to no connection. */
+    void route(RemotingCommand request, Caller sender, RequestExchange exchange) {
+        route(request, sender, exchange, null);
+    }
+
     /**
      * Has a request answered; never throws because of what it holds.
      *
      * @param connection who is at the other end of the connection that it came from
+     * @param barrier orders the reads of that connection behind its writes
      */
-    void route(RemotingCommand request, Caller connection, RequestExchange exchange) {
+    void route(RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier) {
         int code = request.code();
         Route route = routes.get(code);
         if (route == null) {
@@ -158,15 +175,41 @@ final class RequestRouter {
             }
             access.require(caller, () -> served.needs(request));
             audit.watch(served, request, caller, exchange);
-            route.handler().handle(request, exchange);
+            if (barrier != null && barrier.hasOpenWrites() && served.readsLinearizably(request)) {
+                barrier.addRead(exchange, () -> handle(route, request, exchange));
+            } else {
+                handle(route, request, exchange);
+            }
+            // After addRead: a shift both reads and writes, and must not wait for itself.
+            if (barrier != null && served.writesOffsets()) {
+                barrier.addWrite(exchange);
+            }
         } catch (NoPermissionException e) {
             audit.refused(served, e);
             exchange.fail(ErrorKind.NO_PERMISSION, e.remark());
-        } catch (InvalidFieldException e) {
-            exchange.fail(ErrorKind.INVALID_FIELD, Objects.requireNonNullElse(e.getMessage(), e.field()));
         } catch (RuntimeException e) {
-            LOG.error("handler={} code={} failed", route.handler().getClass().getSimpleName(), code, e);
-            exchange.fail(ErrorKind.INTERNAL, "internal error, see the node's log");
+            fail(route, exchange, e);
         }
+    }
+
+    private static void handle(Route route, RemotingCommand request, RequestExchange exchange) {
+        try {
+            route.handler().handle(request, exchange);
+        } catch (RuntimeException e) {
+            fail(route, exchange, e);
+        }
+    }
+
+    private static void fail(Route route, RequestExchange exchange, RuntimeException cause) {
+        if (cause instanceof InvalidFieldException invalid) {
+            exchange.fail(ErrorKind.INVALID_FIELD, Objects.requireNonNullElse(invalid.getMessage(), invalid.field()));
+            return;
+        }
+        LOG.error(
+                "handler={} code={} failed",
+                route.handler().getClass().getSimpleName(),
+                route.served().code(),
+                cause);
+        exchange.fail(ErrorKind.INTERNAL, "internal error, see the node's log");
     }
 }

@@ -81,6 +81,7 @@ enum ServedRequest {
     UNREGISTER_CLIENT(RequestCode.UNREGISTER_CLIENT),
     CHECK_CLIENT_CONFIG(RequestCode.CHECK_CLIENT_CONFIG),
     DELETE_TOPIC_IN_NAMESRV(RequestCode.DELETE_TOPIC_IN_NAMESRV),
+    DELETE_KV_CONFIG(RequestCode.DELETE_KV_CONFIG),
     GET_CONSUMER_LIST_BY_GROUP(RequestCode.GET_CONSUMER_LIST_BY_GROUP),
     GET_CONSUMER_CONNECTION_LIST(RequestCode.GET_CONSUMER_CONNECTION_LIST);
 
@@ -132,6 +133,38 @@ enum ServedRequest {
     /** Whether its body holds positions with offsets. */
     boolean isBatch() {
         return this == COMMIT_OFFSETS || this == RESET_OFFSETS;
+    }
+
+    /** Returns whether the request may change offsets, so that later reads of its connection wait for it. */
+    boolean writesOffsets() {
+        return switch (this) {
+            case UPDATE_CONSUMER_OFFSET,
+                    COMMIT_OFFSETS,
+                    INVOKE_BROKER_TO_RESET_OFFSET,
+                    RESET_OFFSETS,
+                    DELETE_SUBSCRIPTIONGROUP,
+                    DELETE_TOPIC_IN_BROKER,
+                    DELETE_OFFSETS,
+                    CLONE_GROUP_OFFSET,
+                    CLONE_GROUP -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Returns whether the request reads the table linearizably, and so waits for earlier writes of its connection. A clone reads
+     * its source in the log, behind those writes.
+     *
+     * @throws InvalidFieldException when the field {@code consistency} is invalid
+     */
+    boolean readsLinearizably(RemotingCommand request) {
+        return switch (this) {
+            case READ_SNAPSHOT -> true;
+            case INVOKE_BROKER_TO_RESET_OFFSET -> request.extFields().get(FieldName.SHIFT) != null;
+            default ->
+                (permission == GET || this == GET_ROUTEINFO_BY_TOPIC || this == GET_TOPIC_CONFIG)
+                        && Consistency.from(request.extFields()) == Consistency.LINEARIZABLE;
+        };
     }
 
     /** Whether the audit log tells of it: of what only operators do, and of commits that they say are theirs. */

@@ -11,8 +11,8 @@ import java.util.SortedMap;
 
 /**
  * What RocketMQ's clients and tools ask a name server and a broker about one topic, so that a node can be both to them:
- * requests 105 (its route) and 351 (its configuration). All queues are at one broker, which is the cluster, and can be
- * read only: nobody may send messages here.
+ * requests 105 (its route) and 351 (its configuration). Every broker has the addresses of the cluster's nodes, and its queues are
+ * read-only: nobody may send messages here.
  */
 final class TopicHandlers {
 
@@ -31,7 +31,7 @@ final class TopicHandlers {
 
     /** Request 105. */
     void route(RemotingCommand request, RequestExchange exchange) {
-        handle(request, exchange, (broker, topic, queues, answer) -> {
+        handle(request, exchange, (topic, queues, answer) -> {
             SortedMap<Integer, String> addresses = BrokerAddresses.of(store.status());
             if (addresses.isEmpty()) {
                 BrokerAddresses.refuse(answer.exchange());
@@ -39,30 +39,33 @@ final class TopicHandlers {
             }
             RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
             json.name("brokerDatas").beginArray();
-            BrokerAddresses.write(json, brokers.told(broker), addresses);
+            queues.keySet().forEach(broker -> BrokerAddresses.write(json, brokers.told(broker), addresses));
             json.endArray().name("filterServerTable").beginObject().endObject();
-            json.name("queueDatas").beginArray().beginObject();
-            json.name("brokerName").value(brokers.told(broker));
-            json.name("perm").value(PERM_READ);
-            json.name("readQueueNums").value(queues);
-            json.name("topicSysFlag").value(0);
-            json.name("writeQueueNums").value(queues);
-            answer.succeed(json.endObject().endArray().endObject().toBytes());
+            json.name("queueDatas").beginArray();
+            queues.forEach((broker, count) -> {
+                json.beginObject().name("brokerName").value(brokers.told(broker));
+                json.name("perm").value(PERM_READ);
+                json.name("readQueueNums").value(count);
+                json.name("topicSysFlag").value(0);
+                json.name("writeQueueNums").value(count).endObject();
+            });
+            answer.succeed(json.endArray().endObject().toBytes());
         });
     }
 
-    /** Request 351. */
+    /** Request 351, about the named broker or else the default one. */
     void configuration(RemotingCommand request, RequestExchange exchange) {
-        handle(request, exchange, (broker, topic, queues, answer) -> {
+        handle(request, exchange, (topic, queues, answer) -> {
+            int count = queues.values().iterator().next();
             RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
             json.name("attributes").beginObject().endObject();
             json.name("order").value(false);
             json.name("perm").value(PERM_READ);
-            json.name("readQueueNums").value(queues);
+            json.name("readQueueNums").value(count);
             json.name("topicFilterType").value("SINGLE_TAG");
             json.name("topicName").value(topic);
             json.name("topicSysFlag").value(0);
-            json.name("writeQueueNums").value(queues);
+            json.name("writeQueueNums").value(count);
             answer.succeed(json.endObject().toBytes());
         });
     }
@@ -70,7 +73,7 @@ final class TopicHandlers {
     private void handle(RemotingCommand request, RequestExchange exchange, TopicAnswer answer) {
         ExtFields fields = request.extFields();
         Consistency consistency = Consistency.from(fields);
-        String broker = brokers.resolve(fields);
+        BrokerScope scope = BrokerScope.of(fields, brokers);
         String topic = fields.require(FieldName.TOPIC);
         try {
             String unused = NameFields.requireTopic(fields, FieldName.TOPIC);
@@ -81,15 +84,13 @@ final class TopicHandlers {
             return;
         }
         scans.submit(
-                exchange,
-                consistency,
-                new TopicQueues(topic, broker, (to, queues) -> answer.answer(broker, topic, queues, to)));
+                exchange, consistency, new TopicQueues(topic, scope, (to, queues) -> answer.answer(topic, queues, to)));
     }
 
     /** Says what is known of a topic. */
     @FunctionalInterface
     private interface TopicAnswer {
 
-        void answer(String broker, String topic, int queues, TableAnswer to);
+        void answer(String topic, SortedMap<String, Integer> queues, TableAnswer to);
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.server.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -10,8 +9,7 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
+import io.tidemark.server.remoting.MqAdmin;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,8 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.apache.commons.cli.DefaultParser;
-import org.apache.commons.cli.Options;
 import org.apache.rocketmq.broker.out.BrokerOuterAPI;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
 import org.apache.rocketmq.client.consumer.store.ReadOffsetType;
@@ -29,14 +25,12 @@ import org.apache.rocketmq.client.consumer.store.RemoteBrokerOffsetStore;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.MQClientAPIImpl;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
-import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.protocol.SerializeType;
 import org.apache.rocketmq.remoting.protocol.admin.ConsumeStats;
 import org.apache.rocketmq.remoting.protocol.route.BrokerData;
 import org.apache.rocketmq.remoting.protocol.route.TopicRouteData;
-import org.apache.rocketmq.srvutil.ServerUtil;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 import org.apache.rocketmq.tools.command.SubCommand;
 import org.apache.rocketmq.tools.command.SubCommandException;
@@ -194,20 +188,8 @@ class RocketMqToolsTest {
                 .isInstanceOf(SubCommandException.class);
     }
 
-    /** What a command prints, with this node for its name server. */
     private static String mqAdmin(ClusterNode node, SubCommand command, String... arguments) throws Exception {
-        Options options = command.buildCommandlineOptions(ServerUtil.buildCommandlineOptions(new Options()));
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        PrintStream before = System.out;
-        System.setProperty(MixAll.NAMESRV_ADDR_PROPERTY, address(node));
-        System.setOut(new PrintStream(printed, true, UTF_8));
-        try {
-            command.execute(new DefaultParser().parse(options, arguments), options, null);
-        } finally {
-            System.setOut(before);
-            System.clearProperty(MixAll.NAMESRV_ADDR_PROPERTY);
-        }
-        return printed.toString(UTF_8);
+        return MqAdmin.run(address(node), command, arguments);
     }
 
     // ---- DefaultMQAdminExt ----

@@ -11,6 +11,7 @@ import static io.tidemark.core.protocol.RequestCode.GET_TOPIC_CONFIG;
 import static io.tidemark.core.protocol.RequestCode.HEART_BEAT;
 import static io.tidemark.core.protocol.RequestCode.UNREGISTER_CLIENT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
@@ -138,11 +139,31 @@ class NameServerTest {
                 .add("broker-b", "orders", "g1", 40, 1));
 
         assertThat(queues("orders")).isEqualTo(17);
+        assertThat(route("orders").getQueueDatas())
+                .extracting(QueueData::getBrokerName, QueueData::getReadQueueNums)
+                .containsExactly(tuple(ServedStore.BROKER, 17), tuple("broker-b", 41));
+        assertThat(route("orders").getBrokerDatas())
+                .extracting(BrokerData::getBrokerName, BrokerData::selectBrokerAddr)
+                .containsExactly(tuple(ServedStore.BROKER, "h2:10911"), tuple("broker-b", "h2:10911"));
         assertThat(queues("never-committed")).isEqualTo(8);
         assertThat(topicConfig("orders").getReadQueueNums()).isEqualTo(17);
         assertThat(topicConfig("orders").getTopicName()).isEqualTo("orders");
         assertThat(topicConfig("orders").getPerm()).isEqualTo(4);
         assertThat(topicConfig("never-committed").getWriteQueueNums()).isEqualTo(8);
+    }
+
+    @Test
+    void aRouteListsABoundedNumberOfBrokersAndAlwaysTheDefaultOne() throws Exception {
+        CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
+        for (int i = 0; i < 1_100; i++) {
+            batch.add("b" + i, "orders", "g1", 0, 1);
+        }
+        commit(batch);
+
+        assertThat(route("orders").getBrokerDatas())
+                .extracting(BrokerData::getBrokerName)
+                .hasSize(1_024)
+                .startsWith(ServedStore.BROKER);
     }
 
     private TopicConfig topicConfig(String topic) throws Exception {
@@ -156,8 +177,12 @@ class NameServerTest {
         commit(CommitOffsetsBody.builder().add("", "orders", "g1", 3, 1).add("broker-b", "orders", "other", 0, 1));
 
         assertThat(queues("%RETRY%g1")).isEqualTo(1);
+        assertThat(queues("%RETRY%other")).isEqualTo(1);
+        assertThat(ask(GET_ROUTEINFO_BY_TOPIC, "topic", "%RETRY%other", "bname", ServedStore.BROKER)
+                        .code())
+                .isEqualTo(17);
         for (int code : new int[] {GET_ROUTEINFO_BY_TOPIC, GET_TOPIC_CONFIG}) {
-            for (String group : List.of("g", "g11", "other", "")) {
+            for (String group : List.of("g", "g11", "")) {
                 RemotingCommand missing = ask(code, "topic", "%RETRY%" + group);
                 assertThat(missing.code()).as(group).isEqualTo(group.isEmpty() ? 0 : 17);
             }
@@ -216,7 +241,7 @@ class NameServerTest {
                 .add("", "%RETRY%g2", "g2", 0, 1)
                 .add("broker-b", "elsewhere", "g3", 0, 1));
 
-        assertThat(topics()).isEqualTo(Set.of("orders", "bills", "%RETRY%g1", "%RETRY%g2"));
+        assertThat(topics()).isEqualTo(Set.of("orders", "bills", "elsewhere", "%RETRY%g1", "%RETRY%g2", "%RETRY%g3"));
         assertThat(topics("bname", "broker-b")).isEqualTo(Set.of("elsewhere", "%RETRY%g3"));
         assertThat(topics("bname", ServedStore.BROKER)).hasSize(4);
     }

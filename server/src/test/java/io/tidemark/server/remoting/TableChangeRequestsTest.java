@@ -61,9 +61,32 @@ class TableChangeRequestsTest {
         return answer.code() == 0 ? String.valueOf(answer.extFields().get("offset")) : "none";
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"207 | groupName=group,cleanOffset=true", "215 | topic=topic"})
+    void rocketMqsDeletesCoverAllBrokers(int code, String fields) throws Exception {
+        assertThat(ask(code, fields).extFields().get("changed")).isEqualTo("4");
+        assertThat(offset("", 0)).isEqualTo("none");
+        assertThat(offset("broker-b", 0)).isEqualTo("none");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "11011 | consumerGroup=group",
+                "11012 | srcGroup=group,destGroup=other",
+                "314 | srcGroup=group,destGroup=other,bname=broker-a"
+            })
+    void ourRequestsAndThoseThatNameItCoverTheDefaultBrokerAlone(int code, String fields) throws Exception {
+        assertThat(ask(code, fields).extFields().get("changed")).isEqualTo("3");
+    }
+
     @Test
-    void aGroupIsDeletedWithItsOffsetsFromTheDefaultTable() throws Exception {
-        RemotingCommand answer = ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true");
+    void aGroupIsDeletedWithItsOffsetsFromTheNamedBroker() throws Exception {
+        RemotingCommand answer =
+                ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true,bname=broker-a");
 
         assertThat(answer.code()).isZero();
         assertThat(answer.extFields().get("changed")).isEqualTo("3");
@@ -114,7 +137,7 @@ class TableChangeRequestsTest {
     void withoutATopicAllOfAGroupIsCloned(String fields) throws Exception {
         RemotingCommand answer = ask(RequestCode.CLONE_GROUP_OFFSET, fields);
 
-        assertThat(answer.extFields().get("changed")).isEqualTo("3");
+        assertThat(answer.extFields().get("changed")).isEqualTo("4");
         ExtFields position = ExtFields.builder()
                 .add("consumerGroup", "other")
                 .add("topic", "topic")

@@ -81,7 +81,8 @@ class ToolQueriesTest {
 
     @Test
     void theGroupsOfATopicAreThoseWithPositionsOfIt() throws Exception {
-        assertThat(groups("topic", "orders")).isEqualTo(Set.of("g1", "g2"));
+        assertThat(groups("topic", "orders")).isEqualTo(Set.of("g1", "g2", "g3"));
+        assertThat(groups("topic", "orders", "bname", ServedStore.BROKER)).isEqualTo(Set.of("g1", "g2"));
         assertThat(groups("topic", "orders", "bname", "broker-b")).isEqualTo(Set.of("g3"));
         assertThat(groups("topic", "order")).isEmpty();
     }
@@ -93,7 +94,8 @@ class ToolQueriesTest {
     @Test
     void theTopicsOfAGroupAreThoseThatItHasPositionsOf() throws Exception {
         assertThat(topics("group", "g1")).isEqualTo(Set.of("orders", "bills"));
-        assertThat(topics("group", "g3")).isEmpty();
+        assertThat(topics("group", "g3")).isEqualTo(Set.of("orders"));
+        assertThat(topics("group", "g3", "bname", ServedStore.BROKER)).isEmpty();
         assertThat(topics("group", "g3", "bname", "broker-b")).isEqualTo(Set.of("orders"));
     }
 
@@ -121,7 +123,7 @@ class ToolQueriesTest {
         corrections("g1", "g1,g2");
 
         assertThat(topics("group", "g1")).isEqualTo(Set.of("orders", "bills"));
-        assertThat(groups("topic", "orders")).isEqualTo(Set.of("g1", "g2"));
+        assertThat(groups("topic", "orders")).isEqualTo(Set.of("g1", "g2", "g3"));
     }
 
     private Map<Integer, Long> corrections(String compared, String filtered) throws Exception {
@@ -171,7 +173,10 @@ class ToolQueriesTest {
     void anotherBrokersStatsCarryItsName() throws Exception {
         assertThat(offsets(stats("consumerGroup", "g3", "bname", "broker-b")))
                 .isEqualTo(Map.of(new MessageQueue("orders", "broker-b", 0), 77L));
-        assertThat(stats("consumerGroup", "g3").getOffsetTable()).isEmpty();
+        assertThat(offsets(stats("consumerGroup", "g3")))
+                .isEqualTo(Map.of(new MessageQueue("orders", "broker-b", 0), 77L));
+        assertThat(stats("consumerGroup", "g3", "bname", ServedStore.BROKER).getOffsetTable())
+                .isEmpty();
     }
 
     private ConsumeStats stats(String... namesAndValues) throws Exception {
@@ -195,7 +200,7 @@ class ToolQueriesTest {
         assertThat(list.getTotalDiff()).isZero();
         assertThat(list.getConsumeStatsList())
                 .extracting(Map::keySet)
-                .containsExactly(Set.of("g1"), Set.of("g11"), Set.of("g2"));
+                .containsExactly(Set.of("g1"), Set.of("g11"), Set.of("g2"), Set.of("g3"));
         List<ConsumeStats> first = list.getConsumeStatsList().get(0).getOrDefault("g1", List.of());
         assertThat(first).hasSize(2);
         assertThat(offsets(first.get(0)))
