@@ -22,7 +22,10 @@ public enum Rule {
 
     /** Of {@link MonotoneChecker}. */
     BELOW_ACKNOWLEDGED("no read that began after a commit was acknowledged returns less"),
-    ABOVE_ATTEMPTED("no read returns more than the last commit that was tried");
+    ABOVE_ATTEMPTED("no read returns more than the last commit that was tried"),
+
+    /** Of {@link ReadYourWritesChecker}. */
+    READ_YOUR_WRITES("a linearizable read sees the successful commits that were sent before it on its connection");
 
     private final String says;
 

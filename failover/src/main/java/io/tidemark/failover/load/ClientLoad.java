@@ -31,12 +31,13 @@ public final class ClientLoad implements AutoCloseable {
     private final Random random;
     private final List<Writer> writers = new ArrayList<>();
     private final List<Reader> readers = new ArrayList<>();
+    private final PipeliningClient pipelining;
     private final ClientThreads threads = new ClientThreads();
 
     /** How often each client was told what became of an operation. */
     private final List<AtomicLong> told = new ArrayList<>();
 
-    /** Positions of writers that have ended before the others. */
+    /** Positions of the pipelining client and of writers that have ended before the others. */
     private final List<PositionKey> further = new ArrayList<>();
 
     private int loyal;
@@ -49,6 +50,9 @@ public final class ClientLoad implements AutoCloseable {
         this.shape = shape;
         this.observations = observations;
         this.random = random;
+        PositionKey key = PositionKey.of("", topic, PipeliningClient.NAME, 0);
+        this.pipelining = new PipeliningClient(key, cluster::nodes, observations, child(random));
+        further.add(key);
     }
 
     /** One operation of a client. */
@@ -189,6 +193,7 @@ public final class ClientLoad implements AutoCloseable {
             Reader reader = readers.get(i);
             begin("reader", () -> reader.read(readersRoam), reader::leave, stepNanos(begun, i));
         }
+        begin(PipeliningClient.NAME, () -> pipelining.commitAndRead(readersRoam), pipelining::close, begun);
     }
 
     private void begin(String name, Step step, Runnable leave, long stepNanos) {
@@ -258,6 +263,7 @@ public final class ClientLoad implements AutoCloseable {
     private void closeClients() {
         writers.forEach(Writer::close);
         readers.forEach(Reader::close);
+        pipelining.close();
     }
 
     private RoamingConnection connection(int number, Random random) {

@@ -124,6 +124,53 @@ public final class Observations {
         }
     }
 
+    /** Records that a client sends a commit, and a read of the same position without waiting for the commit's response. */
+    Pipelined pipeline(String client, String node, Position position) {
+        return new Pipelined(client, node, position);
+    }
+
+    /** A commit and the read behind it. Closing it ends both: without a result the commit is unknown and the read has failed. */
+    final class Pipelined implements AutoCloseable {
+
+        private final List<Position> positions;
+        private final int commit;
+        private final MonotoneChecker.ReadMark mark;
+        private final int read;
+        private Outcome outcome = Outcome.UNKNOWN;
+
+        private Pipelined(String client, String node, Position position) {
+            List<PositionKey> keys = List.of(position.key());
+            positions = List.of(position);
+            monotone.commitBegins(client, positions);
+            commit = recorder.commitBegins(client, node, positions);
+            mark = monotone.queryBegins(OperationKind.QUERY, keys);
+            read = recorder.queryBegins(client, node, OperationKind.QUERY, keys);
+        }
+
+        void committed(long revision) {
+            recorder.committed(commit, revision);
+            outcome = Outcome.OK;
+        }
+
+        void commitRejected() {
+            recorder.refused(commit);
+            outcome = Outcome.REFUSED;
+        }
+
+        void read(Optional<Long> offset, long revision) {
+            recorder.answered(read, List.of(offset), revision);
+            monotone.answered(read, mark, List.of(offset));
+        }
+
+        /** The recorder ignores the second end of an operation. */
+        @Override
+        public void close() {
+            recorder.outcomeUnknown(commit);
+            recorder.refused(read);
+            monotone.commitEnded(commit, positions, outcome);
+        }
+    }
+
     private synchronized void failed(String client, String node, OperationKind kind, TidemarkException failure) {
         errors.add(new ClientError(elapsedNanos(), client, node, kind, failure));
     }

@@ -4,6 +4,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.history.History;
 import io.tidemark.failover.history.HistoryChecker;
+import io.tidemark.failover.history.ReadYourWritesChecker;
 import io.tidemark.failover.history.RevisionOrderChecker;
 import io.tidemark.failover.history.Verdict;
 import io.tidemark.failover.history.ZoneChecker;
@@ -19,7 +20,7 @@ public final class Checks {
     public static final long ANSWERED_MIN = 100;
 
     private static final List<HistoryChecker> CHECKERS =
-            List.of(new RevisionOrderChecker(ANSWERED_MIN), new ZoneChecker(ANSWERED_MIN));
+            List.of(new RevisionOrderChecker(ANSWERED_MIN), new ZoneChecker(ANSWERED_MIN), new ReadYourWritesChecker());
 
     private Checks() {}
 
