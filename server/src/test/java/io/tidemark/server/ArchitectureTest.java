@@ -91,7 +91,8 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackages("io.tidemark.server..", "io.tidemark.client..")
             .and()
-            .haveNameNotMatching("io\\.tidemark\\.raft\\.rpc\\.Peer(Admission|RpcFactory|Server|Tls)(\\$.*)?")
+            .haveNameNotMatching(
+                    "io\\.tidemark\\.raft\\.rpc\\.Peer(Admission|Connections|ProtocolGate|RpcFactory|Server|Tls)(\\$.*)?")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.netty..");

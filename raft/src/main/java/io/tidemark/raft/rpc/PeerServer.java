@@ -2,11 +2,17 @@ package io.tidemark.raft.rpc;
 
 import com.alipay.remoting.AsyncContext;
 import com.alipay.remoting.BizContext;
+import com.alipay.remoting.ExtendedNettyChannelHandler;
+import com.alipay.remoting.config.BoltServerOption;
 import com.alipay.remoting.rpc.RpcServer;
 import com.alipay.remoting.rpc.protocol.AsyncUserProcessor;
 import com.alipay.remoting.rpc.protocol.UserProcessor;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelInitializer;
+import java.util.List;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * bolt's server, which hands over every request that came on a connection where it is admitted; a connection on which it is
@@ -18,6 +24,7 @@ import java.util.concurrent.Executor;
 final class PeerServer extends RpcServer {
 
     private final Admission admission;
+    private final PeerConnections connections = new PeerConnections();
 
     /** Decides who may ask what. Any thread. */
     @FunctionalInterface
@@ -31,9 +38,39 @@ final class PeerServer extends RpcServer {
         boolean admits(Channel connection, String request);
     }
 
-    PeerServer(String host, int port, Admission admission) {
+    /** @param tls null for none */
+    PeerServer(String host, int port, @Nullable PeerTls tls, Admission admission) {
         super(host, port, true);
         this.admission = admission;
+        option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new ExtendedNettyChannelHandler() {
+            @Override
+            public List<ChannelHandler> frontChannelHandlers() {
+                return List.of(new Accepting(tls), new PeerProtocolGate());
+            }
+
+            @Override
+            public List<ChannelHandler> backChannelHandlers() {
+                return List.of();
+            }
+        });
+    }
+
+    /** Counts an accepted connection, and starts TLS on it. */
+    private final class Accepting extends ChannelInitializer<Channel> {
+
+        private final @Nullable PeerTls tls;
+
+        Accepting(@Nullable PeerTls tls) {
+            this.tls = tls;
+        }
+
+        @Override
+        protected void initChannel(Channel channel) {
+            connections.accepted(channel);
+            if (tls != null) {
+                tls.accept(channel);
+            }
+        }
     }
 
     @Override
@@ -58,7 +95,11 @@ final class PeerServer extends RpcServer {
 
         @Override
         public void handleRequest(BizContext context, AsyncContext answer, Object request) {
-            if (admission.admits(context.getConnection().getChannel(), interest())) {
+            Channel channel = context.getConnection().getChannel();
+            if (admission.admits(channel, interest())) {
+                if (!(request instanceof HelloRequest)) { // nodes that are not members may send it too
+                    connections.served(channel);
+                }
                 processor.handleRequest(context, answer, request);
             } else {
                 context.getConnection().close();

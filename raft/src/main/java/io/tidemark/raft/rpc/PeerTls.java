@@ -2,15 +2,12 @@ package io.tidemark.raft.rpc;
 
 import com.alipay.remoting.ExtendedNettyChannelHandler;
 import com.alipay.remoting.config.BoltClientOption;
-import com.alipay.remoting.config.BoltServerOption;
-import com.alipay.remoting.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.ClientAuth;
@@ -113,9 +110,11 @@ public final class PeerTls {
         }
     }
 
-    /** Has a server take TLS alone; before it is started. */
-    void secure(RpcServer server) {
-        server.option(BoltServerOption.EXTENDED_NETTY_CHANNEL_HANDLER, new First(Accepting::new));
+    /** Starts TLS on a connection that was just accepted. */
+    void accept(Channel channel) {
+        SslHandler handler = current().accepting().newHandler(channel.alloc());
+        channel.attr(ACCEPTED).set(handler);
+        begin(channel, handler, channel.remoteAddress(), HANDSHAKE_MILLIS_MAX);
     }
 
     /** Has a client connect with TLS alone; before it is started. */
@@ -173,17 +172,6 @@ public final class PeerTls {
             }
         });
         channel.pipeline().addFirst(handler);
-    }
-
-    /** A connection that was accepted. */
-    private final class Accepting extends ChannelInitializer<Channel> {
-
-        @Override
-        protected void initChannel(Channel channel) {
-            SslHandler handler = current().accepting().newHandler(channel.alloc());
-            channel.attr(ACCEPTED).set(handler);
-            begin(channel, handler, channel.remoteAddress(), HANDSHAKE_MILLIS_MAX);
-        }
     }
 
     /**

@@ -79,10 +79,7 @@ public final class RaftRpc implements AutoCloseable {
         this.connects = pool("raft-connect-" + address.getPort(), CONNECT_THREADS);
         PeerServer.Admission admission =
                 tls == null ? (connection, request) -> true : new PeerAdmission(() -> members.get())::admits;
-        PeerServer bolt = new PeerServer(address.getIp(), address.getPort(), admission);
-        if (tls != null) {
-            tls.secure(bolt);
-        }
+        PeerServer bolt = new PeerServer(address.getIp(), address.getPort(), tls, admission);
         this.server = new BoltRpcServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raftRequests, cliRequests);
         this.client = RpcFactoryHelper.rpcFactory().createRpcClient(tls == null ? null : tls::secure);
