@@ -12,10 +12,8 @@ import io.tidemark.core.tls.PemFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLHandshakeException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,18 +78,5 @@ final class ClientTls {
         handler.setHandshakeTimeoutMillis(0); // Connector has a limit for all of it
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         return handler;
-    }
-
-    /**
-     * Why a node did not agree on TLS, when a connection broke for that; it never saw a request then. With TLS 1.3 it may
-     * refuse the client's certificate when the first request is on its way already.
-     */
-    static Optional<String> refusal(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SSLHandshakeException refused) {
-                return Optional.of("no TLS was agreed on (" + refused.getMessage() + ")");
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -107,6 +107,9 @@ final class CommitSender {
         CommitWaiter waiter = new CommitWaiter(submission.positions(), submission.answer());
         ScheduledFuture<?> deadline = loop.schedule(
                 () -> {
+                    if (!waiter.wasRefused()) {
+                        route.whyUnreachable().ifPresent(waiter::refused);
+                    }
                     queue.expired(waiter);
                     // What stood behind it may go now.
                     send();

@@ -67,6 +67,11 @@ final class CommitWaiter {
         refusal = why;
     }
 
+    /** Returns whether an attempt to commit it has been rejected. */
+    boolean wasRefused() {
+        return refusal != null;
+    }
+
     /** Its time is over. */
     void expire() {
         TidemarkException last = refusal;
@@ -76,8 +81,8 @@ final class CommitWaiter {
             String message = "not committed within the deadline, and will not be: " + last.getMessage();
             fail(last instanceof BusyException ? new BusyException(message) : new UnavailableException(message, last));
         } else {
-            fail(new UnavailableException("not sent within the deadline, and will not be: no node could be reached, or "
-                    + "an earlier commit of the position was not settled"));
+            fail(new UnavailableException(
+                    "not sent within the deadline, and will not be: " + "earlier commits were not settled"));
         }
     }
 }

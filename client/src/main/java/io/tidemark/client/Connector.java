@@ -13,15 +13,15 @@ import io.netty.resolver.AddressResolverGroup;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.InetSocketAddress;
-import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Opens connections, all on one network thread. Any thread; nothing waits. */
 final class Connector {
+
+    private static final Duration STATUS_WAIT_MIN = Duration.ofSeconds(1);
 
     private final EventLoop loop;
     private final AddressResolverGroup<InetSocketAddress> names;
@@ -72,6 +72,11 @@ final class Connector {
         return new Connector(loop, names, timeout, silenceMax, tls, credentials);
     }
 
+    /** Returns how long a node may take to report its status, which it does at once whatever else it waits for. */
+    long statusWaitNanos() {
+        return Math.max(STATUS_WAIT_MIN.toNanos(), silenceMax == null ? 0 : silenceMax.toNanos() / 2);
+    }
+
     /** Connects; the future is completed on the network thread, and fails with an {@link UnavailableException}. */
     CompletableFuture<RemotingChannel> connect(ServerAddress address) {
         CompletableFuture<RemotingChannel> opened = new CompletableFuture<>();
@@ -86,8 +91,11 @@ final class Connector {
                 .handler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        channel.pipeline().addLast(new WrongPortDetector());
                         if (tls != null) {
-                            channel.pipeline().addLast(tls.newHandler(channel.alloc(), address));
+                            // An HTTPS port shows itself only after the handshake.
+                            channel.pipeline()
+                                    .addLast(tls.newHandler(channel.alloc(), address), new WrongPortDetector());
                         }
                         if (silenceMax != null) {
                             channel.pipeline().addLast(new SilenceWatch(silenceMax, pending));
@@ -114,9 +122,10 @@ final class Connector {
             if (connected.isSuccess()) {
                 agreed(connected.channel()).addListener(agreeing -> {
                     if (agreeing.isSuccess()) {
-                        opened.complete(new RemotingChannel(address, connected.channel(), pending));
+                        opened.complete(new RemotingChannel(address, connected.channel(), pending, tls != null));
                     } else {
-                        opened.completeExceptionally(notAgreed(address, agreeing.cause()));
+                        Throwable why = pending.end() instanceof WrongPortException wrong ? wrong : agreeing.cause();
+                        opened.completeExceptionally(notAgreed(address, why));
                     }
                 });
             } else {
@@ -127,25 +136,16 @@ final class Connector {
     }
 
     private static UnavailableException notConnected(ServerAddress address, Throwable why) {
-        return new UnavailableException("cannot connect to " + address + " (" + reason(why) + ")", why);
+        return new UnavailableException(ConnectionFailure.notConnected(address, why), why);
     }
 
     private static UnavailableException notAgreed(ServerAddress address, Throwable why) {
-        return new UnavailableException("cannot agree on TLS with " + address + " (" + reason(why) + ")", why);
+        return new UnavailableException(ConnectionFailure.noHandshake(address, why), why);
     }
 
     /** Done when the node may be sent requests. */
     private static Future<Channel> agreed(Channel channel) {
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         return handler == null ? channel.eventLoop().newSucceededFuture(channel) : handler.handshakeFuture();
-    }
-
-    /** Netty's message of a failed connect repeats the address; the one below it is the system's own. */
-    private static String reason(Throwable failure) {
-        if (failure instanceof ClosedChannelException) {
-            return "it closed the connection; perhaps it speaks no TLS";
-        }
-        Throwable cause = failure.getCause();
-        return Objects.toString((cause == null ? failure : cause).getMessage(), failure.toString());
     }
 }

@@ -24,9 +24,6 @@ final class LeaderSearch {
     /** How long one server is waited for before the next one is asked too. */
     private static final Duration HEAD_START = Duration.ofMillis(150);
 
-    /** A node answers this at once, whatever it waits for. */
-    private static final Duration STATUS_WAIT = Duration.ofSeconds(1);
-
     /** What a node says of itself to somebody who may not ask. */
     private static final NodeStatusBody UNTOLD =
             new NodeStatusBody("", "", "", 0, 0, "", "", "", "", "", 0, List.of(), List.of());
@@ -77,7 +74,7 @@ final class LeaderSearch {
         asked++;
         headStarts++;
         ScheduledFuture<?> headStart = loop.schedule(this::headStartEnds, HEAD_START.toNanos(), TimeUnit.NANOSECONDS);
-        CompletableFuture<Found> unused = ask(link, LeaderSearch::askTheWay)
+        CompletableFuture<Found> unused = ask(link, channel -> askTheWay(channel, link.statusWaitNanos()))
                 .whenComplete(FaultLog.telling((found, failure) -> {
                     if (headStart.cancel(false)) {
                         headStarts--;
@@ -92,27 +89,28 @@ final class LeaderSearch {
     }
 
     /** Asks one server for its status; fails as well when its node belongs to another cluster than the one that named it. */
-    static CompletableFuture<Found> ask(ServerLink link) {
-        return ask(link, LeaderSearch::ask);
+    static CompletableFuture<Found> ask(ServerLink link, long waitNanos) {
+        return ask(link, channel -> askStatus(channel, waitNanos));
     }
 
     private static CompletableFuture<Found> ask(
             ServerLink link, Function<RemotingChannel, CompletableFuture<NodeStatusBody>> question) {
         return link.open()
                 .thenCompose(channel ->
-                        question.apply(channel).thenCompose(status -> found(new Found(link, channel, status))));
+                        question.apply(channel).thenCompose(status -> found(new Found(link, channel, status))))
+                .whenComplete((found, failure) -> link.statusRequestEnded(failure));
     }
 
-    private static CompletableFuture<NodeStatusBody> ask(RemotingChannel channel) {
-        return channel.ask(Request.status(), Answer::status, STATUS_WAIT.toNanos());
+    private static CompletableFuture<NodeStatusBody> askStatus(RemotingChannel channel, long waitNanos) {
+        return channel.ask(Request.status(), Answer::status, waitNanos);
     }
 
     /**
      * Asks for a status by which to find the way. A node that refuses to tell it is one that knows no leader, and not a
      * broken one: it answers each request with the reason, which whoever sent it has to hear.
      */
-    static CompletableFuture<NodeStatusBody> askTheWay(RemotingChannel channel) {
-        return ask(channel).exceptionally(failure -> {
+    static CompletableFuture<NodeStatusBody> askTheWay(RemotingChannel channel, long waitNanos) {
+        return askStatus(channel, waitNanos).exceptionally(failure -> {
             if (failure instanceof NoPermissionException) {
                 return UNTOLD;
             }

@@ -15,6 +15,8 @@ final class PendingAnswers {
 
     private final AtomicReference<@Nullable Throwable> end = new AtomicReference<>();
 
+    private volatile boolean anyAnswer;
+
     CompletableFuture<RemotingCommand> expect(int opaque) {
         CompletableFuture<RemotingCommand> answer = new CompletableFuture<>();
         byOpaque.put(opaque, answer);
@@ -23,10 +25,16 @@ final class PendingAnswers {
 
     /** An answer that nobody waits for any more came too late, and is dropped. */
     void complete(RemotingCommand answer) {
+        anyAnswer = true;
         CompletableFuture<RemotingCommand> waiting = byOpaque.remove(answer.opaque());
         if (waiting != null) {
             waiting.complete(answer);
         }
+    }
+
+    /** Returns whether any response has arrived on the connection. */
+    boolean hasHadAnswer() {
+        return anyAnswer;
     }
 
     boolean isEmpty() {

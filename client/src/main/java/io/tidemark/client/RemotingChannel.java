@@ -23,12 +23,14 @@ final class RemotingChannel implements AutoCloseable {
     private final ServerAddress address;
     private final Channel channel;
     private final PendingAnswers pending;
+    private final boolean encrypted;
     private final AtomicInteger opaques = new AtomicInteger();
 
-    RemotingChannel(ServerAddress address, Channel channel, PendingAnswers pending) {
+    RemotingChannel(ServerAddress address, Channel channel, PendingAnswers pending, boolean encrypted) {
         this.address = address;
         this.channel = channel;
         this.pending = pending;
+        this.encrypted = encrypted;
     }
 
     ServerAddress address() {
@@ -56,8 +58,7 @@ final class RemotingChannel implements AutoCloseable {
             pending.forget(opaque);
             Throwable end = pending.end();
             throw new UnavailableException(
-                    "the connection to " + address + " is closed"
-                            + ClientTls.refusal(end).map(why -> ": " + why).orElse(""),
+                    ConnectionFailure.precedesRequests(end) ? lost(end) : "the connection to " + address + " is closed",
                     end);
         }
         CompletableFuture<RemotingCommand> unused = answer.whenComplete((read, failure) -> pending.forget(opaque));
@@ -109,8 +110,7 @@ final class RemotingChannel implements AutoCloseable {
     private String lost(Throwable failure) {
         return failure instanceof TimeoutException
                 ? failure.getMessage() + " from " + address
-                : "the connection to " + address + " broke before the answer ("
-                        + Objects.toString(failure.getMessage(), "it was closed") + ")";
+                : ConnectionFailure.broken(address, failure, !encrypted && !pending.hasHadAnswer());
     }
 
     /**
@@ -128,7 +128,7 @@ final class RemotingChannel implements AutoCloseable {
         } catch (TimeoutException e) {
             throw request.unanswered("no answer from " + address + " within " + timeout.toMillis() + " ms", e);
         } catch (ExecutionException e) {
-            throw request.unanswered("the connection to " + address + " broke before the answer", e);
+            throw request.unanswered(lost(Objects.requireNonNullElse(e.getCause(), e)), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw request.unanswered("interrupted while waiting for the answer from " + address, e);

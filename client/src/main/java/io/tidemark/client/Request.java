@@ -22,7 +22,6 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.UpdateConsumerOffsetRequestHeader;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What is sent, and whether it may change something: then the lack of an answer leaves the outcome unknown. */
@@ -198,11 +197,9 @@ final class Request {
 
     /** What it means that the request was sent and no readable answer came. */
     TidemarkException unanswered(String message, Throwable cause) {
-        Optional<String> refusal = ClientTls.refusal(cause);
-        if (refusal.isPresent()) {
-            return new UnavailableException(message + ": " + refusal.get(), cause);
-        }
-        return changes ? new OutcomeUnknownException(message, cause) : new UnavailableException(message, cause);
+        return changes && !ConnectionFailure.precedesRequests(cause)
+                ? new OutcomeUnknownException(message, cause)
+                : new UnavailableException(message, cause);
     }
 
     /** What it means that nobody waits for the answer any more. */

@@ -97,7 +97,8 @@ final class RetriedRequest<T> implements Runnable {
     /** Its time is over, or the client's. */
     void end(String why) {
         route.forget(this);
-        TidemarkException last = refusal;
+        TidemarkException last =
+                refusal != null || underWay ? refusal : route.whyUnreachable().orElse(null);
         if (underWay && request.changes()) {
             result.completeExceptionally(new OutcomeUnknownException(why + " before the answer"));
         } else if (last instanceof OutcomeUnknownException) {
@@ -107,8 +108,8 @@ final class RetriedRequest<T> implements Runnable {
         } else if (last != null) {
             result.completeExceptionally(new UnavailableException(why + ": " + last.getMessage(), last));
         } else {
-            result.completeExceptionally(new UnavailableException(why
-                    + (underWay ? " before the answer" : ", and none of " + route.addresses() + " could be asked")));
+            result.completeExceptionally(
+                    new UnavailableException(why + (underWay ? " before the answer" : " before the request was sent")));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -118,9 +120,20 @@ final class Route {
         return List.copyOf(links.values());
     }
 
-    /** Where all servers are that are known. */
-    List<ServerAddress> addresses() {
-        return List.copyOf(links.keySet());
+    /** Returns why each known server cannot be used; empty unless requests are waiting for a connection. */
+    Optional<UnavailableException> whyUnreachable() {
+        if (!searching || (current != null && current.isOpen())) {
+            return Optional.empty();
+        }
+        List<String> reasons = new ArrayList<>();
+        Throwable first = null;
+        for (ServerLink link : links.values()) {
+            Throwable failure = link.failure();
+            reasons.add(failure == null ? "no response from " + link.address() : String.valueOf(failure.getMessage()));
+            first = first == null ? failure : first;
+        }
+        return Optional.of(
+                new UnavailableException("no server could be reached: " + String.join("; ", reasons), first));
     }
 
     /** The link for a request that is meant for this node alone, known or not; null when there are too many already. */
@@ -189,7 +202,7 @@ final class Route {
             return;
         }
         checking = true;
-        CompletableFuture<NodeStatusBody> unused = LeaderSearch.askTheWay(channel)
+        CompletableFuture<NodeStatusBody> unused = LeaderSearch.askTheWay(channel, connector.statusWaitNanos())
                 .whenComplete(FaultLog.telling((status, failure) -> {
                     checking = false;
                     if (failure != null) {
@@ -218,7 +231,7 @@ final class Route {
         if (link == null || link.restNanos() > 0) {
             return;
         }
-        CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(link)
+        CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(link, link.statusWaitNanos())
                 .whenComplete(FaultLog.telling((found, failure) -> {
                     if (failure != null) {
                         link.rest();

@@ -2,6 +2,7 @@ package io.tidemark.client;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ final class ServerLink {
 
     private @Nullable CompletableFuture<RemotingChannel> opening;
     private @Nullable RemotingChannel channel;
+
+    /** Why the last status request failed; null if it succeeded, or if none has ended yet. */
+    private @Nullable Throwable failure;
 
     /** Before it, by {@link System#nanoTime}, others are asked who leads. */
     private long restsUntilNanos = System.nanoTime();
@@ -72,9 +76,23 @@ final class ServerLink {
         return running;
     }
 
-    private void opened(@Nullable RemotingChannel connection, @Nullable Throwable failure) {
+    private void opened(@Nullable RemotingChannel connection, @Nullable Throwable unused) {
         opening = null;
         channel = connection;
+    }
+
+    /** Records the outcome of a status request; null for a success. */
+    void statusRequestEnded(@Nullable Throwable outcome) {
+        failure = outcome instanceof CompletionException ? outcome.getCause() : outcome;
+    }
+
+    @Nullable
+    Throwable failure() {
+        return failure;
+    }
+
+    long statusWaitNanos() {
+        return connector.statusWaitNanos();
     }
 
     /** It could not be reached, was silent, or could do nothing: others go first for a while. */

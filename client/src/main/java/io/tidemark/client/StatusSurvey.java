@@ -23,6 +23,7 @@ final class StatusSurvey {
     private final CompletableFuture<ClusterStatus> result = new CompletableFuture<>();
     private final Map<ServerLink, NodeReport> reports = new LinkedHashMap<>();
     private int asked;
+    private long deadlineNanos;
 
     StatusSurvey(Route route, EventLoop loop) {
         this.route = route;
@@ -31,6 +32,7 @@ final class StatusSurvey {
 
     /** Ends with what is there when the deadline passes. */
     void start(long deadlineNanos) {
+        this.deadlineNanos = deadlineNanos;
         ScheduledFuture<?> deadline = loop.schedule(this::end, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         CompletableFuture<ClusterStatus> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
         // One more, so that an answer that comes at once does not end it.
@@ -50,7 +52,8 @@ final class StatusSurvey {
             return;
         }
         asked++;
-        CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(link)
+        CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(
+                        link, Math.max(1, deadlineNanos - System.nanoTime()))
                 .whenComplete(FaultLog.telling((found, failure) -> {
                     reports.put(link, report(link.address(), found, failure));
                     if (found != null && found.knowsLeader()) {

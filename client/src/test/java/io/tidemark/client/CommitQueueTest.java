@@ -497,6 +497,7 @@ class CommitQueueTest {
     }
 
     private static RemotingChannel connection() {
-        return new RemotingChannel(new ServerAddress("127.0.0.1", 1), new EmbeddedChannel(), new PendingAnswers());
+        return new RemotingChannel(
+                new ServerAddress("127.0.0.1", 1), new EmbeddedChannel(), new PendingAnswers(), false);
     }
 }

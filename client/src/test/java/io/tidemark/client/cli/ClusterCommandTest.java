@@ -7,6 +7,7 @@ import io.tidemark.client.cli.exit.ExitCode;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RequestCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,28 @@ class ClusterCommandTest {
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
         assertThat(result.err()).contains("no node tells how it is", "TIDEMARK_SERVERS");
+    }
+
+    /** The delay is above the client's default limits for a status (1 s) and for silence (2 s). */
+    @Test
+    void statusWaitsForASlowNodeAsLongAsTheAnswerTimeoutAllows() {
+        node.reportsStatusAfter(Duration.ofMillis(2_500));
+
+        assertThat(run("cluster status --answer-timeout 60 --server " + node.address())
+                        .out())
+                .contains("LEADER");
+        assertThat(run("cluster status --answer-timeout 1 --server " + node.address())
+                        .out())
+                .contains("DOWN");
+    }
+
+    @Test
+    void longAnswerTimeoutLetsOtherCommandsFindASlowNode() {
+        node.reportsStatusAfter(Duration.ofMillis(1_200));
+
+        assertThat(run("groups list --answer-timeout 30 --server " + node.address())
+                        .out())
+                .contains("billing");
     }
 
     /** Consumers that ask such a node skip what they have not read. */

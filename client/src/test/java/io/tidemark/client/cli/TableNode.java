@@ -23,6 +23,7 @@ import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -31,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,7 @@ final class TableNode implements AutoCloseable {
     private Runnable afterCommit = () -> {};
 
     private Runnable beforeRead = () -> {};
+    private Runnable beforeStatus = () -> {};
     private int readsBefore;
 
     private int failingCode;
@@ -88,6 +92,13 @@ final class TableNode implements AutoCloseable {
 
     synchronized void isToldAnotherBrokerName(String name) {
         brokerName = name;
+    }
+
+    /** Delays every status response, as on an overloaded machine. */
+    synchronized void reportsStatusAfter(Duration delay) {
+        beforeStatus = () -> new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, delay.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
     }
 
     synchronized void knowsOtherAt(String clientAddress) {
@@ -139,7 +150,10 @@ final class TableNode implements AutoCloseable {
             return;
         }
         switch (request.code()) {
-            case RequestCode.NODE_STATUS -> send(peer, request, ExtFields.EMPTY, status());
+            case RequestCode.NODE_STATUS -> {
+                beforeStatus.run();
+                send(peer, request, ExtFields.EMPTY, status());
+            }
             case RequestCode.QUERY_OFFSETS -> {
                 if (readsBefore-- == 0) {
                     beforeRead.run();

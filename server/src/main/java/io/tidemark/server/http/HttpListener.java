@@ -140,9 +140,11 @@ public final class HttpListener implements AutoCloseable {
         connections.add(channel);
         ChannelPipeline pipeline = channel.pipeline();
         if (tls != null) {
-            pipeline.addLast(tls.newHandler(channel.alloc(), reason -> refuse(channel, reason)));
+            pipeline.addLast(
+                    new HttpProtocolGate(true), tls.newHandler(channel.alloc(), reason -> refuse(channel, reason)));
         }
-        pipeline.addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, BODY_BYTES_MAX))
+        pipeline.addLast(new HttpProtocolGate(false))
+                .addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, BODY_BYTES_MAX))
                 .addLast(new HttpServerKeepAliveHandler())
                 .addLast(new FlowControlHandler()) // before who may answer 413, which must not overtake an answer
                 .addLast(new HttpObjectAggregator(BODY_BYTES_MAX))

@@ -75,7 +75,7 @@ class TlsClientTest {
             assertThatThrownBy(() -> commit(served, TlsOptions.trusting(authority.certificate())))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("cannot agree on TLS with " + address(served))
-                    .hasMessageContaining("PKIX");
+                    .hasMessageContaining("not from a trusted CA");
             assertThatThrownBy(() -> commit(served, TlsOptions.trustingSystem()))
                     .isInstanceOf(UnavailableException.class);
         }

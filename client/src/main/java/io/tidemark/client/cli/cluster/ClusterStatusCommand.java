@@ -2,7 +2,6 @@ package io.tidemark.client.cli.cluster;
 
 import io.tidemark.client.ClusterStatus;
 import io.tidemark.client.NodeReport;
-import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.cli.exit.ExitCode;
 import io.tidemark.client.cli.output.OutputOption;
@@ -52,10 +51,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, IOException {
-        ClusterStatus cluster;
-        try (TidemarkClient client = servers.client()) {
-            cluster = client.clusterStatus();
-        }
+        ClusterStatus cluster = servers.clusterStatus();
         try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
             Set<String> shown = new HashSet<>();
             for (NodeReport node : cluster.nodes()) {

@@ -1,5 +1,6 @@
 package io.tidemark.client.cli.server;
 
+import io.tidemark.client.ClusterStatus;
 import io.tidemark.client.Credentials;
 import io.tidemark.client.NodeReport;
 import io.tidemark.client.ServerAddress;
@@ -18,6 +19,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -29,6 +31,8 @@ import picocli.CommandLine.Spec;
 
 /** The nodes that a command may ask, and how one of them is found that can do it. */
 public final class Servers {
+
+    private static final Duration SILENCE_MIN = Duration.ofSeconds(2);
 
     @Option(
             names = EnvironmentDefaults.SERVER_OPTION,
@@ -77,11 +81,27 @@ public final class Servers {
 
     /** A client of the cluster that the nodes belong to; whoever asked for it closes it. */
     public TidemarkClient client() {
+        // Two fifths, as in the client's defaults: there is time left to ask another node after a silent one.
+        return client(Collections.max(
+                List.of(SILENCE_MIN, answerTimeout.multipliedBy(2).dividedBy(5))));
+    }
+
+    /** Asks all nodes for their status, and waits for each as long as {@code --answer-timeout} allows. */
+    public ClusterStatus clusterStatus() throws TidemarkException {
+        // A node is given up after half of the silence limit at the earliest.
+        try (TidemarkClient client = client(answerTimeout.multipliedBy(2))) {
+            return client.clusterStatus();
+        }
+    }
+
+    private TidemarkClient client(Duration silenceMax) {
         ServerAddress[] addresses = servers.stream().map(NamedServer::address).toArray(ServerAddress[]::new);
         TidemarkClientBuilder client = TidemarkClient.builder()
                 .servers(addresses)
                 .deadline(answerTimeout)
-                .answerWait(answerTimeout);
+                .answerWait(answerTimeout)
+                .connectTimeout(silenceMax)
+                .silenceMax(silenceMax);
         tls().ifPresent(client::tls);
         credentials().ifPresent(client::credentials);
         return client.build();

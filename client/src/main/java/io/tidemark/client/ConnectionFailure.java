@@ -1,0 +1,119 @@
+package io.tidemark.client;
+
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.channels.ClosedChannelException;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Words the failure of a connection for people: the address, the cause and, where it is known, the remedy. */
+final class ConnectionFailure {
+
+    private static final String CLIENT_PORT = "the node's client port (listenPort)";
+
+    /** The TLS alerts with which a server rejects a client's certificate or the lack of one. */
+    private static final List<String> CERTIFICATE_ALERTS = List.of("certificate", "unknown_ca");
+
+    private ConnectionFailure() {}
+
+    /** Describes a failure to open the TCP connection. */
+    static String notConnected(ServerAddress address, Throwable failure) {
+        String what = "cannot connect to " + address;
+        if (has(failure, UnknownHostException.class)) {
+            return what + " (unknown host): check the host name";
+        }
+        what += " (" + reason(failure) + ")";
+        return has(failure, ConnectException.class)
+                ? what + ": check that a node runs there and listens on this port"
+                : what;
+    }
+
+    /** Describes a failed TLS handshake. */
+    static String noHandshake(ServerAddress address, Throwable failure) {
+        if (failure instanceof WrongPortException) {
+            return wrongPort(address, failure);
+        }
+        String what = "cannot agree on TLS with " + address;
+        if (isClosed(failure)) {
+            return what + " (it closed the connection; perhaps it speaks no TLS): if the node has"
+                    + " tls.server.mode=disabled, turn TLS off in the client (no --tls options)";
+        }
+        return what + " (" + reason(failure) + ")" + certificateRemedy(failure);
+    }
+
+    /**
+     * Describes a connection that ended while a request was waiting, or before it was sent.
+     *
+     * @param mayNeedTls whether the connection is without TLS and has never carried a response
+     */
+    static String broken(ServerAddress address, Throwable failure, boolean mayNeedTls) {
+        if (failure instanceof WrongPortException) {
+            return wrongPort(address, failure);
+        }
+        String what = "the connection to " + address + " broke before the answer (";
+        if (has(failure, SSLHandshakeException.class)) {
+            return what + "no TLS was agreed on: " + reason(failure) + ")" + certificateRemedy(failure);
+        }
+        what += Objects.toString(failure.getMessage(), "it was closed") + ")";
+        return mayNeedTls && isClosed(failure)
+                ? what
+                        + ": the node may require TLS (--tls or --tls-ca, TlsOptions in Java); otherwise its log has the reason"
+                : what;
+    }
+
+    /**
+     * Returns whether the failure proves that no request on the connection was processed. With TLS 1.3 a node may reject
+     * the client's certificate when the first request is already on its way.
+     */
+    static boolean precedesRequests(Throwable failure) {
+        return has(failure, SSLHandshakeException.class) || has(failure, WrongPortException.class);
+    }
+
+    private static String wrongPort(ServerAddress address, Throwable failure) {
+        return "cannot use " + address + " (" + failure.getMessage() + "): connect to " + CLIENT_PORT;
+    }
+
+    private static String certificateRemedy(Throwable failure) {
+        if (has(failure, CertificateExpiredException.class) || has(failure, CertificateNotYetValidException.class)) {
+            return ": the node's certificate is expired or not yet valid; renew it, or check the clock";
+        } else if (has(failure, CertPathBuilderException.class) || has(failure, CertPathValidatorException.class)) {
+            return ": the node's certificate is not from a trusted CA; pass the CA that issued it"
+                    + " (--tls-ca, TlsOptions.trusting in Java)";
+        } else if (has(failure, CertificateException.class)) {
+            return ": the node's certificate does not fit this address; use a host that its subjectAltName lists";
+        } else if (CERTIFICATE_ALERTS.stream().anyMatch(reason(failure)::contains)) {
+            return ": the node requires a client certificate from a CA that it trusts"
+                    + " (--tls-cert and --tls-key, TlsOptions.withCertificate in Java)";
+        }
+        return "";
+    }
+
+    private static boolean isClosed(Throwable failure) {
+        return failure instanceof ClosedChannelException || failure instanceof SocketException;
+    }
+
+    /** Returns the innermost message: the outer ones repeat the address or name the JDK's classes. */
+    private static String reason(Throwable failure) {
+        return causes(failure)
+                .map(Throwable::getMessage)
+                .filter(Objects::nonNull)
+                .reduce((outer, inner) -> inner)
+                .orElse("it was closed");
+    }
+
+    private static boolean has(Throwable failure, Class<? extends Throwable> kind) {
+        return causes(failure).anyMatch(kind::isInstance);
+    }
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
+    }
+}
