@@ -10,6 +10,7 @@ import io.tidemark.server.StoreFactory.OpenStore;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.http.ApiResources;
 import io.tidemark.server.http.HealthResources;
+import io.tidemark.server.http.HttpAuthentication;
 import io.tidemark.server.http.HttpListener;
 import io.tidemark.server.http.HttpResource;
 import io.tidemark.server.http.NodeHealth;
@@ -126,6 +127,9 @@ final class NodeProcess {
                                 HealthResources.of(store, health),
                                 metrics.resources(store),
                                 ApiResources.of(store, listener.localRequests(), settings.shown())),
+                        settings.httpAuthentication()
+                                ? HttpAuthentication.byAccounts(listener.localRequests())
+                                : HttpAuthentication.OFF,
                         troubles)) {
             logFiles.start();
             logWriter.every(5, logFiles::lookAgain);

@@ -52,8 +52,23 @@ final class OpenPorts {
                     + String.join(", and for ", ports)
                     + ". docs/security.md tells how to ask for accounts and certificates");
         }
+        warnings.addAll(httpWarnings(settings, strangersServed));
+        return warnings;
+    }
+
+    private static List<String> httpWarnings(ServerSettings settings, boolean strangersServed) {
+        List<String> warnings = new ArrayList<>();
         HttpSettings http = settings.http();
-        if (!isLoopback(http.address())) {
+        boolean exposed = !isLoopback(http.address());
+        if (settings.accounts().isPresent() && !settings.httpAuthentication()) {
+            warnings.add("accounts do not apply to the HTTP API and page: every client of httpAddress=" + http.address()
+                    + " can read the offsets of all groups. Set httpAuthentication=true to require an account");
+        }
+        if (exposed && settings.httpAuthentication() && http.tls().isEmpty()) {
+            warnings.add("secret keys reach httpAddress=" + http.address()
+                    + " in clear text, because httpAuthentication=true and tls.http.enable=false. Enable TLS for HTTP");
+        }
+        if (exposed && (strangersServed || !settings.httpAuthentication())) {
             whyReadable(http.tls())
                     .ifPresent(why -> warnings.add(
                             "anybody who reaches httpAddress=" + http.address() + " can read all offsets: " + why));

@@ -81,6 +81,22 @@ class OpenPortsTest {
         assertThat(warnings("127.0.0.1", "127.0.0.1", "", false)).isEmpty();
     }
 
+    @Test
+    void accountsWithoutHttpAuthenticationAreNamedEvenOnLoopback() throws Exception {
+        String accounts = "accountsPath=" + Files.createFile(directory.resolve("accounts.conf")) + "\n";
+
+        assertThat(warnings("127.0.0.1", "127.0.0.1", accounts, false))
+                .singleElement()
+                .asString()
+                .contains("accounts do not apply to the HTTP API", "httpAuthentication=true");
+        assertThat(warnings("127.0.0.1", "127.0.0.1", accounts + "httpAuthentication=true", false))
+                .isEmpty();
+        assertThat(warnings("127.0.0.1", "127.0.0.1", accounts + "httpAuthentication=true\nhttpAddress=0.0.0.0", false))
+                .singleElement()
+                .asString()
+                .contains("secret keys reach httpAddress=0.0.0.0 in clear text");
+    }
+
     private String tls(String mode, String clientAuth) throws IOException {
         TlsFiles node =
                 CertificateAuthority.found(directory.resolve(mode + clientAuth)).issue("node", "IP:192.0.2.1");

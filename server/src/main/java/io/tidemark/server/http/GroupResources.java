@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +72,7 @@ final class GroupResources {
 
     void list(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(FieldName.SEARCH, FieldName.AFTER, FieldName.MAX, FieldName.CONSISTENCY);
-        ask(RequestCode.LIST_GROUPS, fields(request).build(), reply, answer -> {
+        ask(request.requester(), RequestCode.LIST_GROUPS, fields(request).build(), reply, answer -> {
             PageResponseHeader page = PageResponseHeader.from(answer.extFields());
             List<GroupListBody.Group> groups =
                     GroupListBody.decode(answer.body()).groups();
@@ -90,15 +89,17 @@ final class GroupResources {
         request.requireKnown(FieldName.AFTER, FieldName.CONSISTENCY);
         ExtFields fields =
                 fields(request).add(FieldName.CONSUMER_GROUP, request.name()).build();
-        ask(RequestCode.DESCRIBE_GROUP, fields, reply, answer -> {
+        ask(request.requester(), RequestCode.DESCRIBE_GROUP, fields, reply, answer -> {
             PageResponseHeader page = PageResponseHeader.from(answer.extFields());
             GroupOffsetsBody body = GroupOffsetsBody.decode(answer.body());
+            // All requesters of a page share its rates, and the key must not retain their credentials.
+            HttpRequest key = request.by(Requester.UNKNOWN);
             return new Group(
                     System.currentTimeMillis(),
                     request.name(),
                     page.revision(),
                     page.stale(),
-                    positions(body, rates.look(request, page.revision(), body)),
+                    positions(body, rates.look(key, page.revision(), body)),
                     page.more() ? lastRow(body.positions()) : null);
         });
     }
@@ -139,23 +140,21 @@ final class GroupResources {
         Object read(RemotingCommand answer);
     }
 
-    private void ask(int code, ExtFields fields, HttpReply reply, Reader reader) throws IOException {
-        // Until the page is written it counts among those that the node writes.
-        try (LocalRequests.Answer answer = requests.ask(RemotingCommand.request(code, 0, fields))) {
-            RemotingCommand response = answer.response();
+    private void ask(Requester requester, int code, ExtFields fields, HttpReply reply, Reader reader)
+            throws IOException {
+        requester.ask(requests, code, fields, reply, response -> {
             if (response.code() == 0) {
                 reply.json(200, reader.read(response));
-            } else {
-                reply.error(
-                        status(AnswerHeader.from(response.extFields()).errorKind()),
-                        Objects.requireNonNullElse(response.remark(), "code " + response.code()));
+                return;
             }
-        } catch (TimeoutException e) {
-            reply.error(503, "the node does not come to look through its table, ask again");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            reply.error(503, "the node is stopping");
-        }
+            ErrorKind kind = AnswerHeader.from(response.extFields()).errorKind();
+            String why = Objects.requireNonNullElse(response.remark(), "code " + response.code());
+            if (kind == ErrorKind.NO_PERMISSION && !requester.hasCredentials()) {
+                reply.unauthorized(why); // an account may have more permissions than anonymous
+            } else {
+                reply.error(status(kind), why);
+            }
+        });
     }
 
     private static int status(@Nullable ErrorKind kind) {
@@ -164,6 +163,7 @@ final class GroupResources {
         }
         return switch (kind) {
             case INVALID_FIELD -> 400;
+            case NO_PERMISSION -> 403;
             case NOT_FOUND, STALE_NOT_FOUND -> 404;
             case BUSY, UNAVAILABLE -> 503;
             default -> 500;

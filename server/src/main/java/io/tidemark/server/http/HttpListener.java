@@ -82,6 +82,12 @@ public final class HttpListener implements AutoCloseable {
         }
     }
 
+    /** Starts a listener without authentication. */
+    public static HttpListener start(HttpSettings settings, Map<String, HttpResource> resources, Troubles troubles)
+            throws ListenException {
+        return start(settings, resources, HttpAuthentication.OFF, troubles);
+    }
+
     /**
      * Binds the port and begins to answer.
      *
@@ -89,10 +95,14 @@ public final class HttpListener implements AutoCloseable {
      * @param troubles told what of the certificate needs a person's eye
      * @throws ListenException names the address, or the file of TLS, and why it cannot be had
      */
-    public static HttpListener start(HttpSettings settings, Map<String, HttpResource> resources, Troubles troubles)
+    public static HttpListener start(
+            HttpSettings settings,
+            Map<String, HttpResource> resources,
+            HttpAuthentication authentication,
+            Troubles troubles)
             throws ListenException {
         InetSocketAddress address = new InetSocketAddress(settings.address(), settings.port());
-        HttpRouter router = new HttpRouter(resources, ServedHosts.of(address, settings.address()));
+        HttpRouter router = new HttpRouter(resources, ServedHosts.of(address, settings.address()), authentication);
         ServerTls tls = settings.tls().isEmpty()
                 ? null
                 : ServerTls.load("HTTP", settings.tls().get(), Optional.empty(), HANDSHAKE_MAX, troubles);

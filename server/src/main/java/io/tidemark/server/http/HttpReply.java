@@ -14,6 +14,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.tidemark.server.access.Caller;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -45,6 +46,11 @@ public final class HttpReply {
         this.channel = channel;
     }
 
+    /** Returns the client at the other end of the connection, without an account. */
+    Caller client() {
+        return Caller.at(channel.remoteAddress());
+    }
+
     /** Adds a header to the answer, before that. */
     void header(CharSequence name, CharSequence value) {
         headers.set(name, value);
@@ -68,6 +74,12 @@ public final class HttpReply {
     /** Answers with {@code {"error": why}}. */
     void error(int status, String why) throws IOException {
         json(status, new Failure(why));
+    }
+
+    /** Replies with 401, which makes a browser ask for credentials. */
+    void unauthorized(String why) throws IOException {
+        header(HttpHeaderNames.WWW_AUTHENTICATE, "Basic realm=\"Tidemark\", charset=\"UTF-8\"");
+        error(401, why);
     }
 
     private record Failure(String error) {}

@@ -17,8 +17,14 @@ import java.util.Objects;
  * @param path of the whole request, decoded
  * @param name what stands behind the resource's path, decoded; "" for one that has a path of its own
  * @param fields what stands behind the '?', decoded, in its order
+ * @param requester on whose behalf it is served
  */
-public record HttpRequest(String path, String name, Map<String, String> fields) {
+public record HttpRequest(String path, String name, Map<String, String> fields, Requester requester) {
+
+    /** Creates a request whose client has not been authenticated. */
+    public HttpRequest(String path, String name, Map<String, String> fields) {
+        this(path, name, fields, Requester.UNKNOWN);
+    }
 
     /**
      * Takes a request's target apart.
@@ -50,7 +56,12 @@ public record HttpRequest(String path, String name, Map<String, String> fields) 
 
     /** The same request to a resource under whose path others have theirs. */
     HttpRequest named(String rest) {
-        return new HttpRequest(path, rest, fields);
+        return new HttpRequest(path, rest, fields, requester);
+    }
+
+    /** Returns the same request on behalf of another requester. */
+    HttpRequest by(Requester other) {
+        return new HttpRequest(path, name, fields, other);
     }
 
     /**

@@ -24,10 +24,12 @@ final class HttpRouter {
 
     private final Map<String, HttpResource> resources;
     private final ServedHosts hosts;
+    private final HttpAuthentication authentication;
 
-    HttpRouter(Map<String, HttpResource> resources, ServedHosts hosts) {
+    HttpRouter(Map<String, HttpResource> resources, ServedHosts hosts, HttpAuthentication authentication) {
         this.resources = Map.copyOf(resources);
         this.hosts = hosts;
+        this.authentication = authentication;
     }
 
     /** Has a request answered, and returns when it is. */
@@ -57,7 +59,8 @@ final class HttpRouter {
             return;
         }
         try {
-            route(HttpRequest.of(request.uri()), reply);
+            String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION);
+            authentication.guard(HttpRequest.of(request.uri()), authorization, reply, this::route);
             if (!reply.hasBegun()) {
                 throw new IllegalStateException("nothing was answered");
             }

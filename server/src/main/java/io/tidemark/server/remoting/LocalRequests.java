@@ -48,14 +48,16 @@ public final class LocalRequests {
     /**
      * Asks, and waits for the answer, which may be an error.
      *
+     * @param connection {@link Caller#NODE} to skip the permission checks; otherwise the client on whose behalf the
+     *     request is made, which is then authenticated by the request's signature
      * @throws TimeoutException there is none after {@value #ANSWER_SECONDS_MAX} s
      * @throws InterruptedException the process ends
      */
-    public Answer ask(RemotingCommand request) throws TimeoutException, InterruptedException {
+    public Answer ask(RemotingCommand request, Caller connection) throws TimeoutException, InterruptedException {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
         router.route(
                 request,
-                Caller.NODE,
+                connection,
                 new RequestExchange(exchange -> answer.complete(new Answer(exchange)), null, request, 0));
         try {
             return answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);

@@ -80,6 +80,8 @@ final class Keys {
 
     final Setting<String> httpAddress = add(Setting.optional("httpAddress", "127.0.0.1", Kinds.HOST_KIND));
     final Setting<Integer> httpPort = port("httpPort", 10_913);
+    final Setting<Boolean> httpAuthentication =
+            add(Setting.optional("httpAuthentication", "false", Kinds.BOOLEAN_KIND));
     final Setting<Boolean> tlsHttpEnable = add(Setting.optional("tls.http.enable", "false", Kinds.BOOLEAN_KIND));
     final TlsFileKeys tlsHttp = tlsFiles("tls.http");
 

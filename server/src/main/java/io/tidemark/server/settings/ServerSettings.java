@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param listen the listener for clients
  * @param accounts the file that says what clients may do; empty when everybody may do everything
  * @param http the HTTP listener
+ * @param httpAuthentication whether the HTTP listener requires an account and applies its permissions
  * @param store replication and storage
  * @param shown every setting but the secret ones, in the order of conf/tidemark.conf
  */
@@ -24,6 +25,7 @@ public record ServerSettings(
         ListenSettings listen,
         Optional<Path> accounts,
         HttpSettings http,
+        boolean httpAuthentication,
         StoreSettings store,
         List<ShownSetting> shown) {
 

@@ -107,6 +107,11 @@ final class SettingsLoader {
                 && value(keys.positionsReserved) >= value(keys.positionsMax)) {
             problem(keys.positionsReserved, "less than positionsMax=" + value(keys.positionsMax));
         }
+        if (areGood(keys.httpAuthentication, keys.accountsPath)
+                && value(keys.httpAuthentication)
+                && value(keys.accountsPath).isEmpty()) {
+            problem(keys.httpAuthentication, "accountsPath beside it, with the accounts to authenticate against");
+        }
         tls.check();
     }
 
@@ -166,6 +171,7 @@ final class SettingsLoader {
                 listen,
                 value(keys.accountsPath),
                 http,
+                value(keys.httpAuthentication),
                 store,
                 shown());
     }

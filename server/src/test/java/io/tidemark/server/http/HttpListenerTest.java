@@ -34,14 +34,20 @@ class HttpListenerTest {
     HttpListener listener;
     HttpTestClient client;
 
+    private record Echo(String path, String name, Map<String, String> fields) {}
+
+    private static void echo(HttpRequest request, HttpReply reply) throws IOException {
+        reply.json(200, new Echo(request.path(), request.name(), request.fields()));
+    }
+
     @BeforeEach
     void listen() throws Exception {
         listener = HttpListener.start(
                 new HttpSettings("127.0.0.1", 0, Optional.empty()),
                 Map.of(
                         "/", (request, reply) -> reply.send(200, "text/html", "root".getBytes(UTF_8)),
-                        "/echo", (request, reply) -> reply.json(200, request),
-                        "/echo/", (request, reply) -> reply.json(200, request),
+                        "/echo", HttpListenerTest::echo,
+                        "/echo/", HttpListenerTest::echo,
                         "/strict", (request, reply) -> request.requireKnown("max"),
                         "/silent", (request, reply) -> {},
                         "/broken",
@@ -178,7 +184,7 @@ class HttpListenerTest {
 
     @Test
     void whoDoesNotFinishARequestIsCutOff() {
-        HttpRouter router = new HttpRouter(Map.of(), new ServedHosts(false, ""));
+        HttpRouter router = new HttpRouter(Map.of(), new ServedHosts(false, ""), HttpAuthentication.OFF);
         EmbeddedChannel slow = new EmbeddedChannel(new HttpServerCodec(), new HttpConnection(router, Runnable::run));
 
         slow.advanceTimeBy(HttpConnection.REQUEST_SECONDS_MAX - 1, TimeUnit.SECONDS);

@@ -38,6 +38,13 @@ public final class HttpTestClient {
         return send("GET", path);
     }
 
+    HttpResponse<String> get(String path, String authorization) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(root + path))
+                .header("Authorization", authorization)
+                .build();
+        return client.send(request, BodyHandlers.ofString());
+    }
+
     public HttpResponse<String> send(String method, String path) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create(root + path))
                 .method(method, BodyPublishers.noBody())

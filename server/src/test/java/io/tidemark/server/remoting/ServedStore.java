@@ -60,6 +60,10 @@ public final class ServedStore implements AutoCloseable {
         return new ServedStore(defaults());
     }
 
+    public static ServedStore withAccess(AccessControl access) throws ListenException {
+        return new ServedStore(defaults(), access);
+    }
+
     static ListenSettings defaults() {
         return settings(4_096, Duration.ofMinutes(2));
     }

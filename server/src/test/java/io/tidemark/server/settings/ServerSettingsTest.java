@@ -59,6 +59,15 @@ class ServerSettingsTest {
     }
 
     @Test
+    void httpAuthenticationIsOffByDefaultAndNeedsAccounts() throws Exception {
+        assertThat(load(LEAST).httpAuthentication()).isFalse();
+        assertThat(problemsOfFile(Map.of("httpAuthentication", "true")))
+                .singleElement()
+                .asString()
+                .contains("httpAuthentication=true, expected accountsPath");
+    }
+
+    @Test
     void overridesGoBeforeTheFile() throws Exception {
         Files.writeString(file, LEAST + "listenPort=7001\n");
 

@@ -12,7 +12,8 @@ const PATIENCE_MILLIS = 4_000;
  */
 export async function ask(path, fields = {}, signal = undefined, patienceMillis = PATIENCE_MILLIS) {
     const query = new URLSearchParams(Object.entries(fields).filter(([, value]) => value !== ""));
-    const url = query.size === 0 ? path : `${path}?${query}`;
+    // Relative to the origin: fetch rejects a URL that inherits "account:secret@" from the page's address.
+    const url = new URL(query.size === 0 ? path : `${path}?${query}`, location.origin);
     const signals = [AbortSignal.timeout(patienceMillis), ...(signal ? [signal] : [])];
     const response = await fetch(url, {signal: AbortSignal.any(signals)});
     const body = await response.json();

@@ -63,8 +63,8 @@ export class GroupView {
             page = await ask(path, {after: view.topics, consistency: "stale"}, signal, PATIENCE_MILLIS);
         } catch (failure) {
             if (!signal.aborted) {
-                if (failure.status === 404) {
-                    fillTable(this.#section.querySelector("table"), []); // it has been deleted
+                if ([401, 403, 404].includes(failure.status)) {
+                    fillTable(this.#section.querySelector("table"), []); // deleted, or not this account's to read
                 }
                 this.#say(`The positions are not known now: ${failure.message}`);
             }

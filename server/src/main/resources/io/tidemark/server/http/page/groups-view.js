@@ -47,7 +47,12 @@ export class GroupsView {
             const fields = {search: view.search, after: view.after, max: PAGE_GROUPS, consistency: "stale"};
             page = await ask("/api/v1/groups", fields, signal);
         } catch (failure) {
-            if (!signal.aborted) {
+            if (signal.aborted) {
+                return;
+            }
+            if (failure.status === 401 || failure.status === 403) {
+                this.#offerByName(view);
+            } else {
                 this.#say(`The groups cannot be shown: ${failure.message}`);
             }
             return;
@@ -69,6 +74,15 @@ export class GroupsView {
             ...(view.after === "" ? [] : [{text: "First page", href: hrefOf({search: view.search})}]),
         ]);
         this.#say(page.groups.length > 0 ? "" : nothing(view));
+    }
+
+    /** An account that may not list all groups can still open its own. */
+    #offerByName(view) {
+        const group = view.search.trim();
+        fillTable(this.#section.querySelector("table"), []);
+        fillLinks(this.#section.querySelector(".pages"),
+            group === "" ? [] : [{text: `Open ${group}`, href: hrefOf({search: view.search, group})}]);
+        this.#say("This account may not list all groups. Type a group's full name to open it.");
     }
 
     #say(text) {

@@ -27,6 +27,10 @@ async function lookAtCluster(signal) {
     try {
         answers = await Promise.all(asked);
     } catch (failure) {
+        if (failure.status === 401) {
+            location.reload(); // the secret key has changed: the browser asks once, instead of every second
+            return;
+        }
         console.info("the node does not answer:", failure.message);
         clusterView.showSilence();
         activityView.showGap();
