@@ -52,6 +52,17 @@ class OffsetMigrationTest {
     }
 
     @Test
+    void importsPopRetryTopicsAndLongGroups() throws IOException {
+        String group = "g".repeat(255);
+        Path file =
+                write("{\"offsetTable\":{\"%RETRY%billing+orders@billing\":{0:3},\"orders@" + group + "\":{0:120}}}");
+
+        assertThat(command("import " + file + " --execute").exitCode()).isZero();
+        assertThat(node.offset("", "%RETRY%billing+orders", "billing", 0)).isEqualTo(3);
+        assertThat(node.offset("", "orders", group, 0)).isEqualTo(120);
+    }
+
+    @Test
     void mergeKeepsGroupsThatStayedWithTheBroker() throws IOException {
         node.with("", "orders", "moved", 0, 200)
                 .with("", "orders", "stayed", 0, 100)

@@ -16,10 +16,13 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -36,6 +39,8 @@ final class AccountsFile {
     /** Whoever sees one request can try secrets as fast as his machines reckon. */
     private static final Pattern SECRET = Pattern.compile("[!-~]{16,}");
 
+    private static final Pattern SECRET_ENTRY = Pattern.compile("\\s*(" + NAME + ")\\." + SECRET_KEY + "\\s*=");
+
     private static final Pattern INLINE_COMMENT = Pattern.compile("\\s#");
 
     private static final Pattern LIMIT = Pattern.compile("[0-9]{1,7}");
@@ -50,6 +55,9 @@ final class AccountsFile {
     private final Map<String, Integer> linesOfKeys = new HashMap<>();
     private final Map<String, Found> accounts = new LinkedHashMap<>();
 
+    /** The accounts that the file defines anywhere. */
+    private final Set<String> declared = new HashSet<>(Set.of(Accounts.ANONYMOUS));
+
     private record Problem(int line, String text) {}
 
     /** What was found of one account, and where it begins. */
@@ -61,6 +69,10 @@ final class AccountsFile {
 
     Accounts read() throws AccountsException {
         List<String> lines = lines();
+        lines.stream()
+                .map(SECRET_ENTRY::matcher)
+                .filter(Matcher::lookingAt)
+                .forEach(entry -> declared.add(entry.group(1)));
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i).strip();
             if (!line.isEmpty() && !line.startsWith("#")) {
@@ -116,7 +128,7 @@ final class AccountsFile {
     private void read(int line, String text) {
         int equals = text.indexOf('=');
         String key = equals < 0 ? "" : text.substring(0, equals).strip();
-        int dot = key.lastIndexOf('.');
+        int dot = endOfAccount(key);
         String name = key.substring(0, Math.max(0, dot));
         String what = key.substring(dot + 1);
         String value = text.substring(equals + 1).strip();
@@ -140,6 +152,16 @@ final class AccountsFile {
                             limit -> readLimit(line, name, limit, unquoted(line, value)),
                             () -> problem(line, EXPECTED));
         }
+    }
+
+    /** Returns the index of the dot after the account. Topics may have dots too, so the longest declared name wins. */
+    private int endOfAccount(String key) {
+        for (int dot = key.lastIndexOf('.', key.indexOf('@')); dot > 0; dot = key.lastIndexOf('.', dot - 1)) {
+            if (declared.contains(key.substring(0, dot))) {
+                return dot;
+            }
+        }
+        return key.lastIndexOf('.');
     }
 
     private Found found(String name, int line) {

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 public final class Excerpt {
 
     /** Longer than the longest row key, in characters. */
-    private static final int LENGTH_MAX = 700;
+    private static final int LENGTH_MAX = 800;
 
     private Excerpt() {}
 

@@ -45,7 +45,7 @@ final class OffsetJsonReader implements Closeable {
             .build();
 
     /** Starts the part of a Jackson message that lists alternatives, features and class names. */
-    private static final Pattern PARSER_DETAILS = Pattern.compile(": | \\((?:for|start|from) |`");
+    private static final Pattern PARSER_DETAILS = Pattern.compile(": | \\((?:for|start|from) |[ (]`");
 
     private final Path file;
     private final String advice;

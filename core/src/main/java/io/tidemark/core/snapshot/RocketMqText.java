@@ -112,7 +112,12 @@ final class RocketMqText {
                 refuse(
                         row,
                         "queueId=" + OffsetJsonReader.abbreviate(name) + ", expected 0 to " + PositionKey.QUEUE_ID_MAX);
-            } else if (!json.isLong() || json.longValue() < 0) {
+            } else if (!json.isLong()) {
+                refuse(
+                        row,
+                        "queueId=" + queueId + " offset=" + json.describe() + ", expected a whole number up to "
+                                + Long.MAX_VALUE + ", without quotes or a decimal point");
+            } else if (json.longValue() < 0) {
                 refuse(row, "queueId=" + queueId + " offset=" + json.describe() + ", expected 0 to " + Long.MAX_VALUE);
             } else {
                 offsets.put(queueId, json.longValue());

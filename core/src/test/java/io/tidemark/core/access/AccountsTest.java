@@ -118,6 +118,15 @@ class AccountsTest {
     }
 
     @Test
+    void grantsATopicWhoseNameHasADot() throws Exception {
+        Accounts accounts = read("a.log.eu@g=GET\na.b.t@g=GET\na.secretKey=" + SECRET + "\na.b.secretKey=" + SECRET);
+
+        assertThat(accounts.find("a").orElseThrow().may(GET, "log.eu", "g")).isTrue();
+        assertThat(accounts.find("a").orElseThrow().may(GET, "b.t", "g")).isFalse();
+        assertThat(accounts.find("a.b").orElseThrow().may(GET, "t", "g")).isTrue();
+    }
+
+    @Test
     void keepsTheQuotesOfASecretThatIsTooShortWithoutThem() throws Exception {
         Accounts accounts = read("a.secretKey=\"fourteen-chars\"");
 

@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 public final class BatchedCommits {
 
-    /** A batch fits a log entry of 1 MiB however long its names are: a position takes less than 700 bytes. */
+    /** A batch fits a log entry of 1 MiB however long its names are: a position takes less than 1,000 bytes. */
     static final int BATCH_POSITIONS_MAX = 1_000;
 
     private final TidemarkClient client;
