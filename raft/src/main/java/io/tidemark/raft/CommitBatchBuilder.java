@@ -152,7 +152,7 @@ final class CommitBatchBuilder {
                 break;
             }
             queue.take();
-            if (!commit.mayBeProposedIn(view)) {
+            if (!commit.origin().mayBeProposedIn(view)) {
                 commit.refuse(OTHER_TERM);
             } else if (diskLow) {
                 commit.refuse(logDiskFull);
@@ -171,7 +171,7 @@ final class CommitBatchBuilder {
     }
 
     private @Nullable Batch change(PendingChange change, Leadership.View view) {
-        if (!change.mayBeProposedIn(view)) {
+        if (!change.origin().mayBeProposedIn(view)) {
             change.refuse(OTHER_TERM);
         } else if (view.isLeader() && logDiskLow.getAsBoolean()) {
             change.refuse(logDiskFull);

@@ -20,6 +20,9 @@ import java.util.function.Supplier;
  */
 final class ForwardedCommitReceiver {
 
+    /** The follower has already counted the change's full weight against its own queue. */
+    private static final int FORWARDED_CHANGE_WEIGHT = 1;
+
     private final String groupId;
     private final Supplier<Leadership.View> leadership;
     private final OffsetCommitBatcher batcher;
@@ -74,7 +77,7 @@ final class ForwardedCommitReceiver {
     private PendingWrite pending(Command command, int encodedBytes, ForwardedOrigin origin) {
         long deadlineNanos = batcher.deadlineFromNow();
         return command instanceof CommitOffsets batch
-                ? new ForwardedCommit(batch, encodedBytes, origin, deadlineNanos)
-                : new ForwardedChange(command, encodedBytes, origin, deadlineNanos);
+                ? PendingCommit.of(batch, encodedBytes, origin, deadlineNanos)
+                : new PendingChange(command, FORWARDED_CHANGE_WEIGHT, origin, deadlineNanos);
     }
 }

@@ -3,31 +3,39 @@ package io.tidemark.raft;
 import io.tidemark.raft.rpc.ForwardReply;
 import java.util.function.Consumer;
 
-/** Where a write comes from that a follower sent to this node as leader of one term, and goes back to. It is never sent on. */
-final class ForwardedOrigin {
+/** A follower that forwarded a write to this node as the leader of one term. Such a write is never forwarded again. */
+final class ForwardedOrigin implements WriteOrigin {
 
     private final ForwardedStream stream;
     private final long term;
     private final Consumer<ForwardReply> reply;
 
-    /** @param term in which the sender knew this node to lead */
+    /** @param term the term in which the follower knew this node as the leader */
     ForwardedOrigin(ForwardedStream stream, long term, Consumer<ForwardReply> reply) {
         this.stream = stream;
         this.term = term;
         this.reply = reply;
     }
 
-    /** Whether this node leads in that term, and nothing that was sent before has gone back. */
-    boolean mayBeProposedIn(Leadership.View view) {
+    /** Whether this node leads in that term, and has returned no earlier write of the stream. */
+    @Override
+    public boolean mayBeProposedIn(Leadership.View view) {
         return view.isLeader() && view.term() == term && !stream.isOver();
     }
 
-    void applied(long revision, int changed) {
+    @Override
+    public boolean isClient() {
+        return false;
+    }
+
+    @Override
+    public void applied(long revision, int changed) {
         reply.accept(ForwardReply.applied(revision, changed));
     }
 
-    /** Sends it back when nobody led for a while, or this node leads no longer; all else is final. */
-    void failed(StoreFailure failure) {
+    /** Returns the write for a retry if this node could not propose it as the leader. Every other failure is final. */
+    @Override
+    public void failed(StoreFailure failure) {
         if (failure.kind() == FailureKind.UNAVAILABLE) {
             stream.end();
             reply.accept(ForwardReply.returned(failure.remark()));
@@ -36,8 +44,9 @@ final class ForwardedOrigin {
         }
     }
 
-    /** Sends it back because of some of its positions: the sender finds out which by sending them apart. */
-    void failedForSome(StoreFailure failure) {
+    /** Returns the batch to the follower, which finds the rejected commits by resending smaller batches. */
+    @Override
+    public void failedForSome(StoreFailure failure) {
         stream.end();
         reply.accept(ForwardReply.refusedInPart(failure.kind().name(), failure.remark()));
     }

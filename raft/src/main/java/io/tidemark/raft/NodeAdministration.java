@@ -2,7 +2,6 @@ package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.entity.PeerId;
-import io.tidemark.core.command.CommandCodec;
 import io.tidemark.raft.AdminRequest.AddMember;
 import io.tidemark.raft.AdminRequest.PromoteMember;
 import io.tidemark.raft.AdminRequest.RemoveMember;
@@ -81,8 +80,7 @@ final class NodeAdministration implements AutoCloseable {
                 members,
                 askPeer,
                 formatLevel,
-                (change, listener) -> batcher.submit(new ClientChange(
-                        change, CommandCodec.encodedBytes(change.command()), listener, batcher.deadlineFromNow())));
+                (change, listener) -> batcher.submit(PendingChange.of(change, listener, batcher.deadlineFromNow())));
         return new NodeAdministration(leadership, membership, transfer, upgrade);
     }
 

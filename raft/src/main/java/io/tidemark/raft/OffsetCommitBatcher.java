@@ -206,7 +206,7 @@ final class OffsetCommitBatcher implements AutoCloseable {
         turn.overdue().forEach(ProposedBatch::overdue);
         if (turn.leadershipMoved()) {
             // At once, also while this node is paused or knows no leader: who sent them waits for it.
-            queue.takeOut(commit -> !commit.mayBeProposedIn(turn.view()))
+            queue.takeOut(commit -> !commit.origin().mayBeProposedIn(turn.view()))
                     .forEach(commit -> commit.refuse(CommitBatchBuilder.OTHER_TERM));
         }
         requeue(turn.returned());

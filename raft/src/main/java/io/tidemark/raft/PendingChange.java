@@ -1,28 +1,46 @@
 package io.tidemark.raft;
 
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.ReleaseOffsets;
 
 /**
- * A change of the table that is no commit, on its way through the batcher. It has an entry of its own, and unless it only
- * lets positions go nothing else is under way while it is: what was proposed before is settled, and what comes behind
- * knows what became of it.
+ * A write other than a commit, such as a reset or a delete. It gets a log entry of its own. An exclusive change is in flight
+ * alone: all earlier entries are settled first, and later writes are checked against a table that includes it.
  */
-abstract sealed class PendingChange extends PendingWrite permits ClientChange, ForwardedChange {
+final class PendingChange extends PendingWrite {
 
-    PendingChange(long deadlineNanos) {
-        super(deadlineNanos);
+    private final Command command;
+    private final int weight;
+
+    /** @param weight the change's weight in the queue, in positions */
+    PendingChange(Command command, int weight, WriteOrigin origin, long deadlineNanos) {
+        super(origin, CommandCodec.encodedBytes(command), deadlineNanos);
+        this.command = command;
+        this.weight = weight;
     }
 
-    /** What is proposed; with a time that the proposer replaces by its own. */
-    abstract Command command();
+    /** Wraps a change that a client of this node requested. */
+    static PendingChange of(TableChange change, ChangeListener listener, long deadlineNanos) {
+        return new PendingChange(change.command(), change.weight(), WriteOrigin.ofChange(listener), deadlineNanos);
+    }
+
+    /** Returns the command. The proposer replaces its timestamp. */
+    Command command() {
+        return command;
+    }
+
+    @Override
+    int positions() {
+        return weight;
+    }
 
     /**
-     * All but letting go: who asked for it waits for it, and for all others a
-     * position may be held a moment longer. There may be many of them when a group's consumers start after a reset.
+     * A release is not exclusive. Many releases arrive when a group's consumers start after a reset, and it does no harm if
+     * other writes see a position as held a moment longer.
      */
     @Override
-    final boolean isExclusive() {
-        return !(command() instanceof ReleaseOffsets);
+    boolean isExclusive() {
+        return !(command instanceof ReleaseOffsets);
     }
 }

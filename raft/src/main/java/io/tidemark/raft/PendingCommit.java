@@ -2,50 +2,76 @@ package io.tidemark.raft;
 
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
-/** A commit on its way through the batcher: it shares its entry with others. */
-abstract sealed class PendingCommit extends PendingWrite permits ClientCommit, ForwardedCommit {
+/** A client's commit, or a follower's batch of commits. It shares a log entry with other commits and is never split. */
+final class PendingCommit extends PendingWrite {
 
-    PendingCommit(long deadlineNanos) {
-        super(deadlineNanos);
+    private final List<Position> positions;
+
+    PendingCommit(List<Position> positions, int encodedBytes, WriteOrigin origin, long deadlineNanos) {
+        super(origin, encodedBytes, deadlineNanos);
+        this.positions = positions;
+    }
+
+    /** Wraps a batch that a follower has forwarded. */
+    static PendingCommit of(CommitOffsets batch, int encodedBytes, WriteOrigin origin, long deadlineNanos) {
+        List<Position> positions = new ArrayList<>(batch.positions());
+        batch.forEach((row, queueId, offset) -> positions.add(new Position(new PositionKey(row, queueId), offset)));
+        return new PendingCommit(positions, encodedBytes, origin, deadlineNanos);
     }
 
     @Override
-    final boolean isExclusive() {
+    int positions() {
+        return positions.size();
+    }
+
+    @Override
+    boolean isExclusive() {
         return false;
     }
 
-    abstract void addTo(CommitOffsets.Builder entry);
+    void addTo(CommitOffsets.Builder entry) {
+        for (Position position : positions) {
+            entry.put(position.key().row(), position.key().queueId(), position.offset());
+        }
+    }
 
     /**
-     * Adds the positions that the table does not hold yet to {@code newKeys}, unless that would make more than
-     * {@code room} of them; then it adds none and returns false. A commit without new positions always has room.
+     * Adds the positions that are not in the table to {@code newKeys}.
+     *
+     * @return false, with nothing added, if this commit would grow {@code newKeys} beyond {@code capacity}
      */
-    abstract boolean joinNewKeys(OffsetView table, Set<PositionKey> newKeys, long room);
-
-    /** {@link #joinNewKeys} over the given keys. */
-    static boolean joinNewKeys(Iterable<PositionKey> keys, OffsetView table, Set<PositionKey> newKeys, long room) {
+    boolean joinNewKeys(OffsetView table, Set<PositionKey> newKeys, long capacity) {
         Set<PositionKey> own = new HashSet<>();
-        for (PositionKey key : keys) {
-            if (table.offset(key) == OffsetView.NONE && !newKeys.contains(key)) {
-                own.add(key);
+        for (Position position : positions) {
+            if (table.offset(position.key()) == OffsetView.NONE && !newKeys.contains(position.key())) {
+                own.add(position.key());
             }
         }
-        if (!own.isEmpty() && newKeys.size() + own.size() > room) {
+        if (!own.isEmpty() && newKeys.size() + own.size() > capacity) {
             return false;
         }
         newKeys.addAll(own);
         return true;
     }
 
-    /** Refuses it because of some of its positions. Several commits in one, as a follower sends them, are told apart there. */
-    void refuseForSome(StoreFailure failure) {
-        refuse(failure);
+    /** Whether a reset holds any of its positions. */
+    boolean isHeld(OffsetView table) {
+        return positions.stream().anyMatch(position -> table.held(position.key()));
     }
 
-    /** Whether a reset holds one of its positions. */
-    abstract boolean isHeld(OffsetView table);
+    /** Rejects the commit because of some of its positions. A follower then resends the commits of its batch separately. */
+    void refuseForSome(StoreFailure failure) {
+        if (positions.size() == 1 || origin().isClient()) {
+            refuse(failure);
+        } else {
+            origin().failedForSome(failure);
+        }
+    }
 }

@@ -3,61 +3,56 @@ package io.tidemark.raft;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Something that is to be written, on its way through the batcher, with who waits for it. Its answer methods are called
- * once in all, by whoever settles it.
- */
+/** A commit or a change that passes through the batcher. The thread that settles it reports the result to its origin, once. */
 abstract sealed class PendingWrite permits PendingCommit, PendingChange {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingWrite.class);
 
-    /** When to give up waiting for a leader, on {@link System#nanoTime}'s scale. */
+    private final WriteOrigin origin;
+    private final int encodedBytes;
     private final long deadlineNanos;
 
-    PendingWrite(long deadlineNanos) {
+    PendingWrite(WriteOrigin origin, int encodedBytes, long deadlineNanos) {
+        this.origin = origin;
+        this.encodedBytes = encodedBytes;
         this.deadlineNanos = deadlineNanos;
     }
 
+    /** Returns the {@link System#nanoTime} at which the write stops waiting for a leader. */
     final long deadlineNanos() {
         return deadlineNanos;
     }
 
-    /** What it counts for among the positions that wait: how many it carries, or more when applying it takes longer. */
+    /** Returns an upper bound on the bytes that the write adds to a log entry. */
+    final int encodedBytes() {
+        return encodedBytes;
+    }
+
+    final WriteOrigin origin() {
+        return origin;
+    }
+
+    /** Returns the write's weight in the queue, in positions. */
     abstract int positions();
 
-    /** At most how many bytes it adds to an entry. */
-    abstract int encodedBytes();
-
-    /** Whether it must be under way alone. */
+    /** Whether no other entry may be in flight together with this write. */
     abstract boolean isExclusive();
 
-    /** Whether it may be proposed by this node as it stands. */
-    abstract boolean mayBeProposedIn(Leadership.View view);
-
-    /**
-     * It is applied.
-     *
-     * @param changed how many positions its entry changed
-     */
-    abstract void applied(long revision, int changed);
-
-    abstract void failed(StoreFailure failure);
-
-    /** Tells who waits that it is applied. Never throws: one who cannot be told must not keep it from the others. */
+    /** Reports success. Never throws, so that one failing listener does not block the results of the others. */
     final void acknowledge(long revision, int changed) {
         try {
-            applied(revision, changed);
+            origin.applied(revision, changed);
         } catch (RuntimeException e) {
-            LOG.error("A write at revision={} was applied, but who waits could not be told", revision, e);
+            LOG.error("write applied at revision={}, but its listener threw", revision, e);
         }
     }
 
-    /** Tells who waits of a definite refusal, or an unknown outcome; never throws. */
+    /** Reports a definite rejection or an unknown outcome. Never throws. */
     final void refuse(StoreFailure failure) {
         try {
-            failed(failure);
+            origin.failed(failure);
         } catch (RuntimeException e) {
-            LOG.error("A write failed, {}, but who waits could not be told", failure, e);
+            LOG.error("write failed with {}, and its listener threw", failure, e);
         }
     }
 }

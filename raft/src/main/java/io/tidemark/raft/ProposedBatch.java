@@ -101,7 +101,7 @@ final class ProposedBatch {
     int clientRequests() {
         int requests = 0;
         for (PendingWrite write : writes) {
-            if (write instanceof ClientCommit || write instanceof ClientChange) {
+            if (write.origin().isClient()) {
                 requests++;
             }
         }

@@ -243,7 +243,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             return;
         }
         OffsetCommitBatcher batcher = replica.batcher();
-        batcher.submit(new ClientCommit(commit, encodedBytes, listener, batcher.deadlineFromNow()));
+        batcher.submit(new PendingCommit(
+                commit.positions(), encodedBytes, WriteOrigin.ofCommit(listener), batcher.deadlineFromNow()));
     }
 
     @Override
@@ -290,12 +291,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(Replica.noSpace(settings));
             return;
         }
-        int encodedBytes = CommandCodec.encodedBytes(change.command());
-        if (encodedBytes > CommandCodec.MAX_COMMAND_BYTES) {
-            listener.failed(tooLarge(change.weight(), encodedBytes));
+        PendingChange pending = PendingChange.of(change, listener, deadlineNanos);
+        if (pending.encodedBytes() > CommandCodec.MAX_COMMAND_BYTES) {
+            listener.failed(tooLarge(change.weight(), pending.encodedBytes()));
             return;
         }
-        replica.batcher().submit(new ClientChange(change, encodedBytes, listener, deadlineNanos));
+        replica.batcher().submit(pending);
     }
 
     @Override

@@ -148,7 +148,7 @@ class BatcherFailoverTest extends BatcherFixture {
         CommitOffsets.Builder entry = new CommitOffsets.Builder();
         entry.put(position("a", 0, 1).key().row(), 0, 1);
         ForwardedOrigin origin = new ForwardedOrigin(new ForwardedStream(0), 3, replies::add);
-        batcher.submit(new ForwardedCommit(entry.build(0), 64, origin, batcher.deadlineFromNow()));
+        batcher.submit(PendingCommit.of(entry.build(0), 64, origin, batcher.deadlineFromNow()));
         leadership.lose();
 
         assertThat(replies.poll(10, TimeUnit.SECONDS))

@@ -37,8 +37,7 @@ class ChangeBatchingTest extends BatcherFixture {
 
     private RecordingChange change(TableChange change) {
         RecordingChange listener = new RecordingChange();
-        batcher.submit(new ClientChange(
-                change, CommandCodec.encodedBytes(change.command()), listener, batcher.deadlineFromNow()));
+        batcher.submit(PendingChange.of(change, listener, batcher.deadlineFromNow()));
         return listener;
     }
 
@@ -123,7 +122,7 @@ class ChangeBatchingTest extends BatcherFixture {
         CommitOffsets command =
                 new CommitOffsets.Builder().put(position("a", 0, 0).key(), 9).build(0);
 
-        batcher.submit(new ForwardedCommit(
+        batcher.submit(PendingCommit.of(
                 command,
                 CommandCodec.encodedBytes(command),
                 new ForwardedOrigin(new ForwardedStream(0), 1, replies::add),
@@ -300,8 +299,7 @@ class ChangeBatchingTest extends BatcherFixture {
         List<ForwardReply> replies = new ArrayList<>();
         for (long term = 3; term <= 4; term++) {
             ForwardedOrigin origin = new ForwardedOrigin(new ForwardedStream(0), term, replies::add);
-            batcher.submit(
-                    new ForwardedChange(sent.command(), sent.encoded().length, origin, batcher.deadlineFromNow()));
+            batcher.submit(new PendingChange(sent.command(), 1, origin, batcher.deadlineFromNow()));
         }
         next(ownLog).applied(10, 2);
         assertThat(replies).hasSize(2);

@@ -258,10 +258,10 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         leadership.lead(1);
         commit("fills the window", "z", 1);
         ProposedBatch one = next(ownLog);
-        batcher.submit(new ClientCommit(
-                new OffsetCommit(List.of(position("a", 0, 1))),
+        batcher.submit(new PendingCommit(
+                List.of(position("a", 0, 1)),
                 64,
-                new CommitListener() {
+                WriteOrigin.ofCommit(new CommitListener() {
                     @Override
                     public void committed(long revision) {
                         throw new IllegalStateException("cannot be told");
@@ -271,7 +271,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
                     public void failed(StoreFailure failure) {
                         throw new IllegalStateException("cannot be told");
                     }
-                },
+                }),
                 batcher.deadlineFromNow()));
         RecordingCommit other = commit("other", "b", 1);
         one.applied(1, 1);

@@ -22,8 +22,8 @@ final class RecordingCommit implements CommitListener {
     }
 
     /** The commit as the batcher takes it. */
-    ClientCommit pending(long deadlineNanos) {
-        return new ClientCommit(new OffsetCommit(positions), 64 * positions.size(), this, deadlineNanos);
+    PendingCommit pending(long deadlineNanos) {
+        return new PendingCommit(positions, 64 * positions.size(), WriteOrigin.ofCommit(this), deadlineNanos);
     }
 
     /** {@code committed@REVISION}, a failure's kind, or "" before there is an answer. */
