@@ -7,6 +7,8 @@ import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.snapshot.LoadedSnapshot;
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
 import io.tidemark.core.snapshot.SnapshotFormatException;
+import io.tidemark.raft.recovery.LoneFounding;
+import io.tidemark.raft.recovery.StoppedNode;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.StoreStartException;

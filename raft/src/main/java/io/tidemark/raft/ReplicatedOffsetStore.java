@@ -12,13 +12,24 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.tls.PemException;
 import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.raft.admin.LogStallWatch;
+import io.tidemark.raft.apply.OffsetStateMachine;
+import io.tidemark.raft.cluster.AdmittedNodes;
+import io.tidemark.raft.cluster.Leadership;
+import io.tidemark.raft.cluster.Members;
+import io.tidemark.raft.cluster.MembershipWatch;
 import io.tidemark.raft.identity.EstablishedIdentity;
 import io.tidemark.raft.identity.FoundingFile;
 import io.tidemark.raft.identity.FoundingRecord;
 import io.tidemark.raft.identity.IdentitySettings;
 import io.tidemark.raft.identity.NodeIdentity;
+import io.tidemark.raft.node.RaftOptionsFactory;
+import io.tidemark.raft.node.Replica;
+import io.tidemark.raft.read.PendingRead;
+import io.tidemark.raft.read.TakeOverRead;
 import io.tidemark.raft.rpc.PeerTls;
 import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.raft.snapshot.NodeSnapshots;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.StartFault;
 import io.tidemark.raft.start.StoreStartException;
@@ -27,6 +38,12 @@ import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.DirectoryLock;
 import io.tidemark.raft.storage.DiskSpace;
 import io.tidemark.raft.storage.SnapshotTables;
+import io.tidemark.raft.thread.Closing;
+import io.tidemark.raft.write.FormatGate;
+import io.tidemark.raft.write.OffsetCommitBatcher;
+import io.tidemark.raft.write.PendingChange;
+import io.tidemark.raft.write.PendingCommit;
+import io.tidemark.raft.write.WriteOrigin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -204,7 +221,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         new FoundingFile(directory).tell(listener);
     }
 
-    static @Nullable PeerTls peerTls(StoreSettings settings, Troubles troubles) throws IOException {
+    public static @Nullable PeerTls peerTls(StoreSettings settings, Troubles troubles) throws IOException {
         try {
             return settings.tls().isPresent() ? PeerTls.load(settings.tls().get(), troubles) : null;
         } catch (PemException e) {
@@ -212,7 +229,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         }
     }
 
-    static IdentitySettings identitySettings(StoreSettings settings) {
+    public static IdentitySettings identitySettings(StoreSettings settings) {
         SortedMap<String, Endpoint> members = new TreeMap<>();
         for (MemberAddress member : settings.members()) {
             members.put(member.nodeId(), member.endpoint());

@@ -71,7 +71,7 @@ public record StoreFigures(
             int formatLevelMax) {
 
         /** The same, but so many entries behind. */
-        Peer behind(long entries) {
+        public Peer behind(long entries) {
             return new Peer(nodeId, role, term, appliedIndex, entries, silent, troubles, formatLevelMax);
         }
 

@@ -67,7 +67,7 @@ public record StoreSettings(
     public record MemberAddress(String nodeId, String host, int port) {
 
         /** What JRaft calls the place; it reads an IPv6 address back only when that has brackets. */
-        Endpoint endpoint() {
+        public Endpoint endpoint() {
             return new Endpoint(host.indexOf(':') < 0 ? host : '[' + host + ']', port);
         }
     }

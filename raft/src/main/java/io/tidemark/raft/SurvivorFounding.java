@@ -4,6 +4,8 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.founding.Founding;
 import io.tidemark.core.founding.FoundingPlan.Standing;
 import io.tidemark.raft.identity.RollCall.Present;
+import io.tidemark.raft.recovery.LoneFounding;
+import io.tidemark.raft.recovery.StoppedNode;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.LastTable;
 import java.io.IOException;

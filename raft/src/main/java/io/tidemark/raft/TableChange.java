@@ -49,12 +49,12 @@ public final class TableChange {
     }
 
     /** Lets positions go that a reset holds; at least one. */
-    static TableChange release(List<PositionKey> keys) {
+    public static TableChange release(List<PositionKey> keys) {
         return new TableChange(new ReleaseOffsets(0, keys), keys.size());
     }
 
-    /** Raises the cluster's format level; only {@link ClusterUpgrade} may propose this. */
-    static TableChange raiseFormatLevel(int level) {
+    /** Raises the cluster's format level; only {@code ClusterUpgrade} may propose this. */
+    public static TableChange raiseFormatLevel(int level) {
         return new TableChange(new RaiseFormatLevel(0, level), 1);
     }
 
@@ -83,7 +83,7 @@ public final class TableChange {
     }
 
     /** What it counts for among the positions that wait: those that it names, or more when it looks at every row. */
-    int weight() {
+    public int weight() {
         return weight;
     }
 }

@@ -1,10 +1,12 @@
 /**
- * The replicated table of offsets; {@link io.tidemark.raft.ReplicatedOffsetStore} is its one door. A write's way: {@link
- * io.tidemark.raft.OffsetCommitBatcher} queues it, {@link io.tidemark.raft.CommitBatchBuilder} makes a log entry of all that
- * wait, {@link io.tidemark.raft.OwnLogRoute} proposes it or {@link io.tidemark.raft.CommitForwarder} sends it to the leader,
- * and {@link io.tidemark.raft.OffsetStateMachine} applies it. Linearizable reads pass {@link
- * io.tidemark.raft.ReadIndexGate}. {@link io.tidemark.raft.Leadership} knows who leads and {@link io.tidemark.raft.Members}
- * who belongs to the cluster; {@link io.tidemark.raft.NodeAdministration} changes both.
+ * The API of the replicated offset store, {@link io.tidemark.raft.OffsetStore}, and its implementation, {@link
+ * io.tidemark.raft.ReplicatedOffsetStore}.
+ *
+ * A commit is batched in {@code write}, sent to the leader by {@code forward} if this node is a follower, and applied
+ * in {@code apply}. A read waits in {@code read}. Members are changed in {@code admin}.
+ *
+ * The subpackages may use the API types of this package. In the other direction, only the implementation, its assembly
+ * and the two entry points for stopped nodes may use subpackages other than {@code start}.
  */
 @NullMarked
 package io.tidemark.raft;

@@ -10,6 +10,7 @@ import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus.Role;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.write.RecordingCommit;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** A small store's settings, but for what a test decides. */
-final class TestSettings {
+public final class TestSettings {
 
     private TestSettings() {}
 
-    /** @param form whether it may found a cluster with the other members */
-    static StoreSettings of(String nodeId, List<MemberAddress> members, Path root, Path log, boolean form) {
+    /** Returns settings for tests; {@code form} lets the node bootstrap a cluster with the other members. */
+    public static StoreSettings of(String nodeId, List<MemberAddress> members, Path root, Path log, boolean form) {
         return new StoreSettings(
                 nodeId,
                 members,

@@ -1,0 +1,277 @@
+package io.tidemark.raft.admin;
+
+import com.alipay.sofa.jraft.Status;
+import com.alipay.sofa.jraft.entity.PeerId;
+import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.raft.cluster.Members;
+import io.tidemark.raft.rpc.PeerStateReply;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * The leader's changes of who is a member. Each call goes one step on from where the configuration stands, so that it can
+ * be asked again after any failure, of any leader. The administration's thread alone calls it.
+ *
+ * <p>Voters change one at a time, and every node comes in as a learner: JRaft's ReadIndex counts the new configuration
+ * alone while a change is under way, which is safe only when old and new majorities overlap.
+ */
+final class MembershipChanges {
+
+    static final AdminAnswer UNDER_WAY = AdminAnswer.askAgain(
+            "a change of the members is under way; ask again, or restart the leader if it does not end");
+
+    private final Members members;
+    private final GroupConfiguration group;
+    private final Function<PeerId, Optional<PeerStateReply>> askPeer;
+    private final LearnerPromotion promotion;
+    private final LearnerPromotion.HandOver handOver;
+
+    private final IntSupplier formatLevel;
+    private final LongSupplier term;
+
+    /**
+     * The term in which this node last began to promote or replace a member. Both take the member out of the
+     * configuration and put it back, and in between it looks like a removed node. Only the leader of that term knows the
+     * difference, so no other leader puts such a node back.
+     */
+    private final Map<PeerId, Long> inTransit = new HashMap<>();
+
+    /**
+     * @param askPeer requests a node's state, blocking for a bounded time; empty if the node does not respond
+     * @param formatLevel the cluster's current format level
+     * @param term the current Raft term
+     */
+    MembershipChanges(
+            Members members,
+            GroupConfiguration group,
+            Function<PeerId, Optional<PeerStateReply>> askPeer,
+            LearnerPromotion promotion,
+            LearnerPromotion.HandOver handOver,
+            IntSupplier formatLevel,
+            LongSupplier term) {
+        this.members = members;
+        this.group = group;
+        this.askPeer = askPeer;
+        this.promotion = promotion;
+        this.handOver = handOver;
+        this.formatLevel = formatLevel;
+        this.term = term;
+    }
+
+    /**
+     * Adds a learner. Only one that answers at that address under that name: a configuration holds addresses, and a
+     * mistyped one would be a member that nobody can start.
+     */
+    AdminAnswer add(MemberAddress member) throws InterruptedException {
+        if (isUnderWay()) {
+            return UNDER_WAY;
+        }
+        String nodeId = member.nodeId();
+        PeerId peer = new PeerId(member.endpoint(), 0);
+        Optional<PeerStateReply> state = askPeer.apply(peer); // its name is known from now on
+        Optional<PeerId> namesake = members.inForce(nodeId);
+        if (namesake.isPresent() && !namesake.get().equals(peer)) {
+            return AdminAnswer.refused("the name node=" + nodeId + " is taken by the member at "
+                    + namesake.get().getEndpoint());
+        }
+        if (members.isMember(peer)) {
+            String name = members.name(peer);
+            boolean nameless = name.equals(Members.address(peer));
+            return name.equals(nodeId) || nameless
+                    ? AdminAnswer.done("node=" + nodeId + " is a " + role(peer) + " already")
+                    : AdminAnswer.refused("the address " + peer.getEndpoint() + " is taken by the member node=" + name);
+        }
+        if (state.isEmpty()) {
+            return AdminAnswer.askAgain("no node of this cluster answers at " + peer.getEndpoint() + "; start node="
+                    + nodeId + " there with an empty directory, it waits to be added");
+        }
+        String ownName = state.get().nodeId() + "=" + state.get().raftAddress();
+        if (!ownName.equals(nodeId + "=" + peer.getEndpoint())) {
+            return AdminAnswer.refused(
+                    "the node at " + peer.getEndpoint() + " is " + ownName + " by its own settings; add it as that");
+        }
+        if (isTooOld(state.get())) {
+            return tooOld(nodeId, state.get());
+        }
+        Status added = group.addLearner(peer);
+        return added.isOk()
+                ? AdminAnswer.done("node=" + nodeId + " is a learner now and catches up; promote it to make it a voter")
+                : AdminAnswer.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
+    }
+
+    /** Makes a learner a voter, once it has caught up. */
+    AdminAnswer promote(String nodeId) throws InterruptedException {
+        return step(nodeId, (name, peer) -> advance(name, peer, this::awaitAnswer));
+    }
+
+    /** Brings a node that answers one step on: to learner, to voter, to a voter that can also lead. */
+    private AdminAnswer advance(String nodeId, PeerId peer, Step ifSilent) throws InterruptedException {
+        if (peer.equals(members.self())) {
+            return AdminAnswer.done("node=" + nodeId + " leads, so it is a voter and takes part");
+        }
+        Optional<PeerStateReply> state = askPeer.apply(peer);
+        if (state.isEmpty()) {
+            return ifSilent.take(nodeId, peer);
+        }
+        if (isTooOld(state.get())) {
+            return tooOld(nodeId, state.get());
+        }
+        if (members.inForce().getLearners().contains(peer)) {
+            inTransit.put(peer, term.getAsLong());
+            return promotion.makeVoter(nodeId, peer, state.get());
+        }
+        if (members.inForce().contains(peer)) {
+            return promotion.enableToLead(nodeId, state.get());
+        }
+        // A promotion that broke off between its two changes has left it outside, if it is still the node of this name.
+        return members.isCalled(peer, nodeId) ? putBack(nodeId, peer) : noMember(nodeId, peer);
+    }
+
+    private boolean isTooOld(PeerStateReply state) {
+        return state.formatLevelMax() < formatLevel.getAsInt();
+    }
+
+    private AdminAnswer tooOld(String nodeId, PeerStateReply state) {
+        return AdminAnswer.refused("node=" + nodeId + " supports format levels up to " + state.formatLevelMax()
+                + ", but the cluster is at level " + formatLevel.getAsInt()
+                + "; install the release that the other nodes run");
+    }
+
+    private AdminAnswer awaitAnswer(String nodeId, PeerId peer) {
+        return members.isMember(peer)
+                ? AdminAnswer.askAgain("node=" + nodeId + " is a " + role(peer) + " and does not answer at "
+                        + peer.getEndpoint() + "; start it if it is not running")
+                : noMember(nodeId, peer);
+    }
+
+    private static AdminAnswer noMember(String nodeId, PeerId peer) {
+        return AdminAnswer.refused("node=" + nodeId
+                + " is not a member: it was removed, or a leader change interrupted its promotion or replacement."
+                + " To admit it, start it and add it first: tidemark member add " + nodeId + "=" + peer.getEndpoint()
+                + " --execute");
+    }
+
+    private String role(PeerId member) {
+        return members.inForce().contains(member) ? "voter" : "learner";
+    }
+
+    /** Takes a voter or a learner out. */
+    AdminAnswer remove(String nodeId) throws InterruptedException {
+        return step(nodeId, this::remove);
+    }
+
+    private AdminAnswer remove(String nodeId, PeerId peer) throws InterruptedException {
+        inTransit.remove(peer);
+        if (!members.isMember(peer)) {
+            return AdminAnswer.done("node=" + nodeId + " is no member");
+        }
+        if (members.inForce().getLearners().contains(peer)) {
+            return gone(nodeId, group.removeLearner(peer));
+        }
+        Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
+        if (quorumLost.isPresent()) {
+            return AdminAnswer.refused(quorumLost.get());
+        }
+        if (peer.equals(members.self())) {
+            return handOver.handOver(false)
+                    .map(leader -> AdminAnswer.askAgain("node=" + nodeId + " led, and handed over to node="
+                            + members.name(leader) + "; it is removed next"))
+                    .orElseGet(() -> AdminAnswer.refused(
+                            "node=" + nodeId + " leads, and no other voter could take over in time; try again"));
+        }
+        return gone(nodeId, group.removeVoter(peer));
+    }
+
+    private AdminAnswer gone(String nodeId, Status outcome) {
+        if (!outcome.isOk()) {
+            return AdminAnswer.unknown("removing node=" + nodeId + ": " + outcome.getErrorMsg());
+        }
+        return AdminAnswer.done("node=" + nodeId + " is no member any more; stop it. "
+                + members.inForce().size() + " voters remain");
+    }
+
+    /** Brings back a voter that lost its disk: voter, (gone), learner, (gone), voter. */
+    AdminAnswer replace(String nodeId) throws InterruptedException {
+        return step(nodeId, (name, peer) -> advance(name, peer, this::replaceSilent));
+    }
+
+    private AdminAnswer replaceSilent(String nodeId, PeerId peer) throws InterruptedException {
+        if (members.inForce().contains(peer)) {
+            return takeOut(nodeId, peer);
+        }
+        return members.isMember(peer) ? awaitAnswer(nodeId, peer) : putBack(nodeId, peer);
+    }
+
+    private AdminAnswer takeOut(String nodeId, PeerId peer) throws InterruptedException {
+        if (group.answeringVoters().contains(peer)) {
+            // One question that got no answer in time is no reason to take a voter out that answers heartbeats.
+            return AdminAnswer.askAgain(
+                    "node=" + nodeId + " is a voter and was heard just now; if it is gone, ask again");
+        }
+        Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
+        if (quorumLost.isPresent()) {
+            return AdminAnswer.refused(quorumLost.get());
+        }
+        inTransit.put(peer, term.getAsLong());
+        Status removed = group.removeVoter(peer);
+        return removed.isOk()
+                ? putBack(nodeId, peer)
+                : AdminAnswer.unknown("taking node=" + nodeId + " out of the voters: " + removed.getErrorMsg());
+    }
+
+    private AdminAnswer putBack(String nodeId, PeerId peer) throws InterruptedException {
+        if (!Objects.equals(inTransit.get(peer), term.getAsLong())) {
+            return noMember(nodeId, peer);
+        }
+        Status added = group.addLearner(peer);
+        return added.isOk()
+                ? AdminAnswer.askAgain("node=" + nodeId + " is a learner now; start it if it is not running")
+                : AdminAnswer.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
+    }
+
+    /** A step with a node that exists. */
+    @FunctionalInterface
+    private interface Step {
+        AdminAnswer take(String nodeId, PeerId peer) throws InterruptedException;
+    }
+
+    /** Takes a step with the node of this name, unless nobody knows it or a change is under way. */
+    private AdminAnswer step(String nodeId, Step step) throws InterruptedException {
+        Optional<PeerId> known = members.peer(nodeId);
+        if (known.isEmpty()) {
+            // Also one that a leader which died left outside, before this node had heard its name.
+            return AdminAnswer.refused(members.unknown(nodeId) + "; if it is to be a member, add it first");
+        }
+        if (isUnderWay()) {
+            return UNDER_WAY;
+        }
+        return step.take(nodeId, known.get());
+    }
+
+    /** Whether a membership change has no outcome yet. */
+    boolean isUnderWay() {
+        return group.isChanging() || members.committed(group.committedIndex()).isEmpty();
+    }
+
+    /** Why this voter cannot be taken out; empty when a quorum of the others answers. */
+    private Optional<String> quorumLostWithout(String nodeId, PeerId peer) {
+        List<PeerId> rest = new ArrayList<>(members.inForce().getPeers());
+        rest.remove(peer);
+        if (rest.isEmpty()) {
+            return Optional.of("node=" + nodeId + " is the only voter");
+        }
+        List<PeerId> answering = new ArrayList<>(group.answeringVoters());
+        answering.retainAll(rest);
+        return answering.size() > rest.size() / 2
+                ? Optional.empty()
+                : Optional.of("without node=" + nodeId + " only " + answering.size() + " of " + rest.size()
+                        + " voters answer, which is no quorum; start the others first");
+    }
+}

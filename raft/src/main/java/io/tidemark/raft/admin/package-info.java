@@ -1,0 +1,11 @@
+/**
+ * Changes to the members, the leader and the format level. The leader runs them one at a time on the administration
+ * thread. {@code MembershipChanges} adds, promotes, removes and replaces members. May use {@code write} and {@code
+ * cluster}.
+ *
+ * Internal: types are public only for the other packages of this module.
+ */
+@NullMarked
+package io.tidemark.raft.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,89 @@
+package io.tidemark.raft.forward;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.command.CommandCodec;
+import io.tidemark.core.command.CommandFormatException;
+import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.cluster.Leadership;
+import io.tidemark.raft.rpc.ForwardReply;
+import io.tidemark.raft.rpc.ForwardRequest;
+import io.tidemark.raft.write.OffsetCommitBatcher;
+import io.tidemark.raft.write.PendingChange;
+import io.tidemark.raft.write.PendingCommit;
+import io.tidemark.raft.write.PendingWrite;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The leader's end of the followers' streams: takes each sender's batches in sequence and hands them to the batcher.
+ * One thread calls it, so that a sender's batches enter the queue in the order of their numbers.
+ *
+ * <p>A batch is taken only in the term it was sent for, only from the sender's highest epoch, and only if it is the
+ * next of its stream. Everything else is refused before anything is done with it.
+ */
+public final class ForwardedCommitReceiver {
+
+    /** The follower has already counted the change's full weight against its own queue. */
+    private static final int FORWARDED_CHANGE_WEIGHT = 1;
+
+    private final String groupId;
+    private final Supplier<Leadership.View> leadership;
+    private final OffsetCommitBatcher batcher;
+    private final Map<String, ForwardedStream> streams = new HashMap<>();
+
+    public ForwardedCommitReceiver(String groupId, Supplier<Leadership.View> leadership, OffsetCommitBatcher batcher) {
+        this.groupId = groupId;
+        this.leadership = leadership;
+        this.batcher = batcher;
+    }
+
+    public void receive(ForwardRequest request, Consumer<ForwardReply> reply) {
+        if (!request.groupId().equals(groupId)) {
+            reply.accept(ForwardReply.refused(
+                    FailureKind.REFUSED.name(),
+                    "group=" + request.groupId() + " is not this cluster's group=" + groupId));
+            return;
+        }
+        Leadership.View view = leadership.get();
+        if (!view.isLeader() || view.term() != request.term()) {
+            reply.accept(ForwardReply.returned("this node does not lead in term=" + request.term()));
+            return;
+        }
+        ForwardedStream stream = streams.get(request.sender());
+        if (stream == null || stream.epoch() < request.epoch()) {
+            stream = new ForwardedStream(request.epoch());
+        }
+        if (request.epoch() < stream.epoch()) {
+            reply.accept(ForwardReply.staleEpoch(stream.epoch()));
+            return;
+        }
+        if (stream.isOver() || request.sequence() != stream.nextSequence()) {
+            reply.accept(ForwardReply.returned("sequence=" + request.sequence() + ", expected " + stream.nextSequence()
+                    + " and none sent back before"));
+            return;
+        }
+        Command command;
+        try {
+            command = CommandCodec.decode(request.command());
+        } catch (CommandFormatException e) {
+            reply.accept(
+                    ForwardReply.refused(FailureKind.REFUSED.name(), "the batch cannot be read: " + e.getMessage()));
+            return;
+        }
+        ForwardedOrigin origin = new ForwardedOrigin(stream, request.term(), reply);
+        if (batcher.submit(pending(command, request.command().length, origin))) {
+            stream.advance();
+            streams.put(request.sender(), stream);
+        }
+    }
+
+    private PendingWrite pending(Command command, int encodedBytes, ForwardedOrigin origin) {
+        long deadlineNanos = batcher.deadlineFromNow();
+        return command instanceof CommitOffsets batch
+                ? PendingCommit.of(batch, encodedBytes, origin, deadlineNanos)
+                : new PendingChange(command, FORWARDED_CHANGE_WEIGHT, origin, deadlineNanos);
+    }
+}

@@ -1,0 +1,105 @@
+package io.tidemark.raft.recovery;
+
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.founding.Founding;
+import io.tidemark.core.founding.FoundingPlan;
+import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.core.offset.TableSummary;
+import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.start.DamagedStorageException;
+import io.tidemark.raft.start.StoreStartException;
+import io.tidemark.raft.storage.LastTable;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+
+/** A cluster that a stopped node is about to found, alone, with offsets that are there already. */
+public final class LoneFounding implements Founding {
+
+    private final StoppedNode node;
+    private final LastTable offsets;
+    private final FoundingPlan plan;
+    private final String command;
+
+    /**
+     * A founding that nothing was done for yet.
+     *
+     * @param command the one that is carried out, as a {@link io.tidemark.raft.identity.FoundingRecord} has it
+     * @param clusterId the cluster that the offsets are of
+     * @param otherVoters the other voters that it had
+     * @param objection why it cannot be done as things stand and what to do, or ""
+     */
+    public LoneFounding(
+            String command,
+            StoppedNode node,
+            LastTable offsets,
+            String clusterId,
+            List<Endpoint> otherVoters,
+            Standing standing,
+            String objection) {
+        TableSummary summary = offsets.table().summary();
+        this.command = command;
+        this.node = node;
+        this.offsets = offsets;
+        this.plan = new FoundingPlan(
+                node.nodeId(),
+                node.directory().root().toString(),
+                clusterId,
+                offsets.index(),
+                offsets.term(),
+                summary.timeMillis(),
+                summary.positions(),
+                HexFormat.of().toHexDigits(summary.hash()),
+                otherVoters.stream().map(Endpoint::toString).toList(),
+                standing,
+                objection,
+                node.finishedFounding());
+    }
+
+    /** Looks at what there is. */
+    @FunctionalInterface
+    public interface Preparation {
+        LoneFounding prepare(StoppedNode node) throws StoreStartException, IOException;
+    }
+
+    /** Prepares one for a node, whose directory is locked until it is closed; errors say what to do. */
+    public static Founding prepare(StoreSettings settings, boolean execute, Preparation preparation)
+            throws IOException {
+        try {
+            StoppedNode node = new StoppedNode(settings, execute);
+            try {
+                return preparation.prepare(node);
+            } catch (Throwable e) {
+                node.close();
+                throw e;
+            }
+        } catch (DamagedStorageException e) {
+            throw new IOException(
+                    e.file() + " cannot be used: " + e.damage()
+                            + ". Nothing was changed. A consumerOffset.json of any node that"
+                            + " 'tidemark verify' finds right can be restored as a backup.",
+                    e);
+        } catch (StoreStartException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public FoundingPlan plan() {
+        return plan;
+    }
+
+    @Override
+    public String carryOut() throws IOException {
+        try {
+            return node.founder().found(offsets, plan.clusterId(), command);
+        } catch (StoreStartException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}

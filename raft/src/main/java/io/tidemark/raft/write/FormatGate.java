@@ -1,0 +1,57 @@
+package io.tidemark.raft.write;
+
+import io.tidemark.core.command.Command;
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.StoreFailure;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rejects requests whose names the cluster's {@link FormatLevel} cannot store. Thread-safe.
+ *
+ * <p>The node that receives a request checks it, and the leader does not check again. That is safe because the level
+ * only rises: if this node's table has reached a level, the entry that raised it is committed.
+ */
+public final class FormatGate {
+
+    private final OffsetTable table;
+
+    public FormatGate(OffsetTable table) {
+        this.table = table;
+    }
+
+    /** Returns why a command must not be proposed, or null if it may be. */
+    public @Nullable StoreFailure rejection(Command command) {
+        int level = table.summary().formatLevel();
+        return level == FormatLevel.NEWEST || command.formatLevel() <= level
+                ? null
+                : tooLow(command.formatLevel(), level);
+    }
+
+    /** Returns why the positions of these items cannot be stored, or null if they can. */
+    public <T> @Nullable StoreFailure rejection(List<T> items, Function<T, PositionKey> key) {
+        int level = table.summary().formatLevel();
+        if (level < FormatLevel.NEWEST) {
+            for (T item : items) {
+                int needed = FormatLevel.ofRow(key.apply(item).row());
+                if (needed > level) {
+                    return tooLow(needed, level);
+                }
+            }
+        }
+        return null;
+    }
+
+    private static StoreFailure tooLow(int needed, int level) {
+        return new StoreFailure(
+                FailureKind.REFUSED,
+                "a topic with '+' or '.', a retry topic above 255 characters or a group above 120 needs format level "
+                        + needed
+                        + ", but the cluster is at level " + level
+                        + "; upgrade every node, then run: tidemark cluster upgrade --execute");
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.apply;
+
+import org.jspecify.annotations.NullMarked;

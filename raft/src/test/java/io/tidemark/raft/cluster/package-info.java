@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.cluster;
+
+import org.jspecify.annotations.NullMarked;

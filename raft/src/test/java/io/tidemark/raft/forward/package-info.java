@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.forward;
+
+import org.jspecify.annotations.NullMarked;

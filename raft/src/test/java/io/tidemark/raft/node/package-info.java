@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.read;
+
+import org.jspecify.annotations.NullMarked;

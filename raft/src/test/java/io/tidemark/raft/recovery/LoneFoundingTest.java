@@ -1,0 +1,220 @@
+package io.tidemark.raft.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.founding.Founding;
+import io.tidemark.core.founding.FoundingPlan;
+import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.snapshot.OffsetSnapshotWriter;
+import io.tidemark.core.snapshot.SnapshotOrigin;
+import io.tidemark.raft.BackupFounding;
+import io.tidemark.raft.ReplicatedOffsetStore;
+import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.raft.SurvivorFounding;
+import io.tidemark.raft.TestSettings;
+import io.tidemark.raft.identity.FoundingFile;
+import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.LoneFounder;
+import io.tidemark.raft.rpc.HelloReply;
+import io.tidemark.raft.rpc.HelloRequest;
+import io.tidemark.raft.rpc.Ports;
+import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.raft.storage.DataDirectory;
+import io.tidemark.raft.storage.LastTable;
+import io.tidemark.raft.storage.NewStorage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What n1 is told that is to go on alone; its settings name n2 besides. */
+class LoneFoundingTest {
+
+    @TempDir
+    Path temporary;
+
+    private final OffsetTable table = new OffsetTable();
+    private Endpoint own = new Endpoint();
+    private Endpoint named = new Endpoint();
+    private Endpoint unnamed = new Endpoint();
+    private DataDirectory directory = DataDirectory.at(Path.of(""));
+
+    @BeforeEach
+    void choose() throws IOException {
+        List<Endpoint> addresses = Ports.free(3);
+        own = addresses.get(0);
+        named = addresses.get(1);
+        unnamed = addresses.get(2);
+        directory = DataDirectory.at(temporary.resolve("n1"));
+        Files.createDirectories(directory.root());
+        assertThat(table.apply(1, 1, 1_000, editor -> editor.put("orders@billing", 0, 7)))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aNodeThatKnowsOfNoVoterHasNothingToGoOnWith() throws Exception {
+        String cluster = joinCluster();
+        NewStorage.create(directory);
+
+        assertThatThrownBy(() -> SurvivorFounding.prepare(settings(), false))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("knows of no voter", cluster);
+    }
+
+    @Test
+    void whoWasAVoterIsAskedAndSoIsWhomTheSettingsName() throws Exception {
+        String cluster = joinCluster();
+        storeWithVoter(unnamed);
+        assertThat(recovery().objection()).isEmpty();
+        for (Endpoint other : List.of(named, unnamed)) {
+            try (RaftRpc running = running(other, cluster, "")) {
+                assertThat(recovery().objection()).contains("n2 runs at " + running.address());
+            }
+        }
+    }
+
+    @Test
+    void aNodeOfAClusterWhosePlaceWasTakenIsToBeAddedToTheNewOne() throws Exception {
+        String cluster = joinCluster();
+        storeWithVoter(named);
+        try (RaftRpc running = running(named, "another", "one-more," + cluster)) {
+            assertThat(recovery().objection())
+                    .contains("n2 runs at " + running.address(), "another took the place", "member add");
+        }
+        try (RaftRpc running = running(named, "another", "")) {
+            assertThat(recovery().objection()).as("%s is a stranger", running).isEmpty();
+        }
+    }
+
+    @Test
+    void aBackupTakesThePlaceOfADamagedIdentity() throws Exception {
+        String cluster = joinCluster();
+        storeWithVoter(own);
+        Files.writeString(directory.identityFile(), "damaged");
+        assertThatThrownBy(() -> SurvivorFounding.prepare(settings(), false))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll("identity", "can be restored as a backup");
+
+        try (Founding founding = BackupFounding.prepare(settings(), backup(), true)) {
+            assertThat(founding.plan().standing()).isEqualTo(Standing.USED);
+            assertThat(founding.carryOut()).isNotEqualTo(cluster);
+        }
+        assertThat(restoration().standing()).isEqualTo(Standing.FOUNDED);
+    }
+
+    @Test
+    void theNodeIsToldWhoFoundedItsClusterAndWithWhat() throws Exception {
+        String cluster = joinCluster();
+        Instant before = Instant.now();
+        String founded;
+        try (Founding founding = BackupFounding.prepare(settings(), backup(), true)) {
+            founded = founding.carryOut();
+        }
+
+        List<FoundingRecord> told = new ArrayList<>();
+        new FoundingFile(directory).tell(told::add);
+        assertThat(told).singleElement().satisfies(founding -> {
+            assertThat(founding.time()).isBetween(before, Instant.now());
+            assertThat(founding.user()).isEqualTo(System.getProperty("user.name"));
+            assertThat(founding.command()).isEqualTo("restore");
+            assertThat(founding.index()).isEqualTo(1);
+            assertThat(founding.clusterId()).isEqualTo(founded);
+            assertThat(founding.replaced().split(",", -1)).containsExactlyInAnyOrder(cluster, "older");
+        });
+    }
+
+    @Test
+    void anExportOfSomePositionsIsNoBackup() throws Exception {
+        Path all = written(SnapshotOrigin.export("older", true));
+        try (Founding founding = BackupFounding.prepare(settings(), all, false)) {
+            assertThat(founding.plan().positions()).isEqualTo(1);
+        }
+        Path some = written(SnapshotOrigin.export("older", false));
+        assertThatThrownBy(() -> BackupFounding.prepare(settings(), some, false))
+                .isInstanceOf(IOException.class)
+                .hasMessageContainingAll(some.toString(), "some positions only", "offsets import");
+    }
+
+    @Test
+    void aBackupIsNotFoundedWhileAnotherVotes() throws Exception {
+        String cluster = joinCluster();
+        storeWithVoter(unnamed);
+
+        assertThat(restoration().standing()).isEqualTo(Standing.USED);
+        try (RaftRpc running = running(unnamed, cluster, "")) {
+            assertThat(restoration().objection()).contains("n2 runs at " + running.address(), cluster);
+        }
+    }
+
+    private FoundingPlan restoration() throws IOException {
+        try (Founding founding = BackupFounding.prepare(settings(), backup(), false)) {
+            return founding.plan();
+        }
+    }
+
+    private Path backup() throws IOException {
+        return written(new SnapshotOrigin("older", "n3"));
+    }
+
+    private Path written(SnapshotOrigin origin) throws IOException {
+        Path file = temporary.resolve("backup.json");
+        assertThat(new OffsetSnapshotWriter()
+                        .write(table.freeze(), origin, file)
+                        .bytes())
+                .isPositive();
+        return file;
+    }
+
+    private FoundingPlan recovery() throws IOException {
+        try (Founding founding = SurvivorFounding.prepare(settings(), false)) {
+            return founding.plan();
+        }
+    }
+
+    /** Leaves the directory with an identity and without a storage. */
+    private String joinCluster() throws Exception {
+        String cluster = new LoneFounder(ReplicatedOffsetStore.identitySettings(settings()), directory)
+                .found(new LastTable(table, 1, 1, List.of()), "", "recover");
+        Files.move(directory.raft(), temporary.resolve("unused"));
+        return cluster;
+    }
+
+    private void storeWithVoter(Endpoint voter) throws IOException {
+        NewStorage.create(directory, new SnapshotOrigin("cluster", "n1"), table.freeze(), 1, 1, voter);
+    }
+
+    /** Starts a node that says which cluster it belongs to. */
+    private static RaftRpc running(Endpoint address, String cluster, String replaced) throws IOException {
+        Ports.awaitFree(address);
+        RaftRpc rpc = new RaftRpc(address);
+        rpc.serve(
+                HelloRequest.class,
+                HelloReply.class,
+                Runnable::run,
+                (request, reply) -> reply.accept(
+                        HelloReply.formed("n2", "incarnation", cluster, "", replaced, FormatLevel.NEWEST)));
+        rpc.start();
+        return rpc;
+    }
+
+    private StoreSettings settings() {
+        return TestSettings.of(
+                "n1",
+                List.of(
+                        new MemberAddress("n1", own.getIp(), own.getPort()),
+                        new MemberAddress("n2", named.getIp(), named.getPort())),
+                directory.root(),
+                directory.logPath(),
+                false);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.recovery;
+
+import org.jspecify.annotations.NullMarked;

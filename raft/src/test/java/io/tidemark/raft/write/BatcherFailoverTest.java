@@ -1,0 +1,201 @@
+package io.tidemark.raft.write;
+
+import static io.tidemark.raft.write.RecordingCommit.position;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.raft.forward.ForwardedOrigin;
+import io.tidemark.raft.forward.ForwardedStream;
+import io.tidemark.raft.rpc.ForwardReply;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/** Commits keep their order while leaders come and go, and batches are returned or lost. */
+class BatcherFailoverTest extends BatcherFixture {
+
+    @Test
+    void commitWithoutALeaderWaitsAndIsRefusedAtItsDeadline() {
+        RecordingCommit waiting = commit("waiting", "a", 1);
+        passTime(2499);
+        assertThat(waiting.answer()).isEmpty();
+        passTime(2);
+        await().until(() -> waiting.answer().equals("UNAVAILABLE"));
+    }
+
+    @Test
+    void commitThatWaitsIsProposedWhenALeaderAppears() throws InterruptedException {
+        RecordingCommit waiting = commit("waiting", "a", 1);
+        leadership.follow(OTHER, 3);
+        ProposedBatch batch = next(forwarded);
+        assertThat(batch.term()).isEqualTo(3);
+        batch.applied(9, 1);
+        assertThat(waiting.answer()).isEqualTo("committed@9");
+    }
+
+    @Test
+    void returnedBatchGoesBackToTheHeadBeforeWhatCameLater() throws InterruptedException {
+        leadership.lead(1);
+        RecordingCommit first = commit("first", "a", 1);
+        ProposedBatch one = next(ownLog);
+        RecordingCommit second = commit("second", "a", 2);
+        one.returned();
+        passTime(10);
+        ProposedBatch again = next(ownLog);
+
+        assertThat(offsets(again.command())).containsExactly(2L);
+        again.applied(4, 1);
+        assertThat(List.of(first.answer(), second.answer())).containsExactly("committed@4", "committed@4");
+    }
+
+    @Test
+    void afterAFailureNothingIsProposedUntilAllUnderWayIsSettled() throws InterruptedException {
+        restart(2, 1000, 1000);
+        leadership.follow(OTHER, 1);
+        RecordingCommit first = commit("first", "a", 1);
+        ProposedBatch one = next(forwarded);
+        RecordingCommit second = commit("second", "b", 2);
+        ProposedBatch two = next(forwarded);
+        one.lost("the test says so");
+        RecordingCommit third = commit("third", "c", 3);
+        two.returned();
+        passTime(10);
+        ProposedBatch again = next(forwarded);
+
+        assertThat(first.answer()).isEqualTo("OUTCOME_UNKNOWN");
+        assertThat(offsets(again.command())).containsExactlyInAnyOrder(2L, 3L);
+        again.applied(5, 1);
+        assertThat(List.of(second.answer(), third.answer())).containsExactly("committed@5", "committed@5");
+    }
+
+    @Test
+    void returnedBatchThatALaterOneOvertookIsRefusedInsteadOfMovingTheOffsetBack() throws InterruptedException {
+        restart(2, 1000, 1000);
+        leadership.lead(1);
+        RecordingCommit first = commit("first", "a", 1);
+        ProposedBatch one = next(ownLog);
+        RecordingCommit second = commit("second", "a", 2);
+        ProposedBatch two = next(ownLog);
+        one.returned();
+        two.applied(6, 1);
+        passTime(10);
+
+        await().until(() -> first.answer().equals("BUSY"));
+        assertThat(second.answer()).isEqualTo("committed@6");
+    }
+
+    @Test
+    void returnedBatchIsNotProposedBehindALaterOneThatMayBeInTheLog() throws InterruptedException {
+        restart(2, 1000, 1000);
+        leadership.lead(1);
+        RecordingCommit older = commit("older", "a", 1);
+        ProposedBatch one = next(ownLog);
+        RecordingCommit newer = commit("newer", "a", 2);
+        ProposedBatch two = next(ownLog);
+        one.returned();
+        two.lost("the test says so");
+        passTime(10);
+
+        await().until(() -> older.answer().equals("BUSY"));
+        assertThat(newer.answer()).isEqualTo("OUTCOME_UNKNOWN");
+        assertThat(ownLog).isEmpty();
+    }
+
+    @Test
+    void whatAReplacedLeaderSendsBackIsProposedToTheNextInItsOrder() throws InterruptedException {
+        leadership.follow(OTHER, 1);
+        RecordingCommit first = commit("first", "a", 1);
+        ProposedBatch returned = next(forwarded);
+        passTime(299);
+        leadership.lose();
+        leadership.lead(2);
+        RecordingCommit second = commit("second", "a", 2);
+        assertThat(ownLog).isEmpty();
+
+        returned.returned();
+        passTime(10);
+        ProposedBatch again = next(ownLog);
+        assertThat(offsets(again.command())).containsExactly(2L);
+        again.applied(4, 1);
+        assertThat(List.of(first.answer(), second.answer())).containsExactly("committed@4", "committed@4");
+    }
+
+    @Test
+    void theOldestBatchTellsHowLongAReplacedLeaderWasSilent() throws InterruptedException {
+        restart(8, 1000, 1000);
+        leadership.follow(OTHER, 1);
+        RecordingCommit first = commit("sent when the leader fell silent", "a", 1);
+        next(forwarded);
+        passTime(290);
+        RecordingCommit last = commit("sent before anybody had noticed", "b", 2);
+        next(forwarded);
+        passTime(10);
+        leadership.lead(2);
+        RecordingCommit own = commit("own", "c", 3);
+
+        next(ownLog).applied(4, 1);
+        assertThat(List.of(first.answer(), last.answer(), own.answer()))
+                .containsExactly("OUTCOME_UNKNOWN", "OUTCOME_UNKNOWN", "committed@4");
+    }
+
+    @Test
+    void whatAFollowerSentGoesBackAsSoonAsThisNodeLeadsNoLonger() throws InterruptedException {
+        leadership.lead(3);
+        assertThat(batcher.pause(Duration.ofSeconds(10))).isTrue();
+        BlockingQueue<ForwardReply> replies = new LinkedBlockingQueue<>();
+        CommitOffsets.Builder entry = new CommitOffsets.Builder();
+        entry.put(position("a", 0, 1).key().row(), 0, 1);
+        ForwardedOrigin origin = new ForwardedOrigin(new ForwardedStream(0), 3, replies::add);
+        batcher.submit(PendingCommit.of(entry.build(0), 64, origin, batcher.deadlineFromNow()));
+        leadership.lose();
+
+        assertThat(replies.poll(10, TimeUnit.SECONDS))
+                .satisfies(reply -> assertThat(reply.isReturned()).isTrue());
+    }
+
+    @Test
+    void whatIsUnderWayToALeaderThatIsReplacedForItsSilenceIsGivenUp() throws InterruptedException {
+        leadership.follow(OTHER, 1);
+        RecordingCommit orphan = commit("orphan", "a", 1);
+        ProposedBatch batch = next(forwarded);
+        passTime(300);
+        assertThat(orphan.answer()).isEmpty();
+        leadership.lose();
+        await().until(() -> orphan.answer().equals("OUTCOME_UNKNOWN"));
+
+        batch.applied(3, 1); // too late to be told
+        leadership.lead(2);
+        RecordingCommit later = commit("later", "a", 2);
+        next(ownLog).applied(4, 1);
+        assertThat(later.answer()).isEqualTo("committed@4");
+    }
+
+    @Test
+    void pauseHoldsCommitsBackUntilLeadershipHasMoved() throws InterruptedException {
+        leadership.lead(1);
+        assertThat(batcher.pause(Duration.ofSeconds(10))).isTrue();
+        RecordingCommit held = commit("held", "a", 1);
+        leadership.follow(OTHER, 2);
+        batcher.resume();
+        next(forwarded).applied(2, 1);
+        assertThat(ownLog).isEmpty();
+        assertThat(held.answer()).isEqualTo("committed@2");
+    }
+
+    @Test
+    void nothingTakesAnotherRouteWhileSomethingIsUnderWayOnTheOld() throws InterruptedException {
+        restart(2, 1000, 1000);
+        leadership.lead(1);
+        RecordingCommit underWay = commit("under way", "a", 1);
+        ProposedBatch one = next(ownLog);
+        leadership.follow(OTHER, 2);
+        RecordingCommit later = commit("later", "a", 2);
+        one.applied(3, 1);
+        next(forwarded).applied(4, 1);
+        assertThat(List.of(underWay.answer(), later.answer())).containsExactly("committed@3", "committed@4");
+    }
+}

@@ -1,0 +1,37 @@
+package io.tidemark.raft.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.core.offset.OffsetTable;
+import org.junit.jupiter.api.Test;
+
+class TableRoomTest {
+
+    private final OffsetTable table = new OffsetTable();
+
+    @Test
+    void itIsAsFullAsTheBoundThatIsNearerAndOneWhenCommitsCreateNoPosition() {
+        table.apply(1, 1, 0, editor -> {
+            for (int queueId = 0; queueId < 5; queueId++) {
+                editor.put("orders@billing", queueId, 1);
+            }
+        });
+        long bytes = table.heapBytes();
+
+        assertThat(new TableRoom(table, 10, Long.MAX_VALUE).filled()).isEqualTo(0.5);
+        assertThat(new TableRoom(table, 5, Long.MAX_VALUE).filled()).isEqualTo(1);
+        TableRoom little = new TableRoom(table, 10, 8 * bytes / 7);
+        assertThat(little.filled()).isGreaterThanOrEqualTo(1);
+        assertThat(little.forCommits()).isZero();
+        assertThat(new TableRoom(table, 10, 2 * bytes).filled()).isBetween(0.5, 0.6);
+    }
+
+    @Test
+    void itIsNearlyFullAsLongAsCommitsMayFillItsMemory() {
+        assertThat(new TableRoom(table, 100, 1 << 20).isNearlyFull(50)).isFalse();
+        assertThat(new TableRoom(table, 100, 1 << 10).isNearlyFull(50)).isTrue();
+        assertThat(new TableRoom(table, 100, 0).isNearlyFull(50))
+                .as("when they create none, nothing has to be counted")
+                .isFalse();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.raft.write;
+
+import org.jspecify.annotations.NullMarked;
