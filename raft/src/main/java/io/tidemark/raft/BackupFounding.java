@@ -7,7 +7,7 @@ import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.snapshot.LoadedSnapshot;
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
 import io.tidemark.core.snapshot.SnapshotFormatException;
-import io.tidemark.raft.recovery.LoneFounding;
+import io.tidemark.raft.recovery.SingleNodeBootstrap;
 import io.tidemark.raft.recovery.StoppedNode;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
@@ -30,7 +30,7 @@ public final class BackupFounding {
     /** As {@link io.tidemark.core.founding.ClusterFounder#withBackup}. */
     public static Founding prepare(StoreSettings settings, Path file, boolean execute) throws IOException {
         LoadedSnapshot backup = load(file);
-        return LoneFounding.prepare(settings, execute, node -> prepare(node, backup));
+        return SingleNodeBootstrap.prepare(settings, execute, node -> prepare(node, backup));
     }
 
     private static LoadedSnapshot load(Path file) throws IOException {
@@ -48,7 +48,7 @@ public final class BackupFounding {
         return backup;
     }
 
-    private static LoneFounding prepare(StoppedNode node, LoadedSnapshot backup)
+    private static SingleNodeBootstrap prepare(StoppedNode node, LoadedSnapshot backup)
             throws StoreStartException, IOException {
         TableSummary summary = backup.summary();
         String origin = backup.origin().clusterId();
@@ -60,7 +60,7 @@ public final class BackupFounding {
                         + ". A backup founds a cluster of its own: stop that one's nodes first. To bring"
                         + " offsets back into a cluster that lives, use 'tidemark offsets import'.")
                 .orElse("");
-        return new LoneFounding(
+        return new SingleNodeBootstrap(
                 "restore",
                 node,
                 new LastTable(backup.table(), summary.index(), summary.term(), List.of()),

@@ -38,7 +38,7 @@ import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.DirectoryLock;
 import io.tidemark.raft.storage.DiskSpace;
 import io.tidemark.raft.storage.SnapshotTables;
-import io.tidemark.raft.thread.Closing;
+import io.tidemark.raft.thread.ResourceStack;
 import io.tidemark.raft.write.FormatGate;
 import io.tidemark.raft.write.OffsetCommitBatcher;
 import io.tidemark.raft.write.PendingChange;
@@ -71,7 +71,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     private final Replica replica;
     private final NodeSnapshots snapshots;
     private final OffsetStateMachine stateMachine;
-    private final Closing closing;
+    private final ResourceStack closing;
     private final FormatGate formatGate;
 
     private final TakeOverRead.Store takeOvers = new TakeOverRead.Store() {
@@ -96,7 +96,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             Replica replica,
             NodeSnapshots snapshots,
             OffsetStateMachine stateMachine,
-            Closing closing) {
+            ResourceStack closing) {
         this.settings = settings;
         this.table = table;
         this.leadership = leadership;
@@ -120,7 +120,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
      */
     public static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host)
             throws StoreStartException, IOException {
-        Closing closing = new Closing();
+        ResourceStack closing = new ResourceStack();
         try {
             return open(settings, host, closing);
         } catch (Throwable e) {
@@ -129,7 +129,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         }
     }
 
-    private static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host, Closing closing)
+    private static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host, ResourceStack closing)
             throws StoreStartException, IOException {
         Troubles troubles = host.troubles();
         DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
@@ -148,7 +148,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         OffsetTable table = OffsetTable.empty(identity.initialFormatLevel());
         DiskSpace diskSpace = closing.add(new DiskSpace(directory.log(), settings.logFreeBytesMin()));
         diskSpace.start();
-        EarlyFaults faults = new EarlyFaults(host.onFault());
+        DeferredFaults faults = new DeferredFaults(host.onFault());
         Replica replica = new Replica(
                 settings,
                 identity,
@@ -435,7 +435,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         return new StoreFigures(
                 replica.appliedIndex(),
                 stateMachine.changedPositions(),
-                replica.tableRoom().filled(),
+                replica.tableCapacity().filled(),
                 batcher.queuedPositions(),
                 batcher.queuedBytes(),
                 batcher.entriesUnderWay(),

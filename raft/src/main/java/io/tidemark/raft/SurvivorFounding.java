@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.founding.Founding;
 import io.tidemark.core.founding.FoundingPlan.Standing;
 import io.tidemark.raft.identity.RollCall.Present;
-import io.tidemark.raft.recovery.LoneFounding;
+import io.tidemark.raft.recovery.SingleNodeBootstrap;
 import io.tidemark.raft.recovery.StoppedNode;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.LastTable;
@@ -19,10 +19,10 @@ public final class SurvivorFounding {
 
     /** As {@link io.tidemark.core.founding.ClusterFounder#withRemains}. */
     public static Founding prepare(StoreSettings settings, boolean execute) throws IOException {
-        return LoneFounding.prepare(settings, execute, SurvivorFounding::prepare);
+        return SingleNodeBootstrap.prepare(settings, execute, SurvivorFounding::prepare);
     }
 
-    private static LoneFounding prepare(StoppedNode node) throws StoreStartException, IOException {
+    private static SingleNodeBootstrap prepare(StoppedNode node) throws StoreStartException, IOException {
         String cluster = node.founder()
                 .presentCluster()
                 .orElseThrow(() -> new IOException(node.directory().root()
@@ -37,7 +37,7 @@ public final class SurvivorFounding {
                 .filter(voter -> !voter.equals(node.address()))
                 .toList();
         boolean votes = others.size() < offsets.voters().size();
-        return new LoneFounding(
+        return new SingleNodeBootstrap(
                 "recover",
                 node,
                 offsets,

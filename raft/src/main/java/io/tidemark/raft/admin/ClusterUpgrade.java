@@ -43,23 +43,23 @@ final class ClusterUpgrade {
     }
 
     /** Raises the level if every voter and learner supports it. No membership change may be in progress. */
-    AdminAnswer upgrade() throws InterruptedException {
+    AdminResult upgrade() throws InterruptedException {
         if (formatLevel.getAsInt() == FormatLevel.NEWEST) {
-            return AdminAnswer.done("the cluster is already at format level " + FormatLevel.NEWEST);
+            return AdminResult.done("the cluster is already at format level " + FormatLevel.NEWEST);
         }
         List<String> obstacles = members.peers().stream()
                 .filter(peer -> !peer.equals(members.self()))
                 .flatMap(peer -> obstacle(peer).stream())
                 .toList();
         if (!obstacles.isEmpty()) {
-            return AdminAnswer.refused("every member must support format level " + FormatLevel.NEWEST + ", but "
+            return AdminResult.refused("every member must support format level " + FormatLevel.NEWEST + ", but "
                     + String.join(" and ", obstacles) + "; start each on the new release, or remove it");
         }
-        BlockingQueue<AdminAnswer> result = new ArrayBlockingQueue<>(1);
+        BlockingQueue<AdminResult> result = new ArrayBlockingQueue<>(1);
         propose.accept(TableChange.raiseFormatLevel(FormatLevel.NEWEST), new ChangeListener() {
             @Override
             public void changed(long revision, int positions) {
-                result.add(AdminAnswer.done(
+                result.add(AdminResult.done(
                         "the cluster is at format level " + FormatLevel.NEWEST + " since revision " + revision));
             }
 
@@ -68,11 +68,11 @@ final class ClusterUpgrade {
                 result.add(
                         switch (failure.kind()) {
                             case OUTCOME_UNKNOWN ->
-                                new AdminAnswer(
-                                        AdminAnswer.Ending.UNKNOWN,
+                                new AdminResult(
+                                        AdminResult.Ending.UNKNOWN,
                                         "the format level may or may not have been raised; repeat the request");
-                            case BUSY, UNAVAILABLE -> AdminAnswer.askAgain(failure.remark());
-                            default -> AdminAnswer.refused(failure.remark());
+                            case BUSY, UNAVAILABLE -> AdminResult.askAgain(failure.remark());
+                            default -> AdminResult.refused(failure.remark());
                         });
             }
         });

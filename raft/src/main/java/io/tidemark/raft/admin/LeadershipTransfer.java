@@ -53,27 +53,27 @@ final class LeadershipTransfer {
     }
 
     /** @param nodeId who is to lead, or "" for any voter that answers */
-    AdminAnswer transfer(String nodeId) throws InterruptedException {
+    AdminResult transfer(String nodeId) throws InterruptedException {
         Optional<PeerId> target = members.peer(nodeId);
         if (!nodeId.isEmpty() && target.isEmpty()) {
-            return AdminAnswer.refused(members.unknown(nodeId));
+            return AdminResult.refused(members.unknown(nodeId));
         }
         if (target.isPresent() && target.get().equals(members.self())) {
-            return AdminAnswer.done("node=" + nodeId + " leads already");
+            return AdminResult.done("node=" + nodeId + " leads already");
         }
         if (target.isPresent() && !members.inForce().contains(target.get())) {
-            return AdminAnswer.refused("node=" + nodeId + " is not a voter");
+            return AdminResult.refused("node=" + nodeId + " is not a voter");
         }
         Optional<PeerId> leader = handOverToAny(target.map(List::of).orElseGet(this::otherVoters), drained -> true);
         if (leader.isPresent()) {
             String leads = "node=" + members.name(leader.get()) + " leads now";
             return target.isEmpty() || target.equals(leader)
-                    ? AdminAnswer.done(leads)
-                    : AdminAnswer.askAgain(leads + ", it won the election that was meant for node=" + nodeId);
+                    ? AdminResult.done(leads)
+                    : AdminResult.askAgain(leads + ", it won the election that was meant for node=" + nodeId);
         }
         return leadership.view().isLeader()
-                ? AdminAnswer.refused("no other voter could take over in time; this node still leads")
-                : AdminAnswer.unknown("this node leads no longer, and no other one is known to");
+                ? AdminResult.refused("no other voter could take over in time; this node still leads")
+                : AdminResult.unknown("this node leads no longer, and no other one is known to");
     }
 
     /**

@@ -33,41 +33,41 @@ final class LearnerPromotion {
     }
 
     /** Makes a learner that has answered so a voter, if it has caught up. */
-    AdminAnswer makeVoter(String nodeId, PeerId peer, PeerStateReply state) throws InterruptedException {
+    AdminResult makeVoter(String nodeId, PeerId peer, PeerStateReply state) throws InterruptedException {
         LearnerProgress progress =
                 new LearnerProgress(state.appliedIndex(), members.configurationIndex(), group.committedIndex());
         if (!progress.isCaughtUp()) {
             // A learner that was started beside a single voter applies what it has in its log only when another entry
             // comes.
             group.moveLogOn();
-            return AdminAnswer.askAgain(
+            return AdminResult.askAgain(
                     "node=" + nodeId + " is a learner and catches up, " + progress.behind() + " entries behind");
         }
         // JRaft stops the replicator of a learner that turns voter in one change, so it is two.
         Status removed = group.removeLearner(peer);
         Status added = removed.isOk() ? group.addVoter(peer) : removed;
         if (added.isOk()) {
-            return AdminAnswer.askAgain("node=" + nodeId + " is a voter; whether it takes part is asked next");
+            return AdminResult.askAgain("node=" + nodeId + " is a voter; whether it takes part is asked next");
         }
         LOG.warn("node={} could not be made a voter: {}", nodeId, added);
         Status back = group.addLearner(peer);
         return back.isOk()
-                ? AdminAnswer.askAgain(
+                ? AdminResult.askAgain(
                         "node=" + nodeId + " could not be made a voter and is a learner again: " + added.getErrorMsg())
-                : AdminAnswer.unknown("making node=" + nodeId + " a voter: " + added.getErrorMsg());
+                : AdminResult.unknown("making node=" + nodeId + " a voter: " + added.getErrorMsg());
     }
 
     /** Moves leadership if this voter, which has answered so, would not stand for election otherwise. */
-    AdminAnswer enableToLead(String nodeId, PeerStateReply state) throws InterruptedException {
+    AdminResult enableToLead(String nodeId, PeerStateReply state) throws InterruptedException {
         if (!state.lacksElectionTimer()) {
-            return AdminAnswer.done("node=" + nodeId + " is a voter and takes part");
+            return AdminResult.done("node=" + nodeId + " is a voter and takes part");
         }
         // When the new term begins it has to know that it is no learner.
         boolean knows = state.appliedIndex() >= members.configurationIndex();
         // Nobody asked for this move, so it must not cost a commit its outcome: it waits for a moment without any.
         return knows && handOver.handOver(true).isPresent()
-                ? AdminAnswer.done("node=" + nodeId + " is a voter and takes part")
-                : AdminAnswer.askAgain(
+                ? AdminResult.done("node=" + nodeId + " is a voter and takes part")
+                : AdminResult.askAgain(
                         "node=" + nodeId + " is a voter, and stands for election once leadership has moved; ask again");
     }
 }

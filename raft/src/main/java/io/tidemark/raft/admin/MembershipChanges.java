@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
  */
 final class MembershipChanges {
 
-    static final AdminAnswer UNDER_WAY = AdminAnswer.askAgain(
+    static final AdminResult UNDER_WAY = AdminResult.askAgain(
             "a change of the members is under way; ask again, or restart the leader if it does not end");
 
     private final Members members;
@@ -69,7 +69,7 @@ final class MembershipChanges {
      * Adds a learner. Only one that answers at that address under that name: a configuration holds addresses, and a
      * mistyped one would be a member that nobody can start.
      */
-    AdminAnswer add(MemberAddress member) throws InterruptedException {
+    AdminResult add(MemberAddress member) throws InterruptedException {
         if (isUnderWay()) {
             return UNDER_WAY;
         }
@@ -78,23 +78,23 @@ final class MembershipChanges {
         Optional<PeerStateReply> state = askPeer.apply(peer); // its name is known from now on
         Optional<PeerId> namesake = members.inForce(nodeId);
         if (namesake.isPresent() && !namesake.get().equals(peer)) {
-            return AdminAnswer.refused("the name node=" + nodeId + " is taken by the member at "
+            return AdminResult.refused("the name node=" + nodeId + " is taken by the member at "
                     + namesake.get().getEndpoint());
         }
         if (members.isMember(peer)) {
             String name = members.name(peer);
             boolean nameless = name.equals(Members.address(peer));
             return name.equals(nodeId) || nameless
-                    ? AdminAnswer.done("node=" + nodeId + " is a " + role(peer) + " already")
-                    : AdminAnswer.refused("the address " + peer.getEndpoint() + " is taken by the member node=" + name);
+                    ? AdminResult.done("node=" + nodeId + " is a " + role(peer) + " already")
+                    : AdminResult.refused("the address " + peer.getEndpoint() + " is taken by the member node=" + name);
         }
         if (state.isEmpty()) {
-            return AdminAnswer.askAgain("no node of this cluster answers at " + peer.getEndpoint() + "; start node="
+            return AdminResult.askAgain("no node of this cluster answers at " + peer.getEndpoint() + "; start node="
                     + nodeId + " there with an empty directory, it waits to be added");
         }
         String ownName = state.get().nodeId() + "=" + state.get().raftAddress();
         if (!ownName.equals(nodeId + "=" + peer.getEndpoint())) {
-            return AdminAnswer.refused(
+            return AdminResult.refused(
                     "the node at " + peer.getEndpoint() + " is " + ownName + " by its own settings; add it as that");
         }
         if (isTooOld(state.get())) {
@@ -102,19 +102,19 @@ final class MembershipChanges {
         }
         Status added = group.addLearner(peer);
         return added.isOk()
-                ? AdminAnswer.done("node=" + nodeId + " is a learner now and catches up; promote it to make it a voter")
-                : AdminAnswer.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
+                ? AdminResult.done("node=" + nodeId + " is a learner now and catches up; promote it to make it a voter")
+                : AdminResult.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
     }
 
     /** Makes a learner a voter, once it has caught up. */
-    AdminAnswer promote(String nodeId) throws InterruptedException {
+    AdminResult promote(String nodeId) throws InterruptedException {
         return step(nodeId, (name, peer) -> advance(name, peer, this::awaitAnswer));
     }
 
     /** Brings a node that answers one step on: to learner, to voter, to a voter that can also lead. */
-    private AdminAnswer advance(String nodeId, PeerId peer, Step ifSilent) throws InterruptedException {
+    private AdminResult advance(String nodeId, PeerId peer, Step ifSilent) throws InterruptedException {
         if (peer.equals(members.self())) {
-            return AdminAnswer.done("node=" + nodeId + " leads, so it is a voter and takes part");
+            return AdminResult.done("node=" + nodeId + " leads, so it is a voter and takes part");
         }
         Optional<PeerStateReply> state = askPeer.apply(peer);
         if (state.isEmpty()) {
@@ -138,21 +138,21 @@ final class MembershipChanges {
         return state.formatLevelMax() < formatLevel.getAsInt();
     }
 
-    private AdminAnswer tooOld(String nodeId, PeerStateReply state) {
-        return AdminAnswer.refused("node=" + nodeId + " supports format levels up to " + state.formatLevelMax()
+    private AdminResult tooOld(String nodeId, PeerStateReply state) {
+        return AdminResult.refused("node=" + nodeId + " supports format levels up to " + state.formatLevelMax()
                 + ", but the cluster is at level " + formatLevel.getAsInt()
                 + "; install the release that the other nodes run");
     }
 
-    private AdminAnswer awaitAnswer(String nodeId, PeerId peer) {
+    private AdminResult awaitAnswer(String nodeId, PeerId peer) {
         return members.isMember(peer)
-                ? AdminAnswer.askAgain("node=" + nodeId + " is a " + role(peer) + " and does not answer at "
+                ? AdminResult.askAgain("node=" + nodeId + " is a " + role(peer) + " and does not answer at "
                         + peer.getEndpoint() + "; start it if it is not running")
                 : noMember(nodeId, peer);
     }
 
-    private static AdminAnswer noMember(String nodeId, PeerId peer) {
-        return AdminAnswer.refused("node=" + nodeId
+    private static AdminResult noMember(String nodeId, PeerId peer) {
+        return AdminResult.refused("node=" + nodeId
                 + " is not a member: it was removed, or a leader change interrupted its promotion or replacement."
                 + " To admit it, start it and add it first: tidemark member add " + nodeId + "=" + peer.getEndpoint()
                 + " --execute");
@@ -163,91 +163,91 @@ final class MembershipChanges {
     }
 
     /** Takes a voter or a learner out. */
-    AdminAnswer remove(String nodeId) throws InterruptedException {
+    AdminResult remove(String nodeId) throws InterruptedException {
         return step(nodeId, this::remove);
     }
 
-    private AdminAnswer remove(String nodeId, PeerId peer) throws InterruptedException {
+    private AdminResult remove(String nodeId, PeerId peer) throws InterruptedException {
         inTransit.remove(peer);
         if (!members.isMember(peer)) {
-            return AdminAnswer.done("node=" + nodeId + " is no member");
+            return AdminResult.done("node=" + nodeId + " is no member");
         }
         if (members.inForce().getLearners().contains(peer)) {
             return gone(nodeId, group.removeLearner(peer));
         }
         Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
-            return AdminAnswer.refused(quorumLost.get());
+            return AdminResult.refused(quorumLost.get());
         }
         if (peer.equals(members.self())) {
             return handOver.handOver(false)
-                    .map(leader -> AdminAnswer.askAgain("node=" + nodeId + " led, and handed over to node="
+                    .map(leader -> AdminResult.askAgain("node=" + nodeId + " led, and handed over to node="
                             + members.name(leader) + "; it is removed next"))
-                    .orElseGet(() -> AdminAnswer.refused(
+                    .orElseGet(() -> AdminResult.refused(
                             "node=" + nodeId + " leads, and no other voter could take over in time; try again"));
         }
         return gone(nodeId, group.removeVoter(peer));
     }
 
-    private AdminAnswer gone(String nodeId, Status outcome) {
+    private AdminResult gone(String nodeId, Status outcome) {
         if (!outcome.isOk()) {
-            return AdminAnswer.unknown("removing node=" + nodeId + ": " + outcome.getErrorMsg());
+            return AdminResult.unknown("removing node=" + nodeId + ": " + outcome.getErrorMsg());
         }
-        return AdminAnswer.done("node=" + nodeId + " is no member any more; stop it. "
+        return AdminResult.done("node=" + nodeId + " is no member any more; stop it. "
                 + members.inForce().size() + " voters remain");
     }
 
     /** Brings back a voter that lost its disk: voter, (gone), learner, (gone), voter. */
-    AdminAnswer replace(String nodeId) throws InterruptedException {
+    AdminResult replace(String nodeId) throws InterruptedException {
         return step(nodeId, (name, peer) -> advance(name, peer, this::replaceSilent));
     }
 
-    private AdminAnswer replaceSilent(String nodeId, PeerId peer) throws InterruptedException {
+    private AdminResult replaceSilent(String nodeId, PeerId peer) throws InterruptedException {
         if (members.inForce().contains(peer)) {
             return takeOut(nodeId, peer);
         }
         return members.isMember(peer) ? awaitAnswer(nodeId, peer) : putBack(nodeId, peer);
     }
 
-    private AdminAnswer takeOut(String nodeId, PeerId peer) throws InterruptedException {
+    private AdminResult takeOut(String nodeId, PeerId peer) throws InterruptedException {
         if (group.answeringVoters().contains(peer)) {
             // One question that got no answer in time is no reason to take a voter out that answers heartbeats.
-            return AdminAnswer.askAgain(
+            return AdminResult.askAgain(
                     "node=" + nodeId + " is a voter and was heard just now; if it is gone, ask again");
         }
         Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
-            return AdminAnswer.refused(quorumLost.get());
+            return AdminResult.refused(quorumLost.get());
         }
         inTransit.put(peer, term.getAsLong());
         Status removed = group.removeVoter(peer);
         return removed.isOk()
                 ? putBack(nodeId, peer)
-                : AdminAnswer.unknown("taking node=" + nodeId + " out of the voters: " + removed.getErrorMsg());
+                : AdminResult.unknown("taking node=" + nodeId + " out of the voters: " + removed.getErrorMsg());
     }
 
-    private AdminAnswer putBack(String nodeId, PeerId peer) throws InterruptedException {
+    private AdminResult putBack(String nodeId, PeerId peer) throws InterruptedException {
         if (!Objects.equals(inTransit.get(peer), term.getAsLong())) {
             return noMember(nodeId, peer);
         }
         Status added = group.addLearner(peer);
         return added.isOk()
-                ? AdminAnswer.askAgain("node=" + nodeId + " is a learner now; start it if it is not running")
-                : AdminAnswer.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
+                ? AdminResult.askAgain("node=" + nodeId + " is a learner now; start it if it is not running")
+                : AdminResult.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
     }
 
     /** A step with a node that exists. */
     @FunctionalInterface
     private interface Step {
-        AdminAnswer take(String nodeId, PeerId peer) throws InterruptedException;
+        AdminResult take(String nodeId, PeerId peer) throws InterruptedException;
     }
 
     /** Takes a step with the node of this name, unless nobody knows it or a change is under way. */
-    private AdminAnswer step(String nodeId, Step step) throws InterruptedException {
+    private AdminResult step(String nodeId, Step step) throws InterruptedException {
         Optional<PeerId> known = members.peer(nodeId);
         if (known.isEmpty()) {
             // Also one that a leader which died left outside, before this node had heard its name.
-            return AdminAnswer.refused(members.unknown(nodeId) + "; if it is to be a member, add it first");
+            return AdminResult.refused(members.unknown(nodeId) + "; if it is to be a member, add it first");
         }
         if (isUnderWay()) {
             return UNDER_WAY;

@@ -138,7 +138,7 @@ public final class NodeAdministration implements AutoCloseable {
         }
     }
 
-    private AdminAnswer carryOut(AdminRequest request) throws InterruptedException {
+    private AdminResult carryOut(AdminRequest request) throws InterruptedException {
         if (request instanceof AddMember add) {
             return membership.add(add.member());
         } else if (request instanceof PromoteMember promote) {

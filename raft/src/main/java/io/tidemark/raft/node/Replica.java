@@ -41,7 +41,7 @@ import io.tidemark.raft.write.CommitBatchBuilder;
 import io.tidemark.raft.write.OffsetCommitBatcher;
 import io.tidemark.raft.write.OffsetCommitBatcher.BatchLimits;
 import io.tidemark.raft.write.OwnLogRoute;
-import io.tidemark.raft.write.TableRoom;
+import io.tidemark.raft.write.TableCapacity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -81,7 +81,7 @@ public final class Replica implements AutoCloseable {
     private final PeerConnections connections;
     private final Troubles troubles;
     private final DiskSpace diskSpace;
-    private final TableRoom tableRoom;
+    private final TableCapacity tableCapacity;
     private final StoreFailure noSpace;
     private final ExecutorService failedProposals;
     private final ExecutorService forwardedCommits;
@@ -112,7 +112,7 @@ public final class Replica implements AutoCloseable {
         this.leadership = leadership;
         this.troubles = host.troubles();
         this.diskSpace = diskSpace;
-        this.tableRoom = new TableRoom(table, settings.positionsMax(), TableRoom.heapBytesMax());
+        this.tableCapacity = new TableCapacity(table, settings.positionsMax(), TableCapacity.heapBytesMax());
         this.noSpace = noSpace(settings);
         this.node = RaftServiceFactory.createRaftNode(groupId, members.self());
         this.failedProposals = RaftRpc.pool("tidemark-failed-proposals", 1);
@@ -134,7 +134,7 @@ public final class Replica implements AutoCloseable {
                         Duration.ofMillis(settings.electionTimeoutMillis())),
                 new CommitBatchBuilder(
                         settings.batchCommitsMax(),
-                        tableRoom,
+                        tableCapacity,
                         table,
                         System::currentTimeMillis,
                         diskSpace::logDiskLow,
@@ -294,8 +294,8 @@ public final class Replica implements AutoCloseable {
         return administration;
     }
 
-    public TableRoom tableRoom() {
-        return tableRoom;
+    public TableCapacity tableCapacity() {
+        return tableCapacity;
     }
 
     public PeerDirectory peers() {

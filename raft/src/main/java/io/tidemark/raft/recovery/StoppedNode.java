@@ -12,7 +12,7 @@ import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.DirectoryLock;
-import io.tidemark.raft.thread.Closing;
+import io.tidemark.raft.thread.ResourceStack;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -25,7 +25,7 @@ public final class StoppedNode implements AutoCloseable {
     private final StoreSettings settings;
     private final IdentitySettings identity;
     private final DataDirectory directory;
-    private final Closing closing = new Closing();
+    private final ResourceStack closing = new ResourceStack();
     private final boolean finishedFounding;
 
     /**

@@ -23,10 +23,10 @@ final class BatcherState {
     /** Of how many positions at most a thread that brings them makes an entry itself: it may have clients to serve. */
     private static final int QUICK_POSITIONS_MAX = 64;
 
-    private final CommitQueue queue;
+    private final WriteQueue queue;
     private final ProposalWindow window;
     private final CommitBatchBuilder builder;
-    private final Duration orphanPatience;
+    private final Duration orphanTimeout;
     private final LongSupplier nanoTime;
 
     private final ReentrantLock lock = new ReentrantLock();
@@ -86,17 +86,17 @@ final class BatcherState {
             boolean last) {}
 
     BatcherState(
-            CommitQueue queue,
+            WriteQueue queue,
             ProposalWindow window,
             CommitBatchBuilder builder,
             Leadership.View leadership,
-            Duration orphanPatience,
+            Duration orphanTimeout,
             LongSupplier nanoTime) {
         this.queue = queue;
         this.window = window;
         this.builder = builder;
         this.leadership = leadership;
-        this.orphanPatience = orphanPatience;
+        this.orphanTimeout = orphanTimeout;
         this.nanoTime = nanoTime;
     }
 
@@ -213,7 +213,7 @@ final class BatcherState {
         changed.signalAll();
     }
 
-    /** Whether there is something to do; after {@link CommitQueue#collect}. */
+    /** Whether there is something to do; after {@link WriteQueue#collect}. */
     private boolean isWorkDue(long now) {
         return closed
                 || leadershipMoved
@@ -331,7 +331,7 @@ final class BatcherState {
                     // What went to the old leader can only be appended in the old term, before anything of the next
                     // leader's; so it is safe, and quicker than its timeout, to give it up early. But a leader that
                     // handed over is alive and sends back what it did not propose: nobody has to hear of the move.
-                    window.orphan(orphanPatience.toNanos());
+                    window.orphan(orphanTimeout.toNanos());
                 }
                 // What is under way on one route must be settled before anything takes another.
                 window.drain();

@@ -45,7 +45,7 @@ public final class CommitBatchBuilder {
                     + " consumer, so that it reads its offset");
 
     private final int positionsPerEntry;
-    private final TableRoom room;
+    private final TableCapacity room;
     private final OffsetTable table;
     private final LongSupplier clockMillis;
     private final BooleanSupplier logDiskLow;
@@ -94,7 +94,7 @@ public final class CommitBatchBuilder {
      */
     public CommitBatchBuilder(
             int positionsPerEntry,
-            TableRoom room,
+            TableCapacity room,
             OffsetTable table,
             LongSupplier clockMillis,
             BooleanSupplier logDiskLow,
@@ -129,7 +129,7 @@ public final class CommitBatchBuilder {
      * @param writesMax of how many commits at most
      */
     @Nullable
-    Batch take(CommitQueue queue, Leadership.View view, int writesMax) {
+    Batch take(WriteQueue queue, Leadership.View view, int writesMax) {
         if (queue.head() instanceof PendingChange change) {
             queue.take();
             return change(change, view);

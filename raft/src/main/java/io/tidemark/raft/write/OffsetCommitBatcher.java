@@ -49,7 +49,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     private final StoreObserver observer;
     private final Executor afterBurst;
     private final Consumer<Throwable> onFault;
-    private final CommitQueue queue;
+    private final WriteQueue queue;
     private final BatcherState state;
     private final Thread thread;
 
@@ -66,10 +66,10 @@ public final class OffsetCommitBatcher implements AutoCloseable {
      * @param queuedPositionsMax beyond how many waiting positions a commit is refused as busy
      * @param queuedBytesMax the same in bytes of entry
      * @param park how long a commit waits for a leader before it is refused
-     * @param orphanPatience for how long a leader that leads no longer may have been silent and still be waited for
+     * @param orphanTimeout for how long a leader that leads no longer may have been silent and still be waited for
      */
     public record BatchLimits(
-            int windowEntries, long queuedPositionsMax, long queuedBytesMax, Duration park, Duration orphanPatience) {}
+            int windowEntries, long queuedPositionsMax, long queuedBytesMax, Duration park, Duration orphanTimeout) {}
 
     /** @param afterBurst when to look at what the calling thread brings, see {@code StoreHost} */
     public OffsetCommitBatcher(
@@ -90,13 +90,13 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         this.observer = observer;
         this.afterBurst = afterBurst;
         this.onFault = onFault;
-        this.queue = new CommitQueue(limits.queuedPositionsMax(), limits.queuedBytesMax());
+        this.queue = new WriteQueue(limits.queuedPositionsMax(), limits.queuedBytesMax());
         this.state = new BatcherState(
                 queue,
                 new ProposalWindow(limits.windowEntries()),
                 builder,
                 leadership.view(),
-                limits.orphanPatience(),
+                limits.orphanTimeout(),
                 nanoTime);
         this.thread = new Thread(this::run, "tidemark-batcher");
         leadership.watch(state::leadershipChanged);

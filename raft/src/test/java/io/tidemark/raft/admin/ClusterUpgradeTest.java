@@ -10,7 +10,7 @@ import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
-import io.tidemark.raft.admin.AdminAnswer.Ending;
+import io.tidemark.raft.admin.AdminResult.Ending;
 import io.tidemark.raft.write.FormatGate;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ class ClusterUpgradeTest {
     private BiConsumer<TableChange, ChangeListener> log =
             (change, listener) -> listener.changed(7, table.apply(7, 1, 0, change.command()::applyTo));
 
-    private AdminAnswer upgrade() throws InterruptedException {
+    private AdminResult upgrade() throws InterruptedException {
         return new ClusterUpgrade(
                         group.members, group::ask, () -> table.summary().formatLevel(), log)
                 .upgrade();
@@ -35,8 +35,8 @@ class ClusterUpgradeTest {
 
     @Test
     void levelIsRaisedOnceWhenEveryMemberSupportsIt() throws InterruptedException {
-        assertThat(upgrade()).isEqualTo(AdminAnswer.done("the cluster is at format level 2 since revision 7"));
-        assertThat(upgrade()).isEqualTo(AdminAnswer.done("the cluster is already at format level 2"));
+        assertThat(upgrade()).isEqualTo(AdminResult.done("the cluster is at format level 2 since revision 7"));
+        assertThat(upgrade()).isEqualTo(AdminResult.done("the cluster is already at format level 2"));
         assertThat(table.summary().commands()).isOne();
     }
 
@@ -46,7 +46,7 @@ class ClusterUpgradeTest {
         group.addLearner(FakeGroup.peer(4));
         group.isDown(3);
 
-        AdminAnswer answer = upgrade();
+        AdminResult answer = upgrade();
 
         assertThat(answer.ending()).isEqualTo(Ending.REFUSED);
         assertThat(answer.remark()).contains("node=n3 does not respond", "node=n4 supports only level 1");

@@ -6,7 +6,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus;
-import io.tidemark.raft.admin.AdminAnswer.Ending;
+import io.tidemark.raft.admin.AdminResult.Ending;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -42,17 +42,17 @@ class MembershipChangesTest {
         return new MemberAddress(name, "127.0.0.1", number);
     }
 
-    private static void requireRefused(AdminAnswer answer, String... remarks) {
+    private static void requireRefused(AdminResult answer, String... remarks) {
         assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.REFUSED);
         assertThat(answer.remark()).contains(remarks);
     }
 
-    private static void requireDone(AdminAnswer answer, String... remarks) {
+    private static void requireDone(AdminResult answer, String... remarks) {
         assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.DONE);
         assertThat(answer.remark()).contains(remarks);
     }
 
-    private static void requireAskAgain(AdminAnswer answer, String... remarks) {
+    private static void requireAskAgain(AdminResult answer, String... remarks) {
         assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.ASK_AGAIN);
         assertThat(answer.remark()).contains(remarks);
     }

@@ -22,7 +22,7 @@ import io.tidemark.raft.write.OffsetCommitBatcher.BatchLimits;
 import io.tidemark.raft.write.ProposalRoute;
 import io.tidemark.raft.write.ProposedBatch;
 import io.tidemark.raft.write.RecordingCommit;
-import io.tidemark.raft.write.TableRoom;
+import io.tidemark.raft.write.TableCapacity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,7 +65,7 @@ class ForwardedStreamTest {
                 new BatchLimits(4, COMMITS * 2L, 1 << 26, Duration.ofSeconds(30), Duration.ofMillis(100)),
                 new CommitBatchBuilder(
                         16,
-                        new TableRoom(table, 1000, Long.MAX_VALUE),
+                        new TableCapacity(table, 1000, Long.MAX_VALUE),
                         table,
                         () -> 0,
                         () -> false,

@@ -49,7 +49,7 @@ abstract class BatcherFixture {
                         windowEntries, queuedPositionsMax, 1 << 20, Duration.ofMillis(2500), Duration.ofMillis(300)),
                 new CommitBatchBuilder(
                         100,
-                        new TableRoom(table, positionsMax, heapBytesMax),
+                        new TableCapacity(table, positionsMax, heapBytesMax),
                         table,
                         () -> TIME_MILLIS,
                         () -> false,

@@ -50,7 +50,7 @@ class BatcherTurnsTest {
                 new BatchLimits(windowEntries, 100_000, 1 << 24, Duration.ofMinutes(1), Duration.ofMinutes(1)),
                 new CommitBatchBuilder(
                         100,
-                        new TableRoom(table, 1_000, Long.MAX_VALUE),
+                        new TableCapacity(table, 1_000, Long.MAX_VALUE),
                         table,
                         () -> 0,
                         () -> false,

@@ -14,7 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 
 /** A cluster that a stopped node is about to found, alone, with offsets that are there already. */
-public final class LoneFounding implements Founding {
+public final class SingleNodeBootstrap implements Founding {
 
     private final StoppedNode node;
     private final LastTable offsets;
@@ -29,7 +29,7 @@ public final class LoneFounding implements Founding {
      * @param otherVoters the other voters that it had
      * @param objection why it cannot be done as things stand and what to do, or ""
      */
-    public LoneFounding(
+    public SingleNodeBootstrap(
             String command,
             StoppedNode node,
             LastTable offsets,
@@ -59,7 +59,7 @@ public final class LoneFounding implements Founding {
     /** Looks at what there is. */
     @FunctionalInterface
     public interface Preparation {
-        LoneFounding prepare(StoppedNode node) throws StoreStartException, IOException;
+        SingleNodeBootstrap prepare(StoppedNode node) throws StoreStartException, IOException;
     }
 
     /** Prepares one for a node, whose directory is locked until it is closed; errors say what to do. */

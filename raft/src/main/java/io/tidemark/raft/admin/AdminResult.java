@@ -9,7 +9,7 @@ import io.tidemark.raft.StoreFailure;
  *
  * @param remark for people: what was done, or why not and what to do
  */
-record AdminAnswer(Ending ending, String remark) {
+record AdminResult(Ending ending, String remark) {
 
     /** What is said of the request as a whole. */
     enum Ending {
@@ -23,20 +23,20 @@ record AdminAnswer(Ending ending, String remark) {
         UNKNOWN
     }
 
-    static AdminAnswer done(String remark) {
-        return new AdminAnswer(Ending.DONE, remark);
+    static AdminResult done(String remark) {
+        return new AdminResult(Ending.DONE, remark);
     }
 
-    static AdminAnswer askAgain(String remark) {
-        return new AdminAnswer(Ending.ASK_AGAIN, remark);
+    static AdminResult askAgain(String remark) {
+        return new AdminResult(Ending.ASK_AGAIN, remark);
     }
 
-    static AdminAnswer refused(String remark) {
-        return new AdminAnswer(Ending.REFUSED, remark);
+    static AdminResult refused(String remark) {
+        return new AdminResult(Ending.REFUSED, remark);
     }
 
-    static AdminAnswer unknown(String remark) {
-        return new AdminAnswer(Ending.UNKNOWN, remark + "; look at the members and ask again");
+    static AdminResult unknown(String remark) {
+        return new AdminResult(Ending.UNKNOWN, remark + "; look at the members and ask again");
     }
 
     void tell(AdminListener listener) {

@@ -8,7 +8,7 @@ import io.tidemark.raft.StoreFailure;
  * How many positions the table may still take: by their number, and by the memory that they need. Every node applies the
  * same entries, so a table that is too large for one ends all of them, at the same place after each start.
  */
-public final class TableRoom {
+public final class TableCapacity {
 
     /** What a node needs beside its table. */
     private static final long OTHER_HEAP_BYTES = 256L << 20;
@@ -21,7 +21,7 @@ public final class TableRoom {
     private final long heapBytesMax;
 
     /** @param heapBytesMax what the table may take of the heap */
-    public TableRoom(OffsetTable table, long positionsMax, long heapBytesMax) {
+    public TableCapacity(OffsetTable table, long positionsMax, long heapBytesMax) {
         this.table = table;
         this.positionsMax = positionsMax;
         this.heapBytesMax = heapBytesMax;

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
  * Holds faults back until the store is open: while it opens, the exception of {@link ReplicatedOffsetStore#open} tells
  * what is wrong, and better than a fault can. Any thread.
  */
-final class EarlyFaults implements Consumer<StoreFault> {
+final class DeferredFaults implements Consumer<StoreFault> {
 
     private final Consumer<StoreFault> onFault;
     private @Nullable StoreFault early;
     private boolean open;
 
-    EarlyFaults(Consumer<StoreFault> onFault) {
+    DeferredFaults(Consumer<StoreFault> onFault) {
         this.onFault = onFault;
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * The commits and changes that wait to be proposed, within bounds. Many threads offer; who has the batcher's turn alone takes. The
  * bound is checked before anything else is done with a commit, so an overloaded node refuses at once and keeps its memory.
  */
-final class CommitQueue {
+final class WriteQueue {
 
     private final long positionsMax;
     private final long bytesMax;
@@ -23,7 +23,7 @@ final class CommitQueue {
     /** What the batcher has taken over from {@link #incoming}; of who has the turn, or of the lock's holder while nobody has it. */
     private final ArrayDeque<PendingWrite> backlog = new ArrayDeque<>();
 
-    CommitQueue(long positionsMax, long bytesMax) {
+    WriteQueue(long positionsMax, long bytesMax) {
         this.positionsMax = positionsMax;
         this.bytesMax = bytesMax;
     }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.core.offset.OffsetTable;
 import org.junit.jupiter.api.Test;
 
-class TableRoomTest {
+class TableCapacityTest {
 
     private final OffsetTable table = new OffsetTable();
 
@@ -18,19 +18,19 @@ class TableRoomTest {
         });
         long bytes = table.heapBytes();
 
-        assertThat(new TableRoom(table, 10, Long.MAX_VALUE).filled()).isEqualTo(0.5);
-        assertThat(new TableRoom(table, 5, Long.MAX_VALUE).filled()).isEqualTo(1);
-        TableRoom little = new TableRoom(table, 10, 8 * bytes / 7);
+        assertThat(new TableCapacity(table, 10, Long.MAX_VALUE).filled()).isEqualTo(0.5);
+        assertThat(new TableCapacity(table, 5, Long.MAX_VALUE).filled()).isEqualTo(1);
+        TableCapacity little = new TableCapacity(table, 10, 8 * bytes / 7);
         assertThat(little.filled()).isGreaterThanOrEqualTo(1);
         assertThat(little.forCommits()).isZero();
-        assertThat(new TableRoom(table, 10, 2 * bytes).filled()).isBetween(0.5, 0.6);
+        assertThat(new TableCapacity(table, 10, 2 * bytes).filled()).isBetween(0.5, 0.6);
     }
 
     @Test
     void itIsNearlyFullAsLongAsCommitsMayFillItsMemory() {
-        assertThat(new TableRoom(table, 100, 1 << 20).isNearlyFull(50)).isFalse();
-        assertThat(new TableRoom(table, 100, 1 << 10).isNearlyFull(50)).isTrue();
-        assertThat(new TableRoom(table, 100, 0).isNearlyFull(50))
+        assertThat(new TableCapacity(table, 100, 1 << 20).isNearlyFull(50)).isFalse();
+        assertThat(new TableCapacity(table, 100, 1 << 10).isNearlyFull(50)).isTrue();
+        assertThat(new TableCapacity(table, 100, 0).isNearlyFull(50))
                 .as("when they create none, nothing has to be counted")
                 .isFalse();
     }
