@@ -1,8 +1,5 @@
 package io.tidemark.raft;
 
-import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommitOffsets;
@@ -10,34 +7,14 @@ import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.tls.PemException;
-import io.tidemark.raft.StoreSettings.MemberAddress;
-import io.tidemark.raft.admin.LogStallWatch;
-import io.tidemark.raft.apply.OffsetStateMachine;
-import io.tidemark.raft.cluster.AdmittedNodes;
 import io.tidemark.raft.cluster.Leadership;
-import io.tidemark.raft.cluster.Members;
-import io.tidemark.raft.cluster.MembershipWatch;
-import io.tidemark.raft.identity.EstablishedIdentity;
 import io.tidemark.raft.identity.FoundingFile;
 import io.tidemark.raft.identity.FoundingRecord;
-import io.tidemark.raft.identity.IdentitySettings;
-import io.tidemark.raft.identity.NodeIdentity;
-import io.tidemark.raft.node.RaftOptionsFactory;
-import io.tidemark.raft.node.Replica;
 import io.tidemark.raft.read.PendingRead;
+import io.tidemark.raft.read.ReadIndexGate;
 import io.tidemark.raft.read.TakeOverRead;
-import io.tidemark.raft.rpc.PeerTls;
-import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.snapshot.NodeSnapshots;
-import io.tidemark.raft.start.DamagedStorageException;
-import io.tidemark.raft.start.StartFault;
 import io.tidemark.raft.start.StoreStartException;
-import io.tidemark.raft.start.Troubles;
-import io.tidemark.raft.storage.DataDirectory;
-import io.tidemark.raft.storage.DirectoryLock;
-import io.tidemark.raft.storage.DiskSpace;
-import io.tidemark.raft.storage.SnapshotTables;
 import io.tidemark.raft.thread.ResourceStack;
 import io.tidemark.raft.write.FormatGate;
 import io.tidemark.raft.write.OffsetCommitBatcher;
@@ -47,11 +24,10 @@ import io.tidemark.raft.write.WriteOrigin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The replicated table of offsets: the raft module's one door. Each commit becomes part of a Raft log entry; reads go
@@ -59,19 +35,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedOffsetStore.class);
+
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
+
     /** What a position adds to an entry besides its row key: lengths, counts, queue id and offset as varints. */
     private static final int POSITION_OVERHEAD_BYTES = 32;
 
-    private final StoreSettings settings;
+    private final StoreAssembly parts;
     private final OffsetTable table;
-    private final Leadership leadership;
-    private final Members members;
-    private final EstablishedIdentity identity;
-    private final DiskSpace diskSpace;
-    private final Replica replica;
+    private final OffsetCommitBatcher batcher;
+    private final ReadIndexGate reads;
     private final NodeSnapshots snapshots;
-    private final OffsetStateMachine stateMachine;
-    private final ResourceStack closing;
     private final FormatGate formatGate;
 
     private final TakeOverRead.Store takeOvers = new TakeOverRead.Store() {
@@ -82,31 +57,16 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
         @Override
         public void readAgain(PendingRead read) {
-            replica.reads().submitAgain(read);
+            reads.submitAgain(read);
         }
     };
 
-    private ReplicatedOffsetStore(
-            StoreSettings settings,
-            OffsetTable table,
-            Leadership leadership,
-            Members members,
-            EstablishedIdentity identity,
-            DiskSpace diskSpace,
-            Replica replica,
-            NodeSnapshots snapshots,
-            OffsetStateMachine stateMachine,
-            ResourceStack closing) {
-        this.settings = settings;
-        this.table = table;
-        this.leadership = leadership;
-        this.members = members;
-        this.identity = identity;
-        this.diskSpace = diskSpace;
-        this.replica = replica;
-        this.snapshots = snapshots;
-        this.stateMachine = stateMachine;
-        this.closing = closing;
+    private ReplicatedOffsetStore(StoreAssembly parts) {
+        this.parts = parts;
+        this.table = parts.table;
+        this.batcher = parts.batcher;
+        this.reads = parts.reads;
+        this.snapshots = parts.snapshots;
         this.formatGate = new FormatGate(table);
     }
 
@@ -120,96 +80,15 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
      */
     public static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host)
             throws StoreStartException, IOException {
-        ResourceStack closing = new ResourceStack();
+        ResourceStack resources = new ResourceStack();
         try {
-            return open(settings, host, closing);
+            StoreAssembly parts = new StoreAssembly(settings, host, resources);
+            parts.start();
+            return new ReplicatedOffsetStore(parts);
         } catch (Throwable e) {
-            closing.close();
+            resources.close();
             throw e;
         }
-    }
-
-    private static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host, ResourceStack closing)
-            throws StoreStartException, IOException {
-        Troubles troubles = host.troubles();
-        DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
-        closing.add(DirectoryLock.acquire(directory));
-        Members members = new Members(settings);
-        PeerTls tls = peerTls(settings, troubles);
-        RaftRpc rpc = closing.add(new RaftRpc(members.self().getEndpoint(), tls));
-        SnapshotTables snapshotTables = new SnapshotTables();
-        NodeIdentity nodeIdentity =
-                closing.add(new NodeIdentity(identitySettings(settings), directory, snapshotTables, rpc, troubles));
-        Leadership leadership = new Leadership();
-        rpc.admit(new AdmittedNodes(members, leadership, nodeIdentity::membersTold, System::nanoTime));
-        rpc.start();
-        EstablishedIdentity identity = nodeIdentity.establish();
-
-        OffsetTable table = OffsetTable.empty(identity.initialFormatLevel());
-        DiskSpace diskSpace = closing.add(new DiskSpace(directory.log(), settings.logFreeBytesMin()));
-        diskSpace.start();
-        DeferredFaults faults = new DeferredFaults(host.onFault());
-        Replica replica = new Replica(
-                settings,
-                identity,
-                rpc,
-                table,
-                leadership,
-                members,
-                diskSpace,
-                new StoreHost(troubles, host.observer(), faults, host.afterBurst()));
-        StartFault startFault = new StartFault();
-        NodeSnapshots snapshots = closing.add(new NodeSnapshots(
-                settings,
-                identity,
-                directory,
-                snapshotTables,
-                table,
-                replica.node(),
-                troubles,
-                host.observer(),
-                startFault,
-                damage -> faults.accept(new StoreFault(
-                        damage.getMessage() + "; the next start looks through the log and says what to do",
-                        true,
-                        damage))));
-        NodeOptions options = RaftOptionsFactory.nodeOptions(settings, tls);
-        members.follow(snapshots.serviceFactory().configurations()::latest);
-        options.setServiceFactory(snapshots.serviceFactory());
-        options.setLogUri(directory.log().toString());
-        options.setRaftMetaUri(directory.meta().toString());
-        options.setSnapshotUri(directory.snapshots().toString());
-        options.setInitialConf(configuration(identity.initialVoters()));
-        OffsetStateMachine stateMachine = new OffsetStateMachine(table, leadership, snapshots, faults);
-        options.setFsm(stateMachine);
-        closing.add(replica);
-        if (!replica.start(options)) {
-            throw startFault
-                    .reason()
-                    .orElseGet(() -> new DamagedStorageException(
-                            directory.raft(),
-                            "JRaft could not start on it, its log says why",
-                            "Restore the files, or run: tidemark member replace " + settings.nodeId() + " --execute"));
-        }
-        snapshotTables.forget();
-        nodeIdentity.answerWith(replica::confirmedMembership, members::addresses);
-        closing.add(new MembershipWatch(
-                        members,
-                        leadership,
-                        replica.peers()::ask,
-                        () -> nodeIdentity.standing(identity, members.addresses()),
-                        troubles))
-                .start();
-        closing.add(new LogStallWatch(
-                        snapshots.serviceFactory()::logWriteUnderWay,
-                        replica.administration()::handOverForStall,
-                        troubles,
-                        directory.log()))
-                .start(Duration.ofMillis(settings.electionTimeoutMillis()));
-        snapshots.start();
-        faults.pass();
-        return new ReplicatedOffsetStore(
-                settings, table, leadership, members, identity, diskSpace, replica, snapshots, stateMachine, closing);
     }
 
     /**
@@ -217,30 +96,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
      * when the listener has returned.
      */
     public void tellFounding(Consumer<FoundingRecord> listener) {
-        DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
-        new FoundingFile(directory).tell(listener);
-    }
-
-    public static @Nullable PeerTls peerTls(StoreSettings settings, Troubles troubles) throws IOException {
-        try {
-            return settings.tls().isPresent() ? PeerTls.load(settings.tls().get(), troubles) : null;
-        } catch (PemException e) {
-            throw new IOException("cannot speak TLS with other nodes: " + e.getMessage(), e);
-        }
-    }
-
-    public static IdentitySettings identitySettings(StoreSettings settings) {
-        SortedMap<String, Endpoint> members = new TreeMap<>();
-        for (MemberAddress member : settings.members()) {
-            members.put(member.nodeId(), member.endpoint());
-        }
-        return new IdentitySettings(settings.nodeId(), members, settings.form());
-    }
-
-    private static Configuration configuration(List<Endpoint> voters) {
-        Configuration configuration = new Configuration();
-        voters.forEach(voter -> configuration.addPeer(new PeerId(voter, 0)));
-        return configuration;
+        new FoundingFile(parts.directory).tell(listener);
     }
 
     @Override
@@ -250,8 +106,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(rejection);
             return;
         }
-        if (leadership.view().isLeader() && diskSpace.logDiskLow()) {
-            listener.failed(Replica.noSpace(settings));
+        if (parts.leadership.view().isLeader() && parts.diskSpace.logDiskLow()) {
+            listener.failed(parts.logDiskFull);
             return;
         }
         int encodedBytes = encodedBytes(commit.positions());
@@ -259,7 +115,6 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(tooLarge(commit.positions().size(), encodedBytes));
             return;
         }
-        OffsetCommitBatcher batcher = replica.batcher();
         batcher.submit(new PendingCommit(
                 commit.positions(), encodedBytes, WriteOrigin.ofCommit(listener), batcher.deadlineFromNow()));
     }
@@ -300,12 +155,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(rejection);
             return;
         }
-        change(change, listener, replica.batcher().deadlineFromNow());
+        change(change, listener, batcher.deadlineFromNow());
     }
 
     private void change(TableChange change, ChangeListener listener, long deadlineNanos) {
-        if (leadership.view().isLeader() && diskSpace.logDiskLow()) {
-            listener.failed(Replica.noSpace(settings));
+        if (parts.leadership.view().isLeader() && parts.diskSpace.logDiskLow()) {
+            listener.failed(parts.logDiskFull);
             return;
         }
         PendingChange pending = PendingChange.of(change, listener, deadlineNanos);
@@ -313,7 +168,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(tooLarge(change.weight(), pending.encodedBytes()));
             return;
         }
-        replica.batcher().submit(pending);
+        batcher.submit(pending);
     }
 
     @Override
@@ -324,7 +179,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(rejection);
             return;
         }
-        long deadlineNanos = replica.reads().deadlineFromNow();
+        long deadlineNanos = reads.deadlineFromNow();
         PendingRead read = query.takeOver()
                 ? new TakeOverRead(query, listener, deadlineNanos, takeOvers)
                 : new PendingRead.OfPositions(query, listener, deadlineNanos);
@@ -333,12 +188,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void readAll(ReadConsistency consistency, TableListener listener) {
-        read(new PendingRead.OfTable(listener, replica.reads().deadlineFromNow()), consistency);
+        read(new PendingRead.OfTable(listener, reads.deadlineFromNow()), consistency);
     }
 
     private void read(PendingRead read, ReadConsistency consistency) {
         switch (consistency) {
-            case LINEARIZABLE -> replica.reads().submit(read);
+            case LINEARIZABLE -> reads.submit(read);
             case STALE -> {
                 table.read(view -> {
                     read.read(view);
@@ -351,14 +206,14 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void administer(AdminRequest request, AdminListener listener) {
-        Leadership.View view = leadership.view();
+        Leadership.View view = parts.leadership.view();
         if (view.isLeader()) {
-            replica.administration().submit(request, listener);
+            parts.administration.submit(request, listener);
         } else {
             listener.failed(new StoreFailure(
                     FailureKind.UNAVAILABLE,
                     view.isFollower()
-                            ? "this node does not lead, " + members.name(view.leaderPeer()) + " does; ask it"
+                            ? "this node does not lead, " + parts.members.name(view.leaderPeer()) + " does; ask it"
                             : "there is no leader now; try again"));
         }
     }
@@ -407,52 +262,28 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public StoreStatus status() {
-        Leadership.View view = leadership.view();
-        String leader = "";
-        String leaderClient = "";
-        if (view.isLeader()) {
-            leader = settings.nodeId();
-            leaderClient = settings.clientAddress();
-        } else if (view.isFollower()) {
-            leader = members.name(view.leaderPeer());
-            leaderClient = replica.leaderClientAddress();
-        }
-        return new StoreStatus(
-                settings.nodeId(),
-                identity.clusterId(),
-                replica.role(),
-                leader,
-                leaderClient,
-                view.term(),
-                table.summary(),
-                members.list(this::clientAddress),
-                replica.troubles());
+        return parts.state.status(parts.identity.clusterId(), table.summary());
     }
 
     @Override
     public StoreFigures figures() {
-        OffsetCommitBatcher batcher = replica.batcher();
         return new StoreFigures(
-                replica.appliedIndex(),
-                stateMachine.changedPositions(),
-                replica.tableCapacity().filled(),
+                parts.replica.appliedIndex(),
+                parts.stateMachine.changedPositions(),
+                parts.tableCapacity.filled(),
                 batcher.queuedPositions(),
                 batcher.queuedBytes(),
                 batcher.entriesUnderWay(),
-                replica.reads().queuedPositions(),
-                diskSpace.logBytes(),
-                diskSpace.freeBytes(),
+                reads.queuedPositions(),
+                parts.diskSpace.logBytes(),
+                parts.diskSpace.freeBytes(),
                 snapshots.figures(),
-                replica.peers().others());
-    }
-
-    private String clientAddress(PeerId member) {
-        return member.equals(members.self()) ? settings.clientAddress() : replica.clientAddress(member);
+                parts.peers.others());
     }
 
     /** Whether Raft can ask this member without connecting to it first. */
     boolean isConnected(Endpoint member) {
-        return replica.isConnected(member);
+        return parts.others.isConnected(member);
     }
 
     /**
@@ -461,12 +292,32 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
      */
     @Override
     public void close() {
-        boolean handedOver = replica.handOver();
+        boolean handedOver = handOver();
         snapshots.saveLast();
         if (handedOver) {
-            replica.handOver();
+            handOver();
         }
-        replica.drain();
-        closing.close();
+        drain();
+        parts.resources.close();
+    }
+
+    /** Transfers leadership if this node has it. Returns whether the node is a follower afterwards. */
+    private boolean handOver() {
+        boolean handedOver = parts.administration.handOver();
+        if (!handedOver) {
+            LOG.warn("leadership transfer failed; the other nodes will elect a leader");
+        }
+        return handedOver;
+    }
+
+    /** Rejects further commits and waits for the results of those in flight. */
+    private void drain() {
+        try {
+            if (!batcher.drain(DRAIN_TIMEOUT)) {
+                LOG.warn("some commits got no response within {} ms", DRAIN_TIMEOUT.toMillis());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

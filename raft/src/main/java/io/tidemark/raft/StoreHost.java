@@ -2,6 +2,7 @@ package io.tidemark.raft;
 
 import io.tidemark.raft.start.Troubles;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
@@ -13,5 +14,11 @@ import java.util.function.Consumer;
  * @param afterBurst runs a task soon, when the calling thread has brought all commits that it has at hand, so that they
  *     are proposed together; at once ({@code Runnable::run}) where nobody knows. A task that is handed over several times
  *     until then may run once
+ * @param timer the node's shared scheduler, for periodic tasks that never block
  */
-public record StoreHost(Troubles troubles, StoreObserver observer, Consumer<StoreFault> onFault, Executor afterBurst) {}
+public record StoreHost(
+        Troubles troubles,
+        StoreObserver observer,
+        Consumer<StoreFault> onFault,
+        Executor afterBurst,
+        ScheduledExecutorService timer) {}

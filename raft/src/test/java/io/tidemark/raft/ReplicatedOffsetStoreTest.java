@@ -10,6 +10,7 @@ import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.StoreStatus.Role;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import io.tidemark.raft.write.RecordingCommit;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +43,8 @@ class ReplicatedOffsetStoreTest {
     private final Map<String, ReplicatedOffsetStore> stores = new TreeMap<>();
     private final List<StoreFault> faults = new CopyOnWriteArrayList<>();
 
+    private final ScheduledExecutorService timer = Threads.scheduler("test-timer");
+
     @BeforeEach
     void start() throws Exception {
         for (Endpoint address : Ports.free(3)) {
@@ -57,6 +61,7 @@ class ReplicatedOffsetStoreTest {
     @AfterEach
     void stop() {
         stores.values().forEach(ReplicatedOffsetStore::close);
+        timer.shutdownNow();
         assertThat(faults).isEmpty();
     }
 
@@ -65,7 +70,7 @@ class ReplicatedOffsetStoreTest {
         try {
             return ReplicatedOffsetStore.open(
                     TestSettings.of(nodeId, members, root, root.resolve("raft/log"), form),
-                    new StoreHost(new Troubles(), new StoreObserver() {}, faults::add, Runnable::run));
+                    new StoreHost(new Troubles(), new StoreObserver() {}, faults::add, Runnable::run, timer));
         } catch (Exception e) {
             throw new IllegalStateException(nodeId, e);
         }

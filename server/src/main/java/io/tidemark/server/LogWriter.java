@@ -1,7 +1,6 @@
 package io.tidemark.server;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
-import java.util.concurrent.Executors;
+import io.tidemark.raft.thread.Threads;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -15,8 +14,7 @@ final class LogWriter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
 
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("tidemark-log-writer", true));
+    private final ScheduledExecutorService thread = Threads.scheduler("tidemark-log-writer");
 
     /** Runs a task again and again, with so many seconds between. */
     void every(int seconds, Runnable task) {

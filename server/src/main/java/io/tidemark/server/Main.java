@@ -9,6 +9,7 @@ import io.tidemark.raft.start.DirectoryInUseException;
 import io.tidemark.raft.start.NodeWipedException;
 import io.tidemark.raft.start.StartCancelledException;
 import io.tidemark.raft.start.StoreStartException;
+import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.audit.AuditLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +43,8 @@ public final class Main {
         NodeProcess node = new NodeProcess(storeFactory, deadline, System.err);
         // A JVM that is told to end by a signal exits with 128 + its number; halting in the hook gives the code
         // instead.
-        runtime.addShutdownHook(new Thread(() -> runtime.halt(node.stop().code()), "tidemark-stop"));
+        runtime.addShutdownHook(
+                Threads.create("tidemark-stop", () -> runtime.halt(node.stop().code())));
         System.exit(node.run(List.of(arguments)).code());
     }
 

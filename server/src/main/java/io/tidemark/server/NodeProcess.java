@@ -5,6 +5,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFault;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.CommandLine.UsageException;
 import io.tidemark.server.StoreFactory.OpenStore;
 import io.tidemark.server.access.AccessControl;
@@ -25,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -108,6 +110,8 @@ final class NodeProcess {
         Troubles troubles = new Troubles();
         AccessControl access = access(settings, troubles);
         StartingStore store = new StartingStore(settings.store().nodeId(), troubles);
+        NodeHealth health = new NodeHealth(store);
+        ScheduledExecutorService timer = Threads.scheduler("tidemark-timer");
         try (LogFileWatch logFiles = new LogFileWatch(troubles);
                 LogWriter logWriter = new LogWriter();
                 NodeMetrics metrics = new NodeMetrics(settings.slowCommit());
@@ -119,7 +123,6 @@ final class NodeProcess {
                         access,
                         metrics.requests(),
                         troubles);
-                NodeHealth health = new NodeHealth(store);
                 HttpListener http = HttpListener.start(
                         settings.http(),
                         resources(
@@ -143,7 +146,7 @@ final class NodeProcess {
                     http.address());
             OpenPorts.warnings(settings, access.servesStrangers()).forEach(LOG::warn);
             metrics.watch(store, health::isReady, listener::connections);
-            health.start();
+            health.start(timer);
             StoreHost host = new StoreHost(
                     troubles,
                     metrics.store(),
@@ -151,7 +154,8 @@ final class NodeProcess {
                         health.broke(fault.remark());
                         faulted(fault);
                     },
-                    listener.afterReading());
+                    listener.afterReading(),
+                    timer);
             OpenStore open = openStore(settings, host);
             LOG.info("node={} is open", settings.store().nodeId());
             letClientsIn(open.store(), store, settings.brokerName());
@@ -162,6 +166,8 @@ final class NodeProcess {
             listener.stopAccepting();
             close(open);
             return code;
+        } finally {
+            timer.shutdownNow();
         }
     }
 

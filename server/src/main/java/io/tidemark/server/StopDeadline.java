@@ -1,5 +1,6 @@
 package io.tidemark.server;
 
+import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -25,8 +26,7 @@ record StopDeadline(Duration limit, Duration brokenLimit, Consumer<ExitCode> hal
     void start(CompletableFuture<ExitCode> ended, ExitCode whenLate) {
         boolean broken = whenLate == ExitCode.REPLICATION_FAULT || whenLate == ExitCode.DATA_REFUSED;
         Duration longest = broken ? brokenLimit : limit;
-        Thread thread = new Thread(() -> await(ended, longest, whenLate), "tidemark-stop-deadline");
-        thread.setDaemon(true);
+        Thread thread = Threads.create("tidemark-stop-deadline", () -> await(ended, longest, whenLate));
         thread.start();
     }
 

@@ -1,5 +1,10 @@
 package io.tidemark.server;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -12,6 +17,9 @@ import com.tngtech.archunit.lang.ArchRule;
 /** The direction of the arrows in ARCHITECTURE.md, which Maven's transitive scopes would not hold. */
 @AnalyzeClasses(packages = "io.tidemark", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+
+    private static final String RAFT_ENTRY_POINTS =
+            "io\\.tidemark\\.raft\\.(ReplicatedOffsetStore|StoreAssembly|BackupFounding|SurvivorFounding)(\\$.*)?";
 
     @ArchTest
     static final ArchRule coreIsPure = classes()
@@ -128,6 +136,46 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.tidemark.server..", "io.tidemark.raft..");
+
+    @ArchTest
+    static final ArchRule raftApiDoesNotKnowItsImplementation = noClasses()
+            .that()
+            .resideInAPackage("io.tidemark.raft")
+            .and()
+            .haveNameNotMatching(RAFT_ENTRY_POINTS)
+            .should()
+            .dependOnClassesThat(
+                    resideInAPackage("io.tidemark.raft.*..").and(not(resideInAPackage("io.tidemark.raft.start"))));
+
+    @ArchTest
+    static final ArchRule raftInternalsDoNotKnowTheirAssembly = noClasses()
+            .that()
+            .resideInAPackage("io.tidemark.raft.*..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(RAFT_ENTRY_POINTS);
+
+    @ArchTest
+    static final ArchRule serverUsesOnlyTheApiOfRaft = noClasses()
+            .that()
+            .resideInAPackage("io.tidemark.server..")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(
+                    "io\\.tidemark\\.raft\\.(admin|apply|cluster|forward|node|read|recovery|rpc|snapshot|write)\\..*");
+
+    @ArchTest
+    static final ArchRule threadsAreCreatedInOnePlace = noClasses()
+            .that()
+            .resideInAnyPackage("io.tidemark.raft..", "io.tidemark.server..")
+            .and()
+            .resideOutsideOfPackage("io.tidemark.raft.thread")
+            .should()
+            .callConstructorWhere(target(owner(assignableTo(Thread.class))));
+
+    @ArchTest
+    static final ArchRule packagesOfRaftHaveNoCycles =
+            slices().matching("io.tidemark.raft.(*)..").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule packagesOfCoreHaveNoCycles =

@@ -1,19 +1,18 @@
 package io.tidemark.raft.admin;
 
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import io.tidemark.raft.start.Troubles;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that a write to the log does not return, and has another node lead then. It runs on a thread of its own, and logs
+ * Notices that a write to the log does not return, and has another node lead then. It never blocks, and logs
  * nothing before that: the loggers' files may lie on the same disk.
  *
  * <p>Raft does not notice. Heartbeats and reads need no disk, and the followers are a majority, so a leader whose disk hangs
@@ -33,9 +32,8 @@ public final class LogStallWatch implements AutoCloseable {
     private final Consumer<BooleanSupplier> handOver;
     private final Troubles troubles;
     private final Path directory;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreadFactory("tidemark-log-stall-", true));
 
+    private @Nullable Future<?> checks;
     private long lastSeen;
     private long intervals;
 
@@ -53,8 +51,8 @@ public final class LogStallWatch implements AutoCloseable {
         this.directory = directory;
     }
 
-    public void start(Duration interval) {
-        Future<?> unused = thread.scheduleWithFixedDelay(this::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+    public void start(ScheduledExecutorService timer, Duration interval) {
+        checks = timer.scheduleWithFixedDelay(this::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     void look() {
@@ -71,6 +69,8 @@ public final class LogStallWatch implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        if (checks != null) {
+            checks.cancel(false);
+        }
     }
 }

@@ -15,6 +15,7 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.rpc.PeerStateReply;
+import io.tidemark.raft.thread.Threads;
 import io.tidemark.raft.write.OffsetCommitBatcher;
 import io.tidemark.raft.write.PendingChange;
 import java.time.Duration;
@@ -22,10 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -45,9 +46,9 @@ public final class NodeAdministration implements AutoCloseable {
     private final MembershipChanges membership;
     private final LeadershipTransfer transfer;
     private final ClusterUpgrade upgrade;
+    private final AtomicBoolean stallTransferPending = new AtomicBoolean();
 
-    private final ExecutorService executor =
-            Executors.newSingleThreadExecutor(task -> new Thread(task, "tidemark-administration"));
+    private final ExecutorService executor = Threads.pool("tidemark-administration", 1);
 
     private NodeAdministration(
             Leadership leadership, MembershipChanges membership, LeadershipTransfer transfer, ClusterUpgrade upgrade) {
@@ -161,12 +162,24 @@ public final class NodeAdministration implements AutoCloseable {
                 () -> !leadership.view().isLeader() || transfer.handOver(false).isPresent());
     }
 
-    /** As {@link LeadershipTransfer#handOverForStall}, if this node leads. */
+    /** Schedules {@link LeadershipTransfer#handOverForStall} if this node leads and none is pending. Never blocks. */
     public void handOverForStall(BooleanSupplier stalled) {
-        if (leadership.view().isLeader()
-                && await(() -> transfer.handOverForStall(stalled).isPresent())) {
-            LOG.warn("Leadership was handed over, since a write to this node's log did not return");
+        if (!leadership.view().isLeader() || !stallTransferPending.compareAndSet(false, true)) {
+            return;
         }
+        executor.execute(() -> {
+            try {
+                if (transfer.handOverForStall(stalled).isPresent()) {
+                    LOG.warn("transferred leadership because a write to this node's log did not return");
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } catch (RuntimeException e) {
+                LOG.warn("leadership transfer failed", e);
+            } finally {
+                stallTransferPending.set(false);
+            }
+        });
     }
 
     private boolean await(Callable<Boolean> handOver) {

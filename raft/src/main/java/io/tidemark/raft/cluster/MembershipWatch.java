@@ -1,16 +1,15 @@
 package io.tidemark.raft.cluster;
 
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import io.tidemark.raft.identity.Standing;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -68,7 +67,7 @@ public final class MembershipWatch implements AutoCloseable {
         this.askPeer = askPeer;
         this.enquiry = enquiry;
         this.troubles = troubles;
-        this.executor = Executors.newSingleThreadScheduledExecutor(new NamedThreadFactory("tidemark-members-", true));
+        this.executor = Threads.scheduler("tidemark-members");
     }
 
     public void start() {

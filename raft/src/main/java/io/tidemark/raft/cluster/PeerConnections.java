@@ -24,7 +24,7 @@ public final class PeerConnections implements AutoCloseable {
     private final Peers peers;
     private final Duration interval;
     private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread = new Thread(this::run, "tidemark-peer-connections");
+    private final Thread thread = Threads.create("tidemark-peer-connections", this::run);
 
     /** The other members, and this node's way to them. */
     interface Peers {
@@ -52,7 +52,6 @@ public final class PeerConnections implements AutoCloseable {
     public PeerConnections(Peers peers, Duration interval) {
         this.peers = peers;
         this.interval = interval;
-        thread.setDaemon(true);
     }
 
     public void start() {

@@ -1,6 +1,7 @@
 package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.StoreSettings;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,5 +50,12 @@ public record IdentitySettings(String nodeId, SortedMap<String, Endpoint> member
         if (!condition) {
             throw new IllegalArgumentException(message);
         }
+    }
+
+    /** Extracts the identity settings from those of a store. */
+    public static IdentitySettings of(StoreSettings settings) {
+        SortedMap<String, Endpoint> members = new TreeMap<>();
+        settings.members().forEach(member -> members.put(member.nodeId(), member.endpoint()));
+        return new IdentitySettings(settings.nodeId(), members, settings.form());
     }
 }

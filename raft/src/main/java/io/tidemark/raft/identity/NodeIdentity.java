@@ -18,6 +18,7 @@ import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.NewStorage;
 import io.tidemark.raft.storage.SnapshotTables;
 import io.tidemark.raft.storage.StorageInspection;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +87,7 @@ public final class NodeIdentity implements AutoCloseable {
         this.incarnationFile = new IncarnationFile(directory);
         this.responder = new HelloResponder(settings);
         this.peers = new PeerPoll(settings, rpc, troubles);
-        this.hellos = RaftRpc.pool("hello-answer-" + rpc.address().getPort(), 2);
+        this.hellos = Threads.pool("hello-answer-" + rpc.address().getPort(), 2);
         rpc.serve(
                 HelloRequest.class,
                 HelloReply.class,

@@ -6,6 +6,7 @@ import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.StartCancelledException;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -58,7 +59,7 @@ final class PeerPoll implements AutoCloseable {
         this.rpc = rpc;
         this.troubles = troubles;
         // A call may block its thread while it connects; no peer may hold up another.
-        this.callers = RaftRpc.pool(
+        this.callers = Threads.pool(
                 "hello-" + rpc.address().getPort(),
                 Math.max(MEMBERS_USUALLY, settings.peers().size()));
     }

@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.raft.thread.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -53,7 +54,7 @@ public final class RollCall {
                     rpc.call(node, request, HelloReply.class, TIMEOUT)
                             .get(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS)));
         }
-        ExecutorService callers = RaftRpc.pool("roll-call", Math.max(1, nodes.size()));
+        ExecutorService callers = Threads.pool("roll-call", Math.max(1, nodes.size()));
         List<Present> present = new ArrayList<>();
         try {
             for (Future<Optional<Present>> answer : callers.invokeAll(questions)) {

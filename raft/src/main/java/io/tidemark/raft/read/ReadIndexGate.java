@@ -47,7 +47,7 @@ public final class ReadIndexGate implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final StoreObserver observer;
     private final Consumer<Throwable> onFault;
-    private final Thread thread = new Thread(this::run, "tidemark-reads");
+    private final Thread thread = Threads.create("tidemark-reads", this::run);
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wakeUp = lock.newCondition();

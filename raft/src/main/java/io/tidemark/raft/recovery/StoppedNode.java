@@ -1,12 +1,12 @@
 package io.tidemark.raft.recovery;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.raft.ReplicatedOffsetStore;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.identity.IdentitySettings;
 import io.tidemark.raft.identity.LoneFounder;
 import io.tidemark.raft.identity.RollCall;
 import io.tidemark.raft.identity.RollCall.Present;
+import io.tidemark.raft.rpc.PeerTls;
 import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.start.Troubles;
@@ -37,7 +37,7 @@ public final class StoppedNode implements AutoCloseable {
      */
     StoppedNode(StoreSettings settings, boolean change) throws StoreStartException, IOException {
         this.settings = settings;
-        this.identity = ReplicatedOffsetStore.identitySettings(settings);
+        this.identity = IdentitySettings.of(settings);
         this.directory = new DataDirectory(settings.rootDir(), settings.logPath());
         if (change) {
             closing.add(DirectoryLock.acquire(directory));
@@ -90,7 +90,7 @@ public final class StoppedNode implements AutoCloseable {
         Set<Endpoint> nodes = new LinkedHashSet<>(identity.peers().values());
         nodes.addAll(voters);
         nodes.remove(address());
-        try (RaftRpc rpc = new RaftRpc(address(), ReplicatedOffsetStore.peerTls(settings, new Troubles()))) {
+        try (RaftRpc rpc = new RaftRpc(address(), PeerTls.of(settings, new Troubles()))) {
             rpc.start();
             return RollCall.call(identity, rpc, nodes);
         }

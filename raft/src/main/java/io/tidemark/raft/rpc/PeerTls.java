@@ -22,7 +22,9 @@ import io.tidemark.core.file.FileBacked;
 import io.tidemark.core.tls.Identity;
 import io.tidemark.core.tls.PemException;
 import io.tidemark.core.tls.TlsFiles;
+import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.start.Troubles;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
@@ -32,6 +34,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -69,6 +72,15 @@ public final class PeerTls {
     }
 
     private record Contexts(Identity own, SslContext accepting, SslContext connecting) {}
+
+    /** Loads the TLS setup that a store's settings name; null if they name none. */
+    public static @Nullable PeerTls of(StoreSettings settings, Troubles troubles) throws IOException {
+        try {
+            return settings.tls().isPresent() ? load(settings.tls().get(), troubles) : null;
+        } catch (PemException e) {
+            throw new IOException("cannot set up TLS for the Raft port: " + e.getMessage(), e);
+        }
+    }
 
     /**
      * Reads the files; {@link #refresh} does so again.

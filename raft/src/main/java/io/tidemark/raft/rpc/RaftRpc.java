@@ -8,6 +8,7 @@ import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -17,11 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,10 +69,10 @@ public final class RaftRpc implements AutoCloseable {
         this.address = address;
         this.tls = tls;
         this.messages = MessageSerializer.installed();
-        this.raftRequests = pool("raft-rpc-" + address.getPort(), RAFT_THREADS);
-        this.cliRequests = pool("raft-cli-" + address.getPort(), CLI_THREADS);
-        this.replies = pool("raft-reply-" + address.getPort(), REPLY_THREADS);
-        this.connects = pool("raft-connect-" + address.getPort(), CONNECT_THREADS);
+        this.raftRequests = Threads.pool("raft-rpc-" + address.getPort(), RAFT_THREADS);
+        this.cliRequests = Threads.pool("raft-cli-" + address.getPort(), CLI_THREADS);
+        this.replies = Threads.pool("raft-reply-" + address.getPort(), REPLY_THREADS);
+        this.connects = Threads.pool("raft-connect-" + address.getPort(), CONNECT_THREADS);
         PeerServer.Admission admission =
                 tls == null ? (connection, request) -> true : new PeerAdmission(() -> members.get())::admits;
         PeerServer bolt = new PeerServer(address.getIp(), address.getPort(), tls, admission);
@@ -202,19 +198,5 @@ public final class RaftRpc implements AutoCloseable {
         cliRequests.shutdown();
         replies.shutdown();
         connects.shutdown();
-    }
-
-    /** A pool of so many threads that makes requests wait and never rejects one, until it is shut down. */
-    public static ThreadPoolExecutor pool(String name, int threads) {
-        AtomicInteger number = new AtomicInteger();
-        ThreadFactory factory = task -> {
-            Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(threads, threads, 60, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
     }
 }

@@ -9,7 +9,6 @@ import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.alipay.sofa.jraft.util.Utils;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
@@ -34,10 +33,10 @@ import io.tidemark.raft.storage.SnapshotSchedule;
 import io.tidemark.raft.storage.SnapshotScheduler;
 import io.tidemark.raft.storage.SnapshotTables;
 import io.tidemark.raft.storage.TidemarkServiceFactory;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -93,7 +92,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
                 serviceFactory::recordLogEnd);
         this.publisher = new SnapshotPublisher(directory, troubles);
         this.copies = new SnapshotCopies(new OpenSnapshots(directory));
-        this.requests = Executors.newSingleThreadExecutor(new NamedThreadFactory("snapshot-requests-", true));
+        this.requests = Threads.pool("snapshot-requests", 1);
         this.scheduler = new SnapshotScheduler(
                 new SnapshotSchedule(
                         settings.snapshotInterval(), settings.snapshotReserveBytes(), settings.logBytesMax()),

@@ -1,12 +1,11 @@
 package io.tidemark.raft.snapshot;
 
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.SnapshotPartListener;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.storage.OpenSnapshots;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -21,8 +20,7 @@ public final class SnapshotCopies implements AutoCloseable {
     /** The thread's alone. */
     private final OpenSnapshots snapshots;
 
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreadFactory("snapshot-copies-", true));
+    private final ScheduledExecutorService thread = Threads.scheduler("snapshot-copies");
 
     SnapshotCopies(OpenSnapshots snapshots) {
         this.snapshots = snapshots;

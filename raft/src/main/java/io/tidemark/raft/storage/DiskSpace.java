@@ -1,11 +1,10 @@
 package io.tidemark.raft.storage;
 
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,7 +38,7 @@ public final class DiskSpace implements AutoCloseable {
         this.directory = directory;
         this.reserveBytes = reserveBytes;
         this.probe = probe;
-        this.thread = Executors.newSingleThreadScheduledExecutor(new NamedThreadFactory("disk-space-", true));
+        this.thread = Threads.scheduler("disk-space");
     }
 
     /** Looks once, and from then on each second. */

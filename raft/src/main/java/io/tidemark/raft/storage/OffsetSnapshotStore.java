@@ -6,18 +6,17 @@ import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.snapshot.LoadedSnapshot;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.SnapshotFile;
 import io.tidemark.core.snapshot.SnapshotOrigin;
 import io.tidemark.raft.start.DamagedStorageException;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,8 +52,7 @@ public final class OffsetSnapshotStore implements AutoCloseable {
         this.loader = loader;
         this.ballast = ballast;
         this.recordLogEnd = recordLogEnd;
-        this.thread = Executors.newSingleThreadExecutor(
-                new NamedThreadFactory("snapshot-save-" + origin.nodeId() + "-", true));
+        this.thread = Threads.pool("snapshot-save", 1);
     }
 
     /**

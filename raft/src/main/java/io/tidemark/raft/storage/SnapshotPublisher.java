@@ -1,7 +1,7 @@
 package io.tidemark.raft.storage;
 
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -71,7 +70,7 @@ public final class SnapshotPublisher implements AutoCloseable {
         this.temporary = sibling(".tmp");
         this.secondName = sibling(".bak.tmp");
         this.source = sibling(".source.tmp");
-        this.thread = Executors.newSingleThreadExecutor(new NamedThreadFactory("snapshot-publish-", true));
+        this.thread = Threads.pool("snapshot-publish", 1);
     }
 
     /** Publishes the newest snapshot soon; to be called when one was saved, loaded or installed. */

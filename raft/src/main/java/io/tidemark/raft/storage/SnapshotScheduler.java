@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.error.RaftError;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -48,7 +49,7 @@ public final class SnapshotScheduler implements AutoCloseable {
     private final Troubles troubles;
     private final DiskSpace.Probe freeSpace;
     private final LongSupplier nanoTime;
-    private final Thread thread = new Thread(this::run, "snapshot-scheduler");
+    private final Thread thread = Threads.create("snapshot-scheduler", this::run);
 
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -139,7 +140,6 @@ public final class SnapshotScheduler implements AutoCloseable {
         this.begunNanos = nanoTime.getAsLong();
         this.endedNanos = begunNanos;
         this.savedNanos = begunNanos;
-        this.thread.setDaemon(true);
     }
 
     /** Begins; the first snapshot comes within an interval. */

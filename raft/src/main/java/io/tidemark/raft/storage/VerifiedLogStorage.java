@@ -6,14 +6,13 @@ import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.error.LogEntryCorruptedException;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
-import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.StartFault;
 import io.tidemark.raft.start.StoreStartException;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -65,8 +64,7 @@ final class VerifiedLogStorage implements LogStorage {
      * Not JRaft's pool, which wakes the replicators: each removal waits behind a write that hangs, and four of them would leave
      * the followers without the entries that they need to take over.
      */
-    private final ScheduledExecutorService removals =
-            Executors.newSingleThreadScheduledExecutor(new NamedThreadFactory("log-removal-", true));
+    private final ScheduledExecutorService removals = Threads.scheduler("log-removal");
 
     private @Nullable RocksLog log;
     private @Nullable LogEnd end;

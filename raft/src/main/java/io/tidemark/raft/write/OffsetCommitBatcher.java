@@ -98,7 +98,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
                 leadership.view(),
                 limits.orphanTimeout(),
                 nanoTime);
-        this.thread = new Thread(this::run, "tidemark-batcher");
+        this.thread = Threads.create("tidemark-batcher", this::run);
         leadership.watch(state::leadershipChanged);
     }
 

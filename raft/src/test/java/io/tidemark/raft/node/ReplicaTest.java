@@ -8,12 +8,8 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
-import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.StoreFault;
-import io.tidemark.raft.StoreHost;
-import io.tidemark.raft.StoreObserver;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.TestSettings;
@@ -21,10 +17,6 @@ import io.tidemark.raft.apply.NoSnapshots;
 import io.tidemark.raft.apply.OffsetStateMachine;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
-import io.tidemark.raft.identity.EstablishedIdentity;
-import io.tidemark.raft.rpc.RaftRpc;
-import io.tidemark.raft.start.Troubles;
-import io.tidemark.raft.storage.DiskSpace;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,29 +51,17 @@ class ReplicaTest {
         Members members = new Members(settings);
         OffsetTable table = new OffsetTable();
         Leadership leadership = new Leadership();
-        CompletableFuture<Void> closed;
-        try (RaftRpc rpc = new RaftRpc(members.self().getEndpoint());
-                DiskSpace diskSpace = new DiskSpace(directory, 0)) {
-            Replica replica = new Replica(
-                    settings,
-                    new EstablishedIdentity("c0ffee", "n1", List.of(new Endpoint("127.0.0.1", 1)), FormatLevel.NEWEST),
-                    rpc,
-                    table,
-                    leadership,
-                    members,
-                    diskSpace,
-                    new StoreHost(new Troubles(), new StoreObserver() {}, faults::add, Runnable::run));
-            NodeOptions options = RaftOptionsFactory.nodeOptions(settings, null);
-            options.setServiceFactory(new NoLog());
-            options.setLogUri(directory.resolve("log").toString());
-            options.setRaftMetaUri(directory.resolve("meta").toString());
-            options.setSnapshotUri(directory.resolve("snapshot").toString());
-            options.setFsm(new OffsetStateMachine(table, leadership, new NoSnapshots(), faults::add));
+        Replica replica = new Replica("tidemark-c0ffee", members, leadership);
+        NodeOptions options = RaftOptionsFactory.nodeOptions(settings, null);
+        options.setServiceFactory(new NoLog());
+        options.setLogUri(directory.resolve("log").toString());
+        options.setRaftMetaUri(directory.resolve("meta").toString());
+        options.setSnapshotUri(directory.resolve("snapshot").toString());
+        options.setFsm(new OffsetStateMachine(table, leadership, new NoSnapshots(), faults::add));
 
-            assertThat(replica.start(options)).isFalse();
-            closed = CompletableFuture.runAsync(replica::close);
-            closed.orTimeout(20, TimeUnit.SECONDS).join();
-        }
+        assertThat(replica.start(options)).isFalse();
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(replica::close);
+        closed.orTimeout(20, TimeUnit.SECONDS).join();
         assertThat(closed).isCompleted();
     }
 

@@ -12,13 +12,13 @@ import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.SnapshotOrigin;
 import io.tidemark.raft.BackupFounding;
-import io.tidemark.raft.ReplicatedOffsetStore;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.SurvivorFounding;
 import io.tidemark.raft.TestSettings;
 import io.tidemark.raft.identity.FoundingFile;
 import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.IdentitySettings;
 import io.tidemark.raft.identity.LoneFounder;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
@@ -183,7 +183,7 @@ class SingleNodeBootstrapTest {
 
     /** Leaves the directory with an identity and without a storage. */
     private String joinCluster() throws Exception {
-        String cluster = new LoneFounder(ReplicatedOffsetStore.identitySettings(settings()), directory)
+        String cluster = new LoneFounder(IdentitySettings.of(settings()), directory)
                 .found(new LastTable(table, 1, 1, List.of()), "", "recover");
         Files.move(directory.raft(), temporary.resolve("unused"));
         return cluster;

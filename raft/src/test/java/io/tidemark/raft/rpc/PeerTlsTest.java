@@ -9,6 +9,7 @@ import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.failover.wire.CertificateAuthority;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +39,7 @@ class PeerTlsTest {
     static CertificateAuthority authority;
     static CertificateAuthority stranger;
 
-    private final ExecutorService executor = RaftRpc.pool("test", 1);
+    private final ExecutorService executor = Threads.pool("test", 1);
     private final AtomicInteger served = new AtomicInteger();
 
     @BeforeAll

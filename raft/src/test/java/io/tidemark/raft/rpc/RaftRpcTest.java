@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.remoting.serialization.SerializerManager;
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,7 +26,7 @@ class RaftRpcTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final ExecutorService executor = RaftRpc.pool("test", 1);
+    private final ExecutorService executor = Threads.pool("test", 1);
     private RaftRpc server = new RaftRpc(new Endpoint("127.0.0.1", 1));
     private RaftRpc client = new RaftRpc(new Endpoint("127.0.0.1", 1));
 

@@ -2,11 +2,11 @@ package io.tidemark.server.audit;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.access.Caller;
 import java.time.Instant;
 import java.util.HashMap;
@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
@@ -55,8 +54,7 @@ public final class AuditLog implements AutoCloseable {
     private static final int CLOSE_SECONDS_MAX = 5;
 
     private final OffsetStore store;
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("tidemark-audit", true));
+    private final ScheduledExecutorService thread = Threads.scheduler("tidemark-audit");
 
     private final Semaphore room = new Semaphore(WAITING_MAX);
 

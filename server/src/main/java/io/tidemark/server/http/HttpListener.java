@@ -17,6 +17,7 @@ import io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.netty.handler.flow.FlowControlHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.remoting.ListenException;
 import io.tidemark.server.remoting.RateLimitedLog;
@@ -67,8 +68,7 @@ public final class HttpListener implements AutoCloseable {
     private final @Nullable ServerTls tls;
     private final RateLimitedLog refusalLog = new RateLimitedLog(LOG);
     private final EventLoopGroup loop = new NioEventLoopGroup(1, new DefaultThreadFactory("tidemark-http-loop", true));
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(new DefaultThreadFactory("tidemark-http", true));
+    private final ExecutorService threads = Executors.newCachedThreadPool(Threads.factory("tidemark-http"));
     private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
     private final Channel acceptor;
 

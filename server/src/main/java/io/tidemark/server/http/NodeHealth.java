@@ -1,6 +1,5 @@
 package io.tidemark.server.http;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.OffsetStore;
@@ -8,7 +7,6 @@ import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -25,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * {@value #PASSED_SECONDS} s, so an election, in which clients wait too and hear no error, leaves the node ready. Whoever
  * asks is answered from what is known, and waits for nothing. Any thread.
  */
-public final class NodeHealth implements AutoCloseable {
+public final class NodeHealth {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeHealth.class);
 
@@ -37,7 +35,6 @@ public final class NodeHealth implements AutoCloseable {
 
     private final OffsetStore store;
     private final LongSupplier nanoTime;
-    private final ScheduledExecutorService thread;
     private final AtomicBoolean asking = new AtomicBoolean();
 
     /** The last read that was let through, by when it was asked; null before. */
@@ -58,12 +55,11 @@ public final class NodeHealth implements AutoCloseable {
     NodeHealth(OffsetStore store, LongSupplier nanoTime) {
         this.store = store;
         this.nanoTime = nanoTime;
-        this.thread = Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("tidemark-health", true));
     }
 
-    /** Begins to look. */
-    public void start() {
-        var unused = thread.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
+    /** Checks readiness every second until the timer is shut down. The checks never block. */
+    public void start(ScheduledExecutorService timer) {
+        var unused = timer.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
     }
 
     /** The process cannot heal by itself, and is about to end. */
@@ -127,11 +123,5 @@ public final class NodeHealth implements AutoCloseable {
             refusal = "internal error, see the node's log";
             asking.set(false);
         }
-    }
-
-    /** Looks no more. */
-    @Override
-    public void close() {
-        thread.shutdownNow();
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.tidemark.core.access.Account;
 import io.tidemark.core.access.AccountLimit;
 import io.tidemark.core.access.Permission;
@@ -11,12 +10,12 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
+import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.access.AccessControl;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -42,8 +41,7 @@ final class AccountPositions implements AutoCloseable {
     private final AccessControl access;
     private final OffsetStore store;
     private final LongSupplier nanoClock;
-    private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(new DefaultThreadFactory("tidemark-account-positions", true));
+    private final ExecutorService thread = Threads.pool("tidemark-account-positions", 1);
 
     /** Set by whoever looks, and cleared once {@link #last} is there. */
     private volatile boolean counting;

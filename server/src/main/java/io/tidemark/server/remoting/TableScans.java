@@ -1,11 +1,10 @@
 package io.tidemark.server.remoting;
 
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.thread.Threads;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -26,8 +25,7 @@ final class TableScans implements AutoCloseable {
 
     private final Semaphore largePlaces = new Semaphore(LARGE_MAX);
     private final Semaphore places = new Semaphore(SCANS_MAX);
-    private final ExecutorService thread =
-            Executors.newSingleThreadExecutor(new DefaultThreadFactory("tidemark-table", true));
+    private final ExecutorService thread = Threads.pool("tidemark-table", 1);
     private final ScanLane linearizable;
     private final ScanLane stale;
     private final int bodyBytesMax;

@@ -35,7 +35,6 @@ class NodeHealthTest {
     @AfterEach
     void close() {
         listener.close();
-        health.close();
         store.close();
     }
 

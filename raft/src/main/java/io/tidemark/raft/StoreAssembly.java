@@ -1,0 +1,292 @@
+package io.tidemark.raft;
+
+import com.alipay.sofa.jraft.conf.Configuration;
+import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.error.ConnectionFailureException;
+import com.alipay.sofa.jraft.option.NodeOptions;
+import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.raft.admin.ElectionTimerWatch;
+import io.tidemark.raft.admin.LogStallWatch;
+import io.tidemark.raft.admin.NodeAdministration;
+import io.tidemark.raft.apply.OffsetStateMachine;
+import io.tidemark.raft.cluster.AdmittedNodes;
+import io.tidemark.raft.cluster.Leadership;
+import io.tidemark.raft.cluster.Members;
+import io.tidemark.raft.cluster.MembershipWatch;
+import io.tidemark.raft.cluster.OtherMembers;
+import io.tidemark.raft.cluster.PeerConnections;
+import io.tidemark.raft.cluster.PeerDirectory;
+import io.tidemark.raft.forward.CommitForwarder;
+import io.tidemark.raft.forward.ForwardedCommitReceiver;
+import io.tidemark.raft.identity.EstablishedIdentity;
+import io.tidemark.raft.identity.IdentitySettings;
+import io.tidemark.raft.identity.NodeIdentity;
+import io.tidemark.raft.node.NodeState;
+import io.tidemark.raft.node.RaftOptionsFactory;
+import io.tidemark.raft.node.Replica;
+import io.tidemark.raft.read.ReadIndexGate;
+import io.tidemark.raft.rpc.ForwardReply;
+import io.tidemark.raft.rpc.ForwardRequest;
+import io.tidemark.raft.rpc.PeerStateReply;
+import io.tidemark.raft.rpc.PeerStateRequest;
+import io.tidemark.raft.rpc.PeerTls;
+import io.tidemark.raft.rpc.RaftRpc;
+import io.tidemark.raft.snapshot.NodeSnapshots;
+import io.tidemark.raft.start.DamagedStorageException;
+import io.tidemark.raft.start.StartFault;
+import io.tidemark.raft.start.StoreStartException;
+import io.tidemark.raft.storage.DataDirectory;
+import io.tidemark.raft.storage.DirectoryLock;
+import io.tidemark.raft.storage.DiskSpace;
+import io.tidemark.raft.storage.SnapshotTables;
+import io.tidemark.raft.thread.ResourceStack;
+import io.tidemark.raft.thread.Threads;
+import io.tidemark.raft.write.CommitBatchBuilder;
+import io.tidemark.raft.write.OffsetCommitBatcher;
+import io.tidemark.raft.write.OffsetCommitBatcher.BatchLimits;
+import io.tidemark.raft.write.OwnLogRoute;
+import io.tidemark.raft.write.TableCapacity;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The composition root of the raft module. The constructor creates and wires every part of a store, and {@link #start}
+ * starts them. Parts are closed in the reverse order of their registration with {@code resources}.
+ */
+final class StoreAssembly {
+
+    private static final Duration CONNECT_INTERVAL = Duration.ofSeconds(1);
+
+    final ResourceStack resources;
+    final DataDirectory directory;
+    final Members members;
+    final Leadership leadership = new Leadership();
+    final EstablishedIdentity identity;
+    final OffsetTable table;
+    final TableCapacity tableCapacity;
+    final DiskSpace diskSpace;
+    final Replica replica;
+    final PeerDirectory peers;
+    final OtherMembers others;
+    final NodeState state;
+    final OffsetCommitBatcher batcher;
+    final ReadIndexGate reads;
+    final NodeAdministration administration;
+    final NodeSnapshots snapshots;
+    final OffsetStateMachine stateMachine;
+
+    /** The rejection of a write while the log's disk is nearly full. */
+    final StoreFailure logDiskFull;
+
+    private final StoreSettings settings;
+    private final StoreHost host;
+    private final DeferredFaults faults;
+    private final StartFault startFault = new StartFault();
+    private final SnapshotTables snapshotTables = new SnapshotTables();
+    private final @Nullable PeerTls tls;
+    private final RaftRpc rpc;
+    private final NodeIdentity nodeIdentity;
+    private final String groupId;
+
+    /** Locks the data directory, opens the Raft port and establishes the node's identity, which can block. */
+    StoreAssembly(StoreSettings settings, StoreHost host, ResourceStack resources)
+            throws StoreStartException, IOException {
+        this.settings = settings;
+        this.host = host;
+        this.resources = resources;
+        faults = new DeferredFaults(host.onFault());
+        logDiskFull = new StoreFailure(
+                FailureKind.NO_SPACE,
+                "the log's disk has less than logFreeBytesMin=" + settings.logFreeBytesMin() + " bytes free at "
+                        + settings.logPath() + ", nothing was proposed; free some space");
+
+        directory = new DataDirectory(settings.rootDir(), settings.logPath());
+        resources.add(DirectoryLock.acquire(directory));
+        members = new Members(settings);
+        tls = PeerTls.of(settings, host.troubles());
+        rpc = resources.add(new RaftRpc(members.self().getEndpoint(), tls));
+        nodeIdentity = resources.add(
+                new NodeIdentity(IdentitySettings.of(settings), directory, snapshotTables, rpc, host.troubles()));
+        rpc.admit(new AdmittedNodes(members, leadership, nodeIdentity::membersTold, System::nanoTime));
+        rpc.start();
+        identity = nodeIdentity.establish();
+        groupId = "tidemark-" + identity.clusterId();
+
+        table = OffsetTable.empty(identity.initialFormatLevel());
+        tableCapacity = new TableCapacity(table, settings.positionsMax(), TableCapacity.heapBytesMax());
+        diskSpace = resources.add(new DiskSpace(directory.log(), settings.logFreeBytesMin()));
+        replica = new Replica(groupId, members, leadership);
+        peers = new PeerDirectory(groupId, rpc, members, replica::appliedIndex, executor("tidemark-peers"));
+        others = new OtherMembers(replica.node(), rpc, members, peers);
+        state = new NodeState(settings, replica, members, leadership, peers, this::warnings);
+        batcher = createBatcher();
+        reads = new ReadIndexGate(
+                ReadIndexGate.Asker.of(replica.node()),
+                table,
+                leadership,
+                Duration.ofMillis(settings.requestParkMillis()),
+                settings.queuedCommitsMax(),
+                System::nanoTime,
+                host.observer(),
+                this::threadFailed);
+        administration = NodeAdministration.of(
+                replica.node(),
+                members,
+                leadership,
+                batcher,
+                peers::ask,
+                () -> table.summary().formatLevel(),
+                Duration.ofMillis(settings.electionTimeoutMillis() + settings.electionJitterMillis()));
+        snapshots = resources.add(new NodeSnapshots(
+                settings,
+                identity,
+                directory,
+                snapshotTables,
+                table,
+                replica.node(),
+                host.troubles(),
+                host.observer(),
+                startFault,
+                corruption -> faults.accept(new StoreFault(
+                        corruption.getMessage() + "; the next start checks the log and reports what to do",
+                        true,
+                        corruption))));
+        stateMachine = new OffsetStateMachine(table, leadership, snapshots, faults);
+    }
+
+    private OffsetCommitBatcher createBatcher() {
+        Duration park = Duration.ofMillis(settings.requestParkMillis());
+        // A leader that is silent for an election timeout is replaced, so its responses are not awaited any longer.
+        Duration orphanTimeout = Duration.ofMillis(settings.electionTimeoutMillis());
+        CommitForwarder.Link toLeader = (leader, request) -> rpc.connected(leader)
+                ? rpc.call(leader, request, ForwardReply.class, park)
+                : CompletableFuture.failedFuture(new ConnectionFailureException("connecting to " + leader));
+        return new OffsetCommitBatcher(
+                new BatchLimits(
+                        settings.proposalWindowEntries(),
+                        settings.queuedCommitsMax(),
+                        settings.queuedBytesMax(),
+                        park,
+                        orphanTimeout),
+                new CommitBatchBuilder(
+                        settings.batchCommitsMax(),
+                        tableCapacity,
+                        table,
+                        System::currentTimeMillis,
+                        diskSpace::logDiskLow,
+                        logDiskFull),
+                new OwnLogRoute(replica.node(), executor("tidemark-failed-proposals")),
+                new CommitForwarder(groupId, settings.nodeId(), toLeader, leadership::view, System.currentTimeMillis()),
+                leadership,
+                System::nanoTime,
+                host.observer(),
+                host.afterBurst(),
+                this::threadFailed);
+    }
+
+    /** Loads the stored state, joins the Raft group and starts the background work. */
+    void start() throws StoreStartException {
+        diskSpace.start();
+        ElectionTimerWatch electionTimer = new ElectionTimerWatch(members, leadership);
+        leadership.watch(this::leadershipChanged);
+        servePeers(electionTimer);
+        members.follow(snapshots.serviceFactory().configurations()::latest);
+
+        resources.add(replica);
+        // Closed before the replica, because JRaft's client throws once the node is shut down.
+        PeerConnections connections = resources.add(new PeerConnections(others, CONNECT_INTERVAL));
+        resources.add(batcher);
+        resources.add(reads);
+        resources.add(administration);
+        if (!replica.start(nodeOptions())) {
+            throw startFault
+                    .reason()
+                    .orElseGet(() -> new DamagedStorageException(
+                            directory.raft(),
+                            "JRaft failed to start on it; see the log for the cause",
+                            "Restore the files, or run: tidemark member replace " + settings.nodeId() + " --execute"));
+        }
+        electionTimer.nodeStarted();
+        batcher.start();
+        reads.start();
+        connections.start();
+
+        snapshotTables.forget();
+        nodeIdentity.answerWith(replica::confirmedMembership, members::addresses);
+        resources
+                .add(new MembershipWatch(
+                        members,
+                        leadership,
+                        peers::ask,
+                        () -> nodeIdentity.standing(identity, members.addresses()),
+                        host.troubles()))
+                .start();
+        resources
+                .add(new LogStallWatch(
+                        snapshots.serviceFactory()::logWriteUnderWay,
+                        administration::handOverForStall,
+                        host.troubles(),
+                        directory.log()))
+                .start(host.timer(), Duration.ofMillis(settings.electionTimeoutMillis()));
+        snapshots.start();
+        faults.pass();
+    }
+
+    private void servePeers(ElectionTimerWatch electionTimer) {
+        ForwardedCommitReceiver receiver = new ForwardedCommitReceiver(groupId, leadership::view, batcher);
+        rpc.serve(ForwardRequest.class, ForwardReply.class, executor("tidemark-forwarded-commits"), receiver::receive);
+        // Not the thread that waits for other members' state: two nodes would wait for each other.
+        rpc.serve(
+                PeerStateRequest.class,
+                PeerStateReply.class,
+                executor("tidemark-peer-state"),
+                (request, reply) -> reply.accept(state.peerState(groupId, electionTimer.lacksTimer())));
+    }
+
+    private NodeOptions nodeOptions() {
+        NodeOptions options = RaftOptionsFactory.nodeOptions(settings, tls);
+        options.setServiceFactory(snapshots.serviceFactory());
+        options.setLogUri(directory.log().toString());
+        options.setRaftMetaUri(directory.meta().toString());
+        options.setSnapshotUri(directory.snapshots().toString());
+        options.setInitialConf(new Configuration(identity.initialVoters().stream()
+                .map(voter -> new PeerId(voter, 0))
+                .toList()));
+        options.setFsm(stateMachine);
+        return options;
+    }
+
+    private void leadershipChanged(Leadership.View view) {
+        if (view.hasLeader()) {
+            host.observer().leaderFound();
+        }
+        if (view.isFollower()) {
+            peers.forget(view.leaderPeer());
+            peers.learn(view);
+        }
+    }
+
+    private List<String> warnings() {
+        List<String> lines = new ArrayList<>(host.troubles().lines());
+        if (diskSpace.logDiskLow()) {
+            lines.add(logDiskFull.remark());
+        }
+        return List.copyOf(lines);
+    }
+
+    private void threadFailed(Throwable cause) {
+        faults.accept(new StoreFault("a thread of the store has failed: " + cause, true, cause));
+    }
+
+    /** Creates a single-threaded executor that is shut down with the store. */
+    private ExecutorService executor(String name) {
+        ExecutorService executor = Threads.pool(name, 1);
+        resources.<AutoCloseable>add(executor::shutdown);
+        return executor;
+    }
+}
