@@ -97,4 +97,84 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
+
+    <build>
+        <plugins>
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-dependency-plugin</artifactId>
+                <executions>
+                    <!-- Inherited from the parent. This module is a library and starts no process. -->
+                    <execution>
+                        <id>runtime-class-path</id>
+                        <phase>none</phase>
+                    </execution>
+                    <!-- RocketMQ 4's broker and mqadmin, which tests start as processes. Their other libraries are those of version 5. -->
+                    <execution>
+                        <id>rocketmq4</id>
+                        <phase>generate-test-resources</phase>
+                        <goals>
+                            <goal>copy</goal>
+                        </goals>
+                        <configuration>
+                            <outputDirectory>${project.build.directory}/rocketmq4</outputDirectory>
+                            <stripVersion>true</stripVersion>
+                            <artifactItems>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-acl</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-broker</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-client</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-common</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-filter</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-logging</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-remoting</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-srvutil</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-store</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>org.apache.rocketmq</groupId>
+                                    <artifactId>rocketmq-tools</artifactId>
+                                    <version>${rocketmq4.version}</version>
+                                </artifactItem>
+                            </artifactItems>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
+        </plugins>
+    </build>
 </project>

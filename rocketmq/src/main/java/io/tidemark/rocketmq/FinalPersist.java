@@ -75,7 +75,7 @@ final class FinalPersist {
                         group,
                         mq,
                         queue.offset());
-            } else if (queue.isUnsent()) {
+            } else if (queue.losesCommit()) {
                 LOG.warn(
                         "group={} {}: the last offset={} was not committed: {}",
                         group,

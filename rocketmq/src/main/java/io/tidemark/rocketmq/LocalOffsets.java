@@ -2,6 +2,7 @@ package io.tidemark.rocketmq;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
@@ -52,13 +53,13 @@ final class LocalOffsets {
      * The cluster has answered, or not. Of a queue that was given away meanwhile the answer counts as well, as in
      * RocketMQ's own store.
      *
-     * @param found {@link QueueOffset#NONE} when there is nothing to go on from
+     * @param found {@link ResumePoint#NONE} when there is nothing to go on from
      */
-    void endRead(MessageQueue mq, QueueOffset reading, long found) {
+    void endRead(MessageQueue mq, QueueOffset reading, ResumePoint found) {
         queues.compute(mq, (key, present) -> {
             reading.endRead();
             QueueOffset queue = present;
-            if (found != QueueOffset.NONE) {
+            if (found.offset() != QueueOffset.NONE) {
                 queue = present == null ? new QueueOffset() : present;
                 queue.goOnFrom(found);
             }
@@ -71,10 +72,21 @@ final class LocalOffsets {
         return queues.remove(mq);
     }
 
-    /** Forgets this one, if the consumer still has it, and the cluster all there is of it. */
-    void forgetIfSent(MessageQueue mq, QueueOffset queue) {
-        queues.computeIfPresent(
-                mq, (key, present) -> present == queue && !queue.isUnsent() && !queue.isHeld() ? null : present);
+    /** Forgets the entry if it is still the queue's current one and is dispensable. */
+    void forgetIfDispensable(MessageQueue mq, QueueOffset queue) {
+        queues.computeIfPresent(mq, (key, present) -> present == queue && queue.isDispensable() ? null : present);
+    }
+
+    /** Returns the offsets that a persist of these queues covers, whether or not they have changed. */
+    Map<MessageQueue, Long> persistedBy(Set<MessageQueue> named) {
+        Map<MessageQueue, Long> persisted = new HashMap<>();
+        queues.forEach((mq, queue) -> {
+            long offset = queue.effectiveOffset();
+            if (offset != QueueOffset.NONE && (named.contains(mq) || queue.isDueUnnamed())) {
+                persisted.put(mq, offset);
+            }
+        });
+        return persisted;
     }
 
     /** Whether it is still this one that the consumer has. */

@@ -62,9 +62,9 @@ final class QueueCommits {
     }
 
     /**
-     * Sends the offsets that the cluster does not have, or may not have for long. Queues that are not named may be others
-     * that a lite pull consumer commits another time, or some that it no longer has: they are forgotten once the cluster has
-     * what there is of them. The last commit of a queue's former owner may come after this consumer's, and would stay there
+     * Sends the offsets that the cluster does not have, or may not have for long. A queue that is not named is
+     * forgotten, after its offset is sent if {@link QueueOffset#isDueUnnamed} requires that.
+     * The last commit of a queue's former owner may come after this consumer's, and would stay there
      * as long as the queue stands still; so what was committed is sent again with every persist, until no such commit can
      * come.
      *
@@ -74,10 +74,10 @@ final class QueueCommits {
         List<Sent> sent = new ArrayList<>();
         offsets.forEach((mq, queue) -> {
             boolean named = mqs.contains(mq);
-            if (named || queue.isUnsent()) {
+            if (named || queue.isDueUnnamed()) {
                 sendDue(mq, queue, named && again && queue.isYoungerThan(lateness), sent);
             } else if (!underWay.contains(mq)) {
-                offsets.forgetIfSent(mq, queue);
+                offsets.forgetIfDispensable(mq, queue);
             }
         });
         tellOfFailures(sent);

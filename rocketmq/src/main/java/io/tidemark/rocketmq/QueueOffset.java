@@ -25,6 +25,13 @@ final class QueueOffset {
 
     private boolean frozen;
 
+    /**
+     * Whether the offset is sent even by a persist that does not name the queue. True for an offset that the application set,
+     * because a lite pull consumer may persist a subset of its queues. False after an increase-only update: a push consumer
+     * makes one after every empty long poll, even for a queue that it lost long ago.
+     */
+    private boolean explicit;
+
     /** The cluster refuses commits because of a reset. */
     private boolean held;
 
@@ -38,7 +45,33 @@ final class QueueOffset {
     synchronized void update(long value, boolean increaseOnly) {
         if (!frozen) {
             offset = increaseOnly ? Math.max(offset, value) : value;
+            explicit = !increaseOnly;
         }
+    }
+
+    /** Records that the consumer does not own the queue at the moment. */
+    synchronized void disown() {
+        explicit = false;
+    }
+
+    /** Returns whether the offset must be sent although a persist does not name the queue. */
+    synchronized boolean isDueUnnamed() {
+        return explicit && isUnsent();
+    }
+
+    /** Returns whether forgetting the queue loses an offset that was meant to be committed. */
+    synchronized boolean losesCommit() {
+        return isUnsent() && (explicit || failure != null);
+    }
+
+    /** Returns whether a persist that does not name the queue may forget it. */
+    synchronized boolean isDispensable() {
+        return readers == 0 && !isDueUnnamed() && !isHeld();
+    }
+
+    /** Returns the offset in memory, or the one that the application committed in its place. */
+    synchronized long effectiveOffset() {
+        return commits.cover(offset) && commits.lastOffset() != NONE ? commits.lastOffset() : offset;
     }
 
     /** Sets the offset for good. */
@@ -130,10 +163,15 @@ final class QueueOffset {
         readers--;
     }
 
-    /** The consumer goes on from what the cluster has, which ends a hold. */
-    synchronized void goOnFrom(long found) {
-        update(found, false);
-        commits.goOnFrom(found);
+    /** Resumes at an offset that was just read, which ends a hold. */
+    synchronized void goOnFrom(ResumePoint point) {
+        update(point.offset(), false);
+        explicit = false;
+        if (point.needsCommit()) {
+            commits.clear();
+        } else {
+            commits.goOnFrom(point.offset());
+        }
         held = false;
         failure = null;
     }

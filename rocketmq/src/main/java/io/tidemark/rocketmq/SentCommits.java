@@ -52,6 +52,11 @@ final class SentCommits {
         }
     }
 
+    /** Forgets all commits, so that any offset has to be sent. */
+    void clear() {
+        standing.clear();
+    }
+
     /** The consumer goes on from what the cluster has; answers to earlier commits no longer matter. */
     void goOnFrom(long found) {
         standing.clear();

@@ -12,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
 import org.apache.rocketmq.client.consumer.store.ReadOffsetType;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -86,9 +88,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>It differs from RocketMQ's own store, {@code RemoteBrokerOffsetStore}, in this: an offset that the cluster has is not
  * sent again, but for the first minute of a queue; one that is not acknowledged is sent again at the next persist.
- * Persisting never blocks. A queue that is given away waits for its last commit, for the client's deadline at most; the
+ * Persisting never waits for Tidemark. A queue that is given away waits for its last commit, for the client's deadline at most; the
  * consumer's shutdown waits for those of all queues, at most as long as the constructor was told. What is not committed
  * then is logged as a warning.
+ *
+ * <p>The store also reaches the brokers, through its consumer's connections. It writes every persisted offset to the broker
+ * oneway, so that RocketMQ's tools report the right lag. It resumes at the broker's offset if Tidemark has none or is
+ * unreachable, and never resumes beyond a queue's end.
  *
  * <p>Any thread. The offsets of the consumer's queues are in memory, and no thread is started.
  */
@@ -111,19 +117,19 @@ public final class TidemarkOffsetStore implements OffsetStore {
      */
     private static final Duration LATENESS = Duration.ofMinutes(1);
 
-    /** What RocketMQ's consumers understand; anything below -1 makes them try again. */
-    private static final long NOT_FOUND = -1;
-
+    /** Result of a failed read. RocketMQ's consumers retry after any result below -1. */
     private static final long ERROR = -2;
+
     private static final long BAD_ARGUMENT = -3;
 
     private final String group;
-    private final ClusterOffsets cluster;
     private final BooleanSupplier shuttingDown;
     private final LocalOffsets offsets = new LocalOffsets();
     private final CommitsUnderWay underWay;
     private final QueueCommits commits;
     private final FinalPersist finalPersist;
+    private final ResumePolicy resumePolicy;
+    private final BrokerCopy brokerCopy;
 
     /** Set by the consumer's shutdown: what it consumes from then on is not committed. */
     private volatile boolean ended;
@@ -148,7 +154,23 @@ public final class TidemarkOffsetStore implements OffsetStore {
      *     than the client's deadline
      */
     public TidemarkOffsetStore(TidemarkClient client, String group, Duration shutdownWait) {
-        this(new ClientOffsets(client), group, shutdownWait, LATENESS, ConsumerShutdown::isCalling);
+        this(
+                new ClientOffsets(client),
+                group,
+                shutdownWait,
+                LATENESS,
+                ConsumerShutdown::isCalling,
+                new BrokerLookup(group)::brokersOf);
+    }
+
+    /** Creates a store that reaches no broker. */
+    TidemarkOffsetStore(
+            ClusterOffsets cluster,
+            String group,
+            Duration shutdownWait,
+            Duration lateness,
+            BooleanSupplier shuttingDown) {
+        this(cluster, group, shutdownWait, lateness, shuttingDown, store -> Optional.empty());
     }
 
     TidemarkOffsetStore(
@@ -156,13 +178,16 @@ public final class TidemarkOffsetStore implements OffsetStore {
             String group,
             Duration shutdownWait,
             Duration lateness,
-            BooleanSupplier shuttingDown) {
+            BooleanSupplier shuttingDown,
+            Function<OffsetStore, Optional<BrokerOffsets>> brokerLookup) {
         this.group = RowKey.requireGroup(group);
-        this.cluster = cluster;
         this.shuttingDown = shuttingDown;
         this.underWay = new CommitsUnderWay(HANDOVER_WAIT);
         this.commits = new QueueCommits(group, cluster, offsets, underWay, lateness);
         this.finalPersist = new FinalPersist(group, offsets, underWay, commits, shutdownWait);
+        Supplier<Optional<BrokerOffsets>> brokers = () -> brokerLookup.apply(this);
+        this.resumePolicy = new ResumePolicy(group, cluster, brokers);
+        this.brokerCopy = new BrokerCopy(group, brokers);
     }
 
     /** Called when a consumer starts: it begins with nothing in memory. */
@@ -207,7 +232,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
     /**
      * The offset from which the consumer goes on. A position that an operator has reset is taken over by that.
      *
-     * @return 0 or more; -1 when nobody has committed the position, or memory has none and nothing else was asked for; -2
+     * @return 0 or more; -1 when neither Tidemark nor the broker has an offset, or memory has none and nothing else was asked for; -2
      *     when it is not known at the moment; -3 without a queue or a type, or when a name breaks RocketMQ's rules
      */
     @Override
@@ -226,25 +251,35 @@ public final class TidemarkOffsetStore implements OffsetStore {
     }
 
     /**
-     * Sends what the cluster does not have, and forgets other queues than these once it has all of them. In the first minute of a queue it sends
-     * what has not changed too, since a late commit of its former owner may have come between. Waits only when the consumer
-     * is being shut down.
+     * Sends the offsets that Tidemark does not have, copies all offsets to the brokers, and forgets queues that are not named.
+     * In a queue's first minute an unchanged offset is sent too, because a late commit of the former owner may have
+     * overwritten it. Waits for Tidemark only during the consumer's shutdown.
      */
     @Override
     public void persistAll(@Nullable Set<MessageQueue> mqs) {
         Set<MessageQueue> kept = mqs == null ? Set.of() : mqs;
+        Map<MessageQueue, Long> persisted = kept.isEmpty() ? Map.of() : offsets.persistedBy(kept);
         if (shuttingDown.getAsBoolean()) {
             finalPersist.run(kept);
             ended = true;
-        } else if (!kept.isEmpty()) {
+        } else if (kept.isEmpty()) {
+            // Another consumer may advance these queues for any length of time before the next persist that sends.
+            offsets.forEach((mq, queue) -> queue.disown());
+        } else {
             commits.persistAll(kept, true);
         }
+        brokerCopy.write(persisted);
     }
 
     @Override
     public void persist(@Nullable MessageQueue mq) {
         if (mq != null) {
             commits.persist(mq);
+            QueueOffset queue = offsets.get(mq);
+            long offset = queue == null ? QueueOffset.NONE : queue.effectiveOffset();
+            if (offset != QueueOffset.NONE) {
+                brokerCopy.write(Map.of(mq, offset));
+            }
         }
     }
 
@@ -258,7 +293,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
         if (mq == null || queue == null) {
             return;
         }
-        if (queue.isUnsent()) {
+        if (queue.losesCommit()) {
             LOG.warn(
                     "group={} {}: the queue was given away, its last offset={} was not committed: {}",
                     group,
@@ -288,6 +323,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
             throw new MQClientException("mq=" + mq + " offset=" + offset + ", expected a queue and 0 or more", null);
         }
         CompletableFuture<Optional<Throwable>> end = commits.send(mq, offsets.get(mq), offset);
+        brokerCopy.write(Map.of(mq, offset));
         if (isOneway) {
             CompletableFuture<Void> unused = end.thenAccept(failure -> failure.ifPresent(why ->
                     LOG.warn("group={} {}: offset={} was not committed: {}", group, mq, offset, why.toString())));
@@ -300,7 +336,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
         }
     }
 
-    /** The cluster's answer, which comes behind this store's own commits of the queue. */
+    /** Reads the offset to resume at, after this store's own commits of the queue have completed. */
     private long takeOver(MessageQueue mq) {
         PositionKey key;
         try {
@@ -310,15 +346,14 @@ public final class TidemarkOffsetStore implements OffsetStore {
             return BAD_ARGUMENT;
         }
         QueueOffset reading = offsets.beginRead(mq);
-        long found = QueueOffset.NONE;
+        ResumePoint found = ResumePoint.NONE;
         try {
             if (!underWay.await(mq)) {
                 LOG.warn("group={} {}: its offset is not known before its last commit is answered", group, mq);
                 return ERROR;
             }
-            found = cluster.takeOver(key).orElse(NOT_FOUND);
-            return found;
-        } catch (TidemarkException e) {
+            found = resumePolicy.choose(mq, key);
+        } catch (TidemarkException | MQClientException e) {
             LOG.warn("group={} {}: its offset is not known at the moment: {}", group, mq, e.toString());
             return ERROR;
         } catch (RuntimeException e) {
@@ -332,6 +367,10 @@ public final class TidemarkOffsetStore implements OffsetStore {
         } finally {
             offsets.endRead(mq, reading, found);
         }
+        if (found.origin() == ResumePoint.Origin.CORRECTED) {
+            persist(mq);
+        }
+        return found.offset();
     }
 
     private boolean isNegative(MessageQueue mq, long offset) {

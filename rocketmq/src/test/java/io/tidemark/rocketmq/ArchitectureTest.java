@@ -24,6 +24,7 @@ class ArchitectureTest {
                     "io.tidemark.core.offset..",
                     "org.apache.rocketmq.client..",
                     "org.apache.rocketmq.common.message..",
+                    "org.apache.rocketmq.remoting.exception",
                     "java..",
                     "org.slf4j..",
                     "org.jspecify..");

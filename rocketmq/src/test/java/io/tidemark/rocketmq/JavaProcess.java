@@ -34,6 +34,11 @@ final class JavaProcess implements AutoCloseable {
      * @param arguments options of the JVM, the main class or the one file of a program's source, its arguments
      */
     static JavaProcess start(Path directory, List<String> arguments) {
+        return start(directory, System.getProperty("java.class.path"), arguments);
+    }
+
+    /** Starts a JVM with another class path. */
+    static JavaProcess start(Path directory, String classPath, List<String> arguments) {
         try {
             Path console = Files.createDirectories(directory).resolve("console.log");
             List<String> command = new ArrayList<>(List.of(
@@ -44,7 +49,7 @@ final class JavaProcess implements AutoCloseable {
                     "-Duser.home=" + directory,
                     "-Djava.io.tmpdir=" + directory,
                     "-cp",
-                    System.getProperty("java.class.path")));
+                    classPath));
             command.addAll(arguments);
             ProcessBuilder builder = new ProcessBuilder(command)
                     .directory(directory.toFile())
@@ -80,6 +85,10 @@ final class JavaProcess implements AutoCloseable {
     /** Ends it in order. */
     void stop() throws InterruptedException {
         process.destroy();
+        awaitExit();
+    }
+
+    void awaitExit() throws InterruptedException {
         if (!process.waitFor(ClusterNode.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new IllegalStateException("has not ended: " + String.join("\n", lastLines()));
         }

@@ -92,6 +92,32 @@ class QueueHandoverTest {
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 41);
     }
 
+    /** A push consumer updates the offset after an empty long poll, even if it has lost the queue since. */
+    @Test
+    void updateAfterTheQueueWasLostIsDiscarded() {
+        store.removeOffset(Q0);
+        store.updateOffset(Q0, 10, true);
+        store.persistAll(Set.of(Q1));
+        assertThat(cluster.asked()).isEmpty();
+        assertThat(consumer.memory(Q0)).isEqualTo(-1);
+    }
+
+    @Test
+    void updateAfterTheQueueWasLostIsNotLoggedWhenTheQueueReturns() {
+        store.updateOffset(Q0, 10, true);
+        store.removeOffset(Q0);
+        assertThat(log.warnings()).isEmpty();
+    }
+
+    @Test
+    void offsetFromBeforeATimeWithoutQueuesIsSentOnlyIfItsQueueIsNamed() {
+        store.updateOffset(Q0, 10, false);
+        store.updateOffset(Q1, 20, false);
+        store.persistAll(Set.of());
+        store.persistAll(Set.of(Q1));
+        assertThat(cluster.asked()).containsExactly(COMMIT1 + 20);
+    }
+
     @Test
     void aQueueIsGivenAwayOnceItsLastCommitIsAnswered() throws Exception {
         cluster.keepWaiting();

@@ -9,12 +9,10 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ScriptLauncher;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +36,10 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.NamespaceUtil;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +50,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * RocketMQ's own consumers, with its name server and broker, and three nodes of Tidemark. Each test has a topic and a group
  * of its own. A group that the store does not know starts from the first message, so an offset that was lost shows.
  */
+@Tag("slow")
+@ExtendWith(Deployment.Shared.class)
 class RealConsumersTest {
 
     private static final int QUEUES = 4;
@@ -66,27 +67,10 @@ class RealConsumersTest {
     final LogLines log = new LogLines();
 
     @BeforeAll
-    static void start() throws Exception {
-        Path tree = Path.of("..").toAbsolutePath().normalize();
-        nodes = new LocalCluster(
-                directory.resolve("tidemark"),
-                Collections.nCopies(3, "127.0.0.1"),
-                new ScriptLauncher(tree, "256m", List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
-        nodes.nodes().forEach(ClusterNode::startForming);
-        rocketMq = new RocketMqCluster(directory.resolve("rocketmq"));
-        nodes.awaitAllFollow();
-        client = TidemarkClient.builder()
-                .servers(nodes.nodes().stream()
-                        .map(node -> node.address().toString())
-                        .toArray(String[]::new))
-                .build();
-    }
-
-    @AfterAll
-    static void end() {
-        client.close();
-        rocketMq.close();
-        nodes.close();
+    static void connect(Deployment deployment) {
+        nodes = deployment.nodes();
+        rocketMq = deployment.rocketMq();
+        client = deployment.client();
     }
 
     @Test
@@ -160,7 +144,7 @@ class RealConsumersTest {
         first.awaitAll(sent);
         consumer.shutdown();
 
-        rocketMq.restartBrokerWithoutOffsets();
+        rocketMq.broker().restartWithoutOffsets();
 
         assertOnlyNewOnesAreRead("lost", "lost-group");
     }
@@ -210,8 +194,8 @@ class RealConsumersTest {
             MessageQueue queue =
                     consumer.fetchSubscribeMessageQueues("pulled").iterator().next();
             long offset = consumer.fetchConsumeOffset(queue, true);
-            assertThat(offset).isEqualTo(all.isEmpty() ? -1 : all.size());
-            PullResult result = consumer.pull(queue, "*", Math.max(0, offset), 32);
+            assertThat(offset).isEqualTo(all.size());
+            PullResult result = consumer.pull(queue, "*", offset, 32);
             assertThat(result.getPullStatus()).isEqualTo(PullStatus.FOUND);
             result.getMsgFoundList().forEach(message -> all.add(body(message)));
             MessageQueue inNamespace = consumer.queueWithNamespace(queue);
@@ -376,7 +360,7 @@ class RealConsumersTest {
     private static Map<Integer, Long> ends(String topic) throws Exception {
         Map<Integer, Long> ends = new TreeMap<>();
         for (int queue = 0; queue < QUEUES; queue++) {
-            ends.put(queue, rocketMq.end(topic, queue));
+            ends.put(queue, rocketMq.end(new MessageQueue(topic, RocketMqCluster.BROKER, queue)));
         }
         return ends;
     }

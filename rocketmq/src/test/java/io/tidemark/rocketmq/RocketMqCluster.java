@@ -1,5 +1,9 @@
 package io.tidemark.rocketmq;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.tidemark.failover.cluster.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -7,51 +11,52 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.apache.rocketmq.client.exception.MQBrokerException;
+import java.util.Set;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.SendStatus;
 import org.apache.rocketmq.common.TopicConfig;
-import org.apache.rocketmq.remoting.exception.RemotingException;
-import org.apache.rocketmq.remoting.protocol.admin.TopicOffset;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.protocol.admin.OffsetWrapper;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
 
-/** RocketMQ's own name server and broker, in processes of their own. The test's thread owns it. */
+/** RocketMQ's name server and a version 5 broker, in processes of their own. Owned by the test's thread. */
 final class RocketMqCluster implements AutoCloseable {
 
     static final String BROKER = "broker-a";
 
-    private static final String HOST = "127.0.0.1";
+    static final String HOST = "127.0.0.1";
 
-    /** A broker also listens so far below its port. */
-    private static final int FAST_PORT_BELOW = 2;
+    private static final int SEND_TIMEOUT_MILLIS = 30_000;
 
     private final Path directory;
     private final int nameServerPort;
-    private final int brokerPort;
     private final JavaProcess nameServer;
-    private final DefaultMQAdminExt admin = new DefaultMQAdminExt("administration");
-    private JavaProcess broker;
+    private final DefaultMQAdminExt admin = new DefaultMQAdminExt("administration", SEND_TIMEOUT_MILLIS);
+    private final DefaultMQProducer producer = new DefaultMQProducer("queue-producer");
+    private final BrokerProcess broker;
+    private int sentCount;
 
     RocketMqCluster(Path directory) throws IOException, MQClientException {
         this.directory = directory;
-        FreePorts ports = new FreePorts();
-        nameServerPort = ports.next(HOST);
-        int port = ports.next(HOST);
-        while (!FreePorts.isFree(HOST, port - FAST_PORT_BELOW)) {
-            port = ports.next(HOST);
-        }
-        brokerPort = port;
+        nameServerPort = new FreePorts().next(HOST);
+        admin.setNamesrvAddr(nameServerAddress());
+        producer.setNamesrvAddr(nameServerAddress());
+        producer.setSendMsgTimeout(SEND_TIMEOUT_MILLIS);
         Path home = Files.createDirectories(directory.resolve("namesrv"));
-        Path nameServerConfig = Files.write(
+        Path config = Files.write(
                 home.resolve("namesrv.conf"), List.of("listenPort=" + nameServerPort, "bindAddress=" + HOST));
-        writeBrokerConfig(ports.next(HOST));
-        nameServer = start(home, "org.apache.rocketmq.namesrv.NamesrvStartup", nameServerConfig);
-        broker = startBroker();
+        nameServer =
+                RocketMqVersion.V5.start(home, "org.apache.rocketmq.namesrv.NamesrvStartup", "-c", config.toString());
+        broker = new BrokerProcess(directory.resolve(BROKER), BROKER, RocketMqVersion.V5, admin);
         try {
             nameServer.await("the name server listens", () -> listens(nameServerPort));
-            admin.setNamesrvAddr(nameServerAddress());
             admin.start();
-            awaitBroker();
+            producer.start();
+            broker.awaitRegistered();
         } catch (Exception e) {
             close();
             throw e;
@@ -62,99 +67,103 @@ final class RocketMqCluster implements AutoCloseable {
         return HOST + ":" + nameServerPort;
     }
 
-    /** Makes a topic; returns when the name server knows it. */
+    BrokerProcess broker() {
+        return broker;
+    }
+
+    /** Starts another broker, which the caller closes. */
+    BrokerProcess addBroker(String name, RocketMqVersion version) throws IOException {
+        BrokerProcess added = new BrokerProcess(directory.resolve(name), name, version, admin);
+        try {
+            added.awaitRegistered();
+            return added;
+        } catch (RuntimeException e) {
+            added.close();
+            throw e;
+        }
+    }
+
     void createTopic(String topic, int queues) throws Exception {
-        admin.createAndUpdateTopicConfig(HOST + ":" + brokerPort, new TopicConfig(topic, queues, queues));
+        createTopic(broker, topic, queues);
+    }
+
+    /** Creates a topic or changes its number of queues, and waits until the name server has the route. */
+    void createTopic(BrokerProcess on, String topic, int queues) throws Exception {
+        admin.createAndUpdateTopicConfig(on.address(), new TopicConfig(topic, queues, queues));
         nameServer.await(
                 "the name server knows " + topic,
-                () -> !admin.examineTopicRouteInfo(topic).getQueueDatas().isEmpty());
+                () -> admin.examineTopicRouteInfo(topic).getQueueDatas().stream()
+                        .anyMatch(data -> data.getBrokerName().equals(on.name()) && data.getReadQueueNums() == queues));
     }
 
-    /** The offset behind the last message of a queue. */
-    long end(String topic, int queueId)
-            throws RemotingException, MQClientException, InterruptedException, MQBrokerException {
-        return admin.examineTopicStats(topic).getOffsetTable().entrySet().stream()
-                .filter(entry -> entry.getKey().getQueueId() == queueId)
-                .map(entry -> entry.getValue())
-                .mapToLong(TopicOffset::getMaxOffset)
-                .findFirst()
-                .orElseThrow();
+    void deleteTopic(String topic) throws Exception {
+        admin.deleteTopicInBroker(Set.of(broker.address()), topic);
+        admin.deleteTopicInNameServer(Set.of(nameServerAddress()), topic);
     }
 
-    /** Stops the broker in order, deletes its table of consumer offsets with its backup, and starts it again. */
-    void restartBrokerWithoutOffsets() throws IOException, InterruptedException {
-        broker.stop();
-        broker.close();
-        Path offsets = directory.resolve("broker/store/config/consumerOffset.json");
-        Files.delete(offsets);
-        Files.deleteIfExists(offsets.resolveSibling("consumerOffset.json.bak"));
-        broker = startBroker();
-        awaitBroker();
+    /** Sends messages to one queue, and returns their bodies, which are unique in this cluster. */
+    List<String> send(MessageQueue queue, int count) throws Exception {
+        long end = end(queue);
+        List<String> bodies = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            String body = "message-" + sentCount++;
+            Message message = new Message(queue.getTopic(), body.getBytes(UTF_8));
+            assertThat(producer.send(message, queue).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
+            bodies.add(body);
+        }
+        nameServer.await("the messages are in " + queue, () -> end(queue) == end + count);
+        return bodies;
+    }
+
+    /** Returns the offset after a queue's last message. */
+    long end(MessageQueue queue) throws Exception {
+        return requireNonNull(admin.examineTopicStats(queue.getTopic())
+                        .getOffsetTable()
+                        .get(queue))
+                .getMaxOffset();
+    }
+
+    /** Returns a group's offset as {@code mqadmin consumerProgress} shows it, or 0 if the broker has none. */
+    long brokerOffset(String group, MessageQueue queue) throws Exception {
+        OffsetWrapper progress = admin.examineConsumeStats(
+                        broker.address(), group, queue.getTopic(), SEND_TIMEOUT_MILLIS)
+                .getOffsetTable()
+                .get(queue);
+        return progress == null ? 0 : progress.getConsumerOffset();
+    }
+
+    void setBrokerOffset(String group, MessageQueue queue, long offset) throws Exception {
+        admin.updateConsumeOffset(broker.address(), group, queue, offset);
+    }
+
+    /** Runs {@code mqadmin resetOffsetByTime} of the given version, to before the first message. */
+    void resetToStart(RocketMqVersion version, String group, String topic) throws Exception {
+        try (JavaProcess mqadmin = version.start(
+                directory.resolve("mqadmin-" + group),
+                "org.apache.rocketmq.tools.command.MQAdminStartup",
+                "resetOffsetByTime",
+                "-n",
+                nameServerAddress(),
+                "-g",
+                group,
+                "-t",
+                topic,
+                "-s",
+                "1")) {
+            mqadmin.awaitExit();
+            assertThat(mqadmin.printed()).anyMatch(line -> line.contains("#queueId"));
+        }
     }
 
     @Override
     public void close() {
+        producer.shutdown();
         admin.shutdown();
         broker.close();
         nameServer.close();
     }
 
-    private void awaitBroker() {
-        broker.await("the broker listens", () -> listens(brokerPort));
-        broker.await(
-                "the broker is registered",
-                () -> admin.examineBrokerClusterInfo().getBrokerAddrTable().containsKey(BROKER));
-    }
-
-    private void writeBrokerConfig(int haPort) throws IOException {
-        Path home = Files.createDirectories(brokerHome());
-        Files.write(
-                brokerConfig(),
-                List.of(
-                        "brokerName=" + BROKER,
-                        "brokerId=0",
-                        "brokerIP1=" + HOST,
-                        "bindAddress=" + HOST,
-                        "namesrvAddr=" + nameServerAddress(),
-                        "listenPort=" + brokerPort,
-                        "haListenPort=" + haPort,
-                        "storePathRootDir=" + home.resolve("store"),
-                        "storePathCommitLog=" + home.resolve("store/commitlog"),
-                        "mappedFileSizeCommitLog=16777216",
-                        "mappedFileSizeConsumeQueue=60000",
-                        "maxIndexNum=10000",
-                        "maxHashSlotNum=5000",
-                        "timerWheelEnable=false",
-                        "diskMaxUsedSpaceRatio=99",
-                        "autoCreateTopicEnable=false"));
-    }
-
-    private JavaProcess startBroker() {
-        return start(brokerHome(), "org.apache.rocketmq.broker.BrokerStartup", brokerConfig());
-    }
-
-    private Path brokerHome() {
-        return directory.resolve("broker");
-    }
-
-    private Path brokerConfig() {
-        return brokerHome().resolve("broker.conf");
-    }
-
-    private static JavaProcess start(Path home, String main, Path config) {
-        return JavaProcess.start(
-                home,
-                List.of(
-                        "-Drocketmq.home.dir=" + home,
-                        "-Drocketmq.log.level=WARN",
-                        "-Drocketmq.broker.diskSpaceWarningLevelRatio=0.99",
-                        "-Drocketmq.broker.diskSpaceCleanForciblyRatio=0.99",
-                        main,
-                        "-c",
-                        config.toString()));
-    }
-
-    private static boolean listens(int port) throws IOException {
+    static boolean listens(int port) throws IOException {
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
             return true;

@@ -1,0 +1,23 @@
+package io.tidemark.rocketmq;
+
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.message.MessageQueue;
+
+/** One group's offsets at RocketMQ's brokers, and the bounds of the brokers' queues. Thread-safe. */
+interface BrokerOffsets {
+
+    /**
+     * Returns the offset at which RocketMQ's own store would resume, or {@link QueueOffset#NONE}. A broker without an offset
+     * returns 0 for a queue whose first message is still in its memory.
+     */
+    long offset(MessageQueue mq) throws MQClientException;
+
+    /** Returns the offset of the oldest message that the master keeps. */
+    long start(MessageQueue mq) throws MQClientException;
+
+    /** Returns the offset after the master's newest message. */
+    long end(MessageQueue mq) throws MQClientException;
+
+    /** Commits an offset oneway. Waits only for a connection to the broker. */
+    void commit(MessageQueue mq, long offset) throws MQClientException, InterruptedException;
+}

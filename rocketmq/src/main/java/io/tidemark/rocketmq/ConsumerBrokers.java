@@ -1,0 +1,50 @@
+package io.tidemark.rocketmq;
+
+import org.apache.rocketmq.client.consumer.store.OffsetStore;
+import org.apache.rocketmq.client.consumer.store.ReadOffsetType;
+import org.apache.rocketmq.client.consumer.store.RemoteBrokerOffsetStore;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.factory.MQClientInstance;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+
+/** The brokers as a consumer reaches them: with its routes, connections, TLS settings and credentials. */
+record ConsumerBrokers(MQClientInstance instance, String group) implements BrokerOffsets {
+
+    @Override
+    public long offset(MessageQueue mq) throws MQClientException {
+        long offset = stockStore().readOffset(mq, ReadOffsetType.READ_FROM_STORE);
+        if (offset < QueueOffset.NONE) {
+            throw new MQClientException(
+                    "the offset query to broker " + mq.getBrokerName()
+                            + " failed; the cause is in RocketMQ's client log",
+                    null);
+        }
+        return offset;
+    }
+
+    @Override
+    public long start(MessageQueue mq) throws MQClientException {
+        return instance.getMQAdminImpl().minOffset(mq);
+    }
+
+    @Override
+    public long end(MessageQueue mq) throws MQClientException {
+        return instance.getMQAdminImpl().maxOffset(mq);
+    }
+
+    @Override
+    public void commit(MessageQueue mq, long offset) throws MQClientException, InterruptedException {
+        try {
+            stockStore().updateConsumeOffsetToBroker(mq, offset, true);
+        } catch (RemotingException | MQBrokerException e) {
+            throw new MQClientException("the commit to broker " + mq.getBrokerName() + " failed: " + e, e);
+        }
+    }
+
+    /** Creates a store for one request, so that it caches no offsets. */
+    private OffsetStore stockStore() {
+        return new RemoteBrokerOffsetStore(instance, group);
+    }
+}

@@ -1,0 +1,27 @@
+package io.tidemark.rocketmq;
+
+/**
+ * The offset at which a consumer resumes a queue.
+ *
+ * @param offset the next message to consume, or {@link QueueOffset#NONE} if the consumer's {@code consumeFromWhere} decides
+ */
+record ResumePoint(long offset, Origin origin) {
+
+    static final ResumePoint NONE = new ResumePoint(QueueOffset.NONE, Origin.STORED);
+
+    /** The offset's source, which decides when the offset is committed. */
+    enum Origin {
+        /** Tidemark has this offset. Nothing is committed until the consumer advances. */
+        STORED,
+        /** The broker's offset stands in for one that cannot be read or checked. Nothing is committed until the consumer advances. */
+        SUBSTITUTE,
+        /** Tidemark has no offset. The next persist commits this one. */
+        ADOPTED,
+        /** Tidemark's offset is beyond the queue's end. This one is committed at once, before the queue grows past the old one. */
+        CORRECTED
+    }
+
+    boolean needsCommit() {
+        return origin == Origin.ADOPTED || origin == Origin.CORRECTED;
+    }
+}

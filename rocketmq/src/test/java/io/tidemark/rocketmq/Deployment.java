@@ -1,0 +1,90 @@
+package io.tidemark.rocketmq;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.failover.cluster.ScriptLauncher;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.commons.io.FileUtils;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Three Tidemark nodes and a RocketMQ cluster, shared by all test classes of a run. Each test uses its own topics and groups,
+ * and restarts the processes that it stops. The logs stay in target/deployment until the next run.
+ */
+record Deployment(LocalCluster nodes, RocketMqCluster rocketMq, TidemarkClient client) implements AutoCloseable {
+
+    /** Supplies the deployment as a parameter, and starts it on first use. */
+    static final class Shared implements ParameterResolver {
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == Deployment.class;
+        }
+
+        @Override
+        public Deployment resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            return context.getRoot()
+                    .getStore(ExtensionContext.Namespace.GLOBAL)
+                    .computeIfAbsent(Deployment.class, key -> start(), Deployment.class);
+        }
+    }
+
+    private static Deployment start() {
+        Path directory = Path.of("target/deployment").toAbsolutePath();
+        try {
+            FileUtils.deleteDirectory(directory.toFile());
+            return start(Files.createDirectories(directory));
+        } catch (IOException | MQClientException e) {
+            throw new ParameterResolutionException("cannot start the deployment in " + directory, e);
+        }
+    }
+
+    private static Deployment start(Path directory) throws IOException, MQClientException {
+        Path tree = Path.of("..").toAbsolutePath().normalize();
+        LocalCluster nodes = new LocalCluster(
+                directory.resolve("tidemark"),
+                Collections.nCopies(3, RocketMqCluster.HOST),
+                new ScriptLauncher(tree, "256m", List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
+        nodes.nodes().forEach(ClusterNode::startForming);
+        RocketMqCluster rocketMq = new RocketMqCluster(directory.resolve("rocketmq"));
+        nodes.awaitAllFollow();
+        return new Deployment(nodes, rocketMq, nodes.clientBuilder().build());
+    }
+
+    /** Runs {@code scripts/tidemark} against the nodes, and requires exit code 0. */
+    void runCommand(String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("../scripts/tidemark"));
+        command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+        builder.environment()
+                .put(
+                        "TIDEMARK_SERVERS",
+                        nodes.nodes().stream()
+                                .map(node -> node.address().toString())
+                                .collect(Collectors.joining(",")));
+        Process process = builder.start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertThat(process.waitFor()).as(output).isZero();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        rocketMq.close();
+        nodes.close();
+    }
+}

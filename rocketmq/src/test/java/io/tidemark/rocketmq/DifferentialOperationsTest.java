@@ -1,0 +1,240 @@
+package io.tidemark.rocketmq;
+
+import static io.tidemark.rocketmq.TwinGroups.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.core.offset.Position;
+import java.util.List;
+import org.apache.rocketmq.common.message.MessageQueue;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Scaling, resets and outages on real brokers, each run with RocketMQ's own store and with Tidemark's. */
+@Tag("slow")
+@ExtendWith(Deployment.Shared.class)
+class DifferentialOperationsTest {
+
+    @RegisterExtension
+    final LogLines log = new LogLines();
+
+    private final Deployment deployment;
+    private final RocketMqCluster rocketMq;
+
+    DifferentialOperationsTest(Deployment deployment) {
+        this.deployment = deployment;
+        this.rocketMq = deployment.rocketMq();
+    }
+
+    @Test
+    void consumerThatWasLeftWithoutQueuesDoesNotRewindOneThatItLost() throws Exception {
+        try (TwinGroups groups = new TwinGroups(deployment, "scaled")) {
+            MessageQueue lost = groups.addQueue();
+            MessageQueue regained = groups.addQueue();
+            groups.send(lost, 10);
+            groups.send(regained, 10);
+            groups.start("c");
+            groups.awaitAllConsumed();
+            persistUntilStored(groups, lost, 10);
+            persistUntilStored(groups, regained, 10);
+
+            groups.start("a", "b");
+            await("the empty long poll of the lost queue returns")
+                    .until(() -> groups.both().stream().allMatch(group -> group.remembers("c", lost)));
+            groups.send(lost, 500);
+            groups.awaitAllConsumed();
+            persistUntilStored(groups, lost, 510);
+
+            groups.stop("b");
+            groups.stop("c");
+            assertThat(groups.stored(lost)).contains(510L);
+
+            groups.stop("a");
+            groups.send(lost, 1);
+            groups.consumeAll();
+            groups.assertEachConsumedOnce();
+        }
+    }
+
+    @Test
+    void groupMovesToTidemarkWithoutAnImport() throws Exception {
+        try (TwinGroups groups = new TwinGroups(deployment, "moved");
+                PushGroup before = new PushGroup(
+                        rocketMq.nameServerAddress(), groups.tidemark().name(), "moved", () -> null)) {
+            MessageQueue queue = groups.addQueue();
+            List<String> old = groups.send(queue, 30);
+            before.start("a");
+            before.consumed().awaitAll(old);
+            before.stop("a");
+            await("the broker has the offset").until(() -> rocketMq.brokerOffset(before.name(), queue) == 30);
+
+            groups.start("a");
+            groups.stop("a");
+            assertThat(groups.stored(queue)).contains(30L);
+
+            List<String> fresh = groups.send(queue, 20);
+            groups.start("a");
+            groups.tidemark().consumed().awaitAll(fresh);
+            groups.stop("a");
+            assertThat(groups.tidemark().consumed().all()).containsExactlyInAnyOrderElementsOf(fresh);
+        }
+    }
+
+    @Test
+    void queueOfAnAddedBrokerIsConsumedFromItsFirstMessage() throws Exception {
+        try (BrokerProcess added = rocketMq.addBroker("broker-b", RocketMqVersion.V4);
+                TwinGroups groups = new TwinGroups(deployment, "added-broker")) {
+            groups.addQueue();
+            groups.start("a");
+
+            groups.send(groups.addQueue(added), 100);
+            groups.rebalance();
+            groups.awaitAllConsumed();
+            groups.assertEachConsumedOnce();
+        }
+    }
+
+    @Test
+    void resetOfAStoppedGroupOnVersion4IsLoggedAndTakesEffectAfterADeleteInTidemark() throws Exception {
+        try (BrokerProcess broker = rocketMq.addBroker("broker-c", RocketMqVersion.V4);
+                TwinGroups groups = new TwinGroups(deployment, "reset4")) {
+            MessageQueue queue = groups.addQueue(broker);
+            groups.send(queue, 40);
+            groups.consumeAll();
+            String group = groups.tidemark().name();
+
+            rocketMq.resetToStart(RocketMqVersion.V4, groups.stock().name(), "reset4");
+            rocketMq.resetToStart(RocketMqVersion.V4, group, "reset4");
+            groups.start("a");
+            groups.stock().consumed().await(80);
+            groups.stop("a");
+            assertThat(log.warnings(
+                            "Tidemark's offset=40, but the broker has offset=0",
+                            "tidemark offsets reset --group 'reset4-tidemark' --topic 'reset4' --broker 'broker-c'"
+                                    + " --queue 0 --to-offset 0 --execute"))
+                    .hasSize(1);
+
+            rocketMq.resetToStart(RocketMqVersion.V4, group, "reset4");
+            deployment.runCommand(
+                    "offsets", "delete", "--group", group, "--topic", "reset4", "--all-brokers", "--execute");
+            groups.start("a");
+            groups.tidemark().consumed().await(80);
+            groups.stop("a");
+            assertThat(groups.tidemark().consumed().all())
+                    .containsExactlyInAnyOrderElementsOf(
+                            groups.stock().consumed().all());
+        }
+    }
+
+    @Test
+    void resetOfAStoppedGroupOnVersion5TakesEffect() throws Exception {
+        try (TwinGroups groups = new TwinGroups(deployment, "reset5")) {
+            groups.send(groups.addQueue(), 40);
+            groups.consumeAll();
+
+            for (PushGroup group : groups.both()) {
+                rocketMq.resetToStart(RocketMqVersion.V5, group.name(), "reset5");
+            }
+            groups.start("a");
+            groups.both().forEach(group -> group.consumed().await(80));
+        }
+    }
+
+    @Test
+    void recreatedTopicIsConsumedFromItsFirstMessage() throws Exception {
+        try (TwinGroups groups = new TwinGroups(deployment, "recreated")) {
+            MessageQueue queue = groups.addQueue();
+            groups.send(queue, 100);
+            groups.consumeAll();
+
+            rocketMq.deleteTopic("recreated");
+            rocketMq.createTopic("recreated", 1);
+            groups.send(queue, 50);
+            groups.start("a");
+            groups.awaitAllConsumed();
+            groups.send(queue, 100);
+            groups.awaitAllConsumed();
+            groups.stop("a");
+
+            groups.assertEachConsumedOnce();
+            assertThat(groups.stored(queue)).contains(150L);
+            assertThat(log.warnings("Tidemark's offset=100 is beyond the queue's end=50"))
+                    .hasSize(1);
+        }
+    }
+
+    /** The documented limit: the new queue has outgrown the old offset, so only the warning and its command remain. */
+    @Test
+    void recreatedTopicThatHasOutgrownTheOffsetIsLoggedAndConsumedAfterAReset() throws Exception {
+        try (TwinGroups groups = new TwinGroups(deployment, "outgrown")) {
+            MessageQueue queue = groups.addQueue();
+            groups.send(queue, 100);
+            groups.consumeAll();
+
+            rocketMq.deleteTopic("outgrown");
+            rocketMq.createTopic("outgrown", 1);
+            groups.send(queue, 150);
+            groups.start("a");
+            groups.stop("a");
+            assertThat(log.warnings("Tidemark's offset=100, but the broker has offset=0", "--to-offset 0"))
+                    .hasSize(1);
+
+            deployment.client().reset(List.of(new Position(groups.key(queue), 0)));
+            groups.consumeAll();
+        }
+    }
+
+    @Test
+    void messagesWrittenAfterTheBrokerLostItsLogTailAreConsumed() throws Exception {
+        try (TwinGroups groups = new TwinGroups(deployment, "lost-tail")) {
+            MessageQueue queue = groups.addQueue();
+            groups.send(queue, 50);
+            long keptBytes = rocketMq.broker().logLength();
+            groups.send(queue, 100);
+            groups.consumeAll();
+
+            rocketMq.broker().restartWithoutLogTail(keptBytes);
+            for (PushGroup group : groups.both()) {
+                // A promoted slave has offsets as old as its log.
+                rocketMq.setBrokerOffset(group.name(), queue, 50);
+            }
+            assertThat(rocketMq.end(queue)).isEqualTo(50);
+            groups.send(queue, 80);
+            groups.consumeAll();
+
+            groups.assertEachConsumedOnce();
+            assertThat(groups.stored(queue)).contains(130L);
+        }
+    }
+
+    @Test
+    void consumerThatStartsWhileTidemarkHasNoQuorumResumesAtTheBrokersOffset() throws Exception {
+        try (TwinGroups groups = new TwinGroups(deployment, "no-quorum")) {
+            MessageQueue queue = groups.addQueue();
+            groups.send(queue, 30);
+            groups.consumeAll();
+            groups.send(queue, 20);
+
+            deployment.nodes().pauseAll();
+            try {
+                groups.start("a");
+                groups.awaitAllConsumed();
+            } finally {
+                deployment.nodes().resumeAll();
+            }
+            deployment.nodes().awaitAllFollow();
+
+            persistUntilStored(groups, queue, 50);
+            groups.assertEachConsumedOnce();
+        }
+    }
+
+    private void persistUntilStored(TwinGroups groups, MessageQueue queue, long offset) {
+        await("both groups have committed " + offset).ignoreExceptions().until(() -> {
+            groups.both().forEach(PushGroup::persist);
+            return groups.stored(queue).orElse(0L) == offset
+                    && rocketMq.brokerOffset(groups.stock().name(), queue) == offset;
+        });
+    }
+}

@@ -1,0 +1,139 @@
+package io.tidemark.rocketmq;
+
+import static io.tidemark.rocketmq.BillingConsumer.COMMIT0;
+import static io.tidemark.rocketmq.BillingConsumer.KEY0;
+import static io.tidemark.rocketmq.BillingConsumer.Q0;
+import static io.tidemark.rocketmq.BillingConsumer.READ0;
+import static org.apache.rocketmq.client.consumer.store.ReadOffsetType.READ_FROM_STORE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.client.Refusals;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ResumePolicyTest {
+
+    @RegisterExtension
+    final LogLines log = new LogLines();
+
+    private final ScriptedOffsets cluster = new ScriptedOffsets();
+    private final ScriptedBrokers brokers = new ScriptedBrokers();
+    private final TidemarkOffsetStore store = brokers.store(cluster, false);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # Tidemark | broker | resumes at | warning
+                    40 |     40 |         40 |
+                   100 |    100 |        100 |
+                    40 |     20 |         40 | but the broker has offset=20
+                    40 |     60 |         40 | but the broker has offset=60
+                    40 |        |         40 | but the broker has offset=none
+                     0 |        |          0 |
+                       |     30 |         30 |
+                       |      0 |          0 |
+                       |        |         -1 |
+                       |    101 |          5 | the broker's offset=101 is beyond
+                   101 |     30 |         30 | Tidemark's offset=101 is beyond
+                   101 |    100 |        100 | Tidemark's offset=101 is beyond
+                   101 |    101 |          5 | Tidemark's offset=101 is beyond
+                   101 |        |          5 | Tidemark's offset=101 is beyond
+            """)
+    void resumesWithinAQueueFrom5To100(
+            @Nullable Long stored, @Nullable Long copy, long expected, @Nullable String warning) {
+        brokers.start = 5;
+        brokers.end = 100;
+        given(stored, copy);
+
+        assertThat(read()).isEqualTo(expected);
+        assertThat(log.warnings()).hasSize(warning == null ? 0 : 1);
+        if (warning != null) {
+            assertThat(log.warnings(warning)).hasSize(1);
+        }
+    }
+
+    @Test
+    void brokersOffsetIsCommittedByTheNextPersist() {
+        given(null, 30L);
+        read();
+        assertThat(cluster.takeAsked()).containsExactly(READ0);
+        store.persistAll(Set.of(Q0));
+        assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 30);
+    }
+
+    /** An orderly consumer reads twice, and the queue may grow in between. */
+    @Test
+    void correctionSurvivesTheQueueGrowingPastTheOldOffset() {
+        given(100L, 100L);
+        brokers.end = 50;
+        assertThat(read()).isZero();
+        brokers.end = 150;
+        assertThat(read()).isZero();
+        assertThat(brokers.offsets).containsEntry(Q0, 0L);
+    }
+
+    @Test
+    void endIsReadAfterTheOffsetThatAFormerOwnerStillAdvances() {
+        given(100L, 100L);
+        brokers.end = 100;
+        cluster.duringRead(() -> {
+            brokers.end = 110;
+            cluster.table.put(KEY0, 110L);
+        });
+        assertThat(read()).isEqualTo(110);
+    }
+
+    @Test
+    void unreachableBrokerIsAnErrorAndReleasesNoHold() {
+        brokers.unreachable.add(Q0.getBrokerName());
+        assertThat(read()).isEqualTo(-2);
+        assertThat(cluster.asked()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 30, 30", "40, 50, 40", "40, , 40", ", 30, 30"})
+    void withoutAMasterResumesNoLaterThanTheSlavesOffset(@Nullable Long stored, @Nullable Long copy, long expected) {
+        given(stored, copy);
+        brokers.masterDown = true;
+        assertThat(read()).isEqualTo(expected);
+    }
+
+    @Test
+    void brokersOffsetStandsInForUnreachableTidemarkAndIsNotCommitted() {
+        given(40L, 30L);
+        cluster.readsFail(Refusals.unavailable());
+        assertThat(read()).isEqualTo(30);
+        store.persistAll(Set.of(Q0));
+        assertThat(cluster.table).containsEntry(KEY0, 40L);
+        assertThat(log.warnings("cannot read Tidemark's offset", "offset=30")).hasSize(1);
+    }
+
+    @Test
+    void unreachableTidemarkIsAnErrorIfTheBrokerHasNoOffset() {
+        cluster.readsFail(Refusals.unavailable());
+        assertThat(read()).isEqualTo(-2);
+    }
+
+    @Test
+    void rejectedReadIsAnError() {
+        given(40L, 30L);
+        cluster.readsFail(Refusals.refused());
+        assertThat(read()).isEqualTo(-2);
+    }
+
+    private void given(@Nullable Long stored, @Nullable Long copy) {
+        if (stored != null) {
+            cluster.table.put(KEY0, stored);
+        }
+        if (copy != null) {
+            brokers.offsets.put(Q0, copy);
+        }
+    }
+
+    private long read() {
+        return store.readOffset(Q0, READ_FROM_STORE);
+    }
+}

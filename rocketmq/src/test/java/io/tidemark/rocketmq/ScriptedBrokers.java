@@ -1,0 +1,68 @@
+package io.tidemark.rocketmq;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.message.MessageQueue;
+
+/** Brokers whose state the test sets. Every queue has the same bounds. Owned by the test's thread. */
+final class ScriptedBrokers implements BrokerOffsets {
+
+    final Map<MessageQueue, Long> offsets = new HashMap<>();
+    final Set<String> unreachable = new HashSet<>();
+
+    /** The queues of all attempted commits. */
+    final List<MessageQueue> attempts = new ArrayList<>();
+
+    long start;
+    long end = 1_000;
+    boolean masterDown;
+
+    /** Creates a store of the group {@code billing} that uses these brokers. */
+    TidemarkOffsetStore store(ClusterOffsets cluster, boolean shuttingDown) {
+        return new TidemarkOffsetStore(
+                cluster,
+                "billing",
+                Duration.ofSeconds(10),
+                Duration.ZERO,
+                () -> shuttingDown,
+                store -> Optional.of(this));
+    }
+
+    @Override
+    public long offset(MessageQueue mq) throws MQClientException {
+        failIf(unreachable.contains(mq.getBrokerName()));
+        return offsets.getOrDefault(mq, QueueOffset.NONE);
+    }
+
+    @Override
+    public long start(MessageQueue mq) throws MQClientException {
+        failIf(masterDown);
+        return start;
+    }
+
+    @Override
+    public long end(MessageQueue mq) throws MQClientException {
+        failIf(masterDown);
+        return end;
+    }
+
+    @Override
+    public void commit(MessageQueue mq, long offset) throws MQClientException {
+        attempts.add(mq);
+        failIf(unreachable.contains(mq.getBrokerName()));
+        offsets.put(mq, offset);
+    }
+
+    private static void failIf(boolean down) throws MQClientException {
+        if (down) {
+            throw new MQClientException("connection refused", null);
+        }
+    }
+}
