@@ -59,10 +59,19 @@ record Deployment(LocalCluster nodes, RocketMqCluster rocketMq, TidemarkClient c
                 directory.resolve("tidemark"),
                 Collections.nCopies(3, RocketMqCluster.HOST),
                 new ScriptLauncher(tree, "256m", List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
-        nodes.nodes().forEach(ClusterNode::startForming);
-        RocketMqCluster rocketMq = new RocketMqCluster(directory.resolve("rocketmq"));
-        nodes.awaitAllFollow();
-        return new Deployment(nodes, rocketMq, nodes.clientBuilder().build());
+        RocketMqCluster rocketMq = null;
+        try {
+            nodes.nodes().forEach(ClusterNode::startForming);
+            rocketMq = new RocketMqCluster(directory.resolve("rocketmq"));
+            nodes.awaitAllFollow();
+            return new Deployment(nodes, rocketMq, nodes.clientBuilder().build());
+        } catch (IOException | MQClientException | RuntimeException e) {
+            if (rocketMq != null) {
+                rocketMq.close();
+            }
+            nodes.close();
+            throw e;
+        }
     }
 
     /** Runs {@code scripts/tidemark} against the nodes, and requires exit code 0. */

@@ -83,12 +83,11 @@ class DifferentialOperationsTest {
 
     @Test
     void queueOfAnAddedBrokerIsConsumedFromItsFirstMessage() throws Exception {
-        try (BrokerProcess added = rocketMq.addBroker("broker-b", RocketMqVersion.V4);
-                TwinGroups groups = new TwinGroups(deployment, "added-broker")) {
+        try (TwinGroups groups = new TwinGroups(deployment, "added-broker")) {
             groups.addQueue();
             groups.start("a");
 
-            groups.send(groups.addQueue(added), 100);
+            groups.send(groups.addQueue(rocketMq.version4Broker()), 100);
             groups.rebalance();
             groups.awaitAllConsumed();
             groups.assertEachConsumedOnce();
@@ -97,9 +96,8 @@ class DifferentialOperationsTest {
 
     @Test
     void resetOfAStoppedGroupOnVersion4IsLoggedAndTakesEffectAfterADeleteInTidemark() throws Exception {
-        try (BrokerProcess broker = rocketMq.addBroker("broker-c", RocketMqVersion.V4);
-                TwinGroups groups = new TwinGroups(deployment, "reset4")) {
-            MessageQueue queue = groups.addQueue(broker);
+        try (TwinGroups groups = new TwinGroups(deployment, "reset4")) {
+            MessageQueue queue = groups.addQueue(rocketMq.version4Broker());
             groups.send(queue, 40);
             groups.consumeAll();
             String group = groups.tidemark().name();
@@ -111,7 +109,7 @@ class DifferentialOperationsTest {
             groups.stop("a");
             assertThat(log.warnings(
                             "Tidemark's offset=40, but the broker has offset=0",
-                            "tidemark offsets reset --group 'reset4-tidemark' --topic 'reset4' --broker 'broker-c'"
+                            "tidemark offsets reset --group 'reset4-tidemark' --topic 'reset4' --broker 'broker-b'"
                                     + " --queue 0 --to-offset 0 --execute"))
                     .hasSize(1);
 

@@ -1,7 +1,6 @@
 package io.tidemark.rocketmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.failover.cluster.FreePorts;
@@ -22,6 +21,7 @@ import org.apache.rocketmq.common.message.Message;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.protocol.admin.OffsetWrapper;
 import org.apache.rocketmq.tools.admin.DefaultMQAdminExt;
+import org.jspecify.annotations.Nullable;
 
 /** RocketMQ's name server and a version 5 broker, in processes of their own. Owned by the test's thread. */
 final class RocketMqCluster implements AutoCloseable {
@@ -38,6 +38,7 @@ final class RocketMqCluster implements AutoCloseable {
     private final DefaultMQAdminExt admin = new DefaultMQAdminExt("administration", SEND_TIMEOUT_MILLIS);
     private final DefaultMQProducer producer = new DefaultMQProducer("queue-producer");
     private final BrokerProcess broker;
+    private @Nullable BrokerProcess version4Broker;
     private int sentCount;
 
     RocketMqCluster(Path directory) throws IOException, MQClientException {
@@ -71,16 +72,13 @@ final class RocketMqCluster implements AutoCloseable {
         return broker;
     }
 
-    /** Starts another broker, which the caller closes. */
-    BrokerProcess addBroker(String name, RocketMqVersion version) throws IOException {
-        BrokerProcess added = new BrokerProcess(directory.resolve(name), name, version, admin);
-        try {
-            added.awaitRegistered();
-            return added;
-        } catch (RuntimeException e) {
-            added.close();
-            throw e;
+    /** Returns a second broker, of version 4, and starts it on first use. */
+    BrokerProcess version4Broker() throws IOException {
+        if (version4Broker == null) {
+            version4Broker = new BrokerProcess(directory.resolve("broker-b"), "broker-b", RocketMqVersion.V4, admin);
         }
+        version4Broker.awaitRegistered();
+        return version4Broker;
     }
 
     void createTopic(String topic, int queues) throws Exception {
@@ -116,11 +114,9 @@ final class RocketMqCluster implements AutoCloseable {
     }
 
     /** Returns the offset after a queue's last message. */
-    long end(MessageQueue queue) throws Exception {
-        return requireNonNull(admin.examineTopicStats(queue.getTopic())
-                        .getOffsetTable()
-                        .get(queue))
-                .getMaxOffset();
+    @SuppressWarnings("deprecation") // the replacement uses a request that version 4 brokers do not support
+    long end(MessageQueue queue) throws MQClientException {
+        return admin.maxOffset(queue);
     }
 
     /** Returns a group's offset as {@code mqadmin consumerProgress} shows it, or 0 if the broker has none. */
@@ -159,6 +155,9 @@ final class RocketMqCluster implements AutoCloseable {
     public void close() {
         producer.shutdown();
         admin.shutdown();
+        if (version4Broker != null) {
+            version4Broker.close();
+        }
         broker.close();
         nameServer.close();
     }
