@@ -102,7 +102,7 @@ final class ClientLimits implements AutoCloseable {
      * What one connection may do, as one of its address's and of the account's that signs on it. Who signs is seen on its event
      * loop; any thread asks about commits.
      */
-    final class Quota {
+    final class Quota implements RequestQuota {
 
         private final Channel connection;
         private final Share address;
@@ -115,13 +115,8 @@ final class ClientLimits implements AutoCloseable {
             this.address = address;
         }
 
-        /**
-         * Has the connection count for the account of whoever asks now, and for no other. When that has too many, the
-         * request is answered so and the connection closed.
-         *
-         * @return whether it was
-         */
-        boolean refuse(Caller caller, RequestExchange exchange) {
+        @Override
+        public boolean refuse(Caller caller, RequestExchange exchange) {
             if (account == null ? caller.isAnonymous() : account.client().equals(caller.account())) {
                 return false;
             }
@@ -149,13 +144,13 @@ final class ClientLimits implements AutoCloseable {
             return true;
         }
 
-        /** Whether an account has signed what is being answered. */
-        boolean isSigned() {
+        @Override
+        public boolean isSigned() {
             return account != null;
         }
 
-        /** Answers a commit that is more than its sender may; whether it did. */
-        boolean refuse(OffsetCommit commit, RequestExchange exchange) {
+        @Override
+        public boolean refuse(OffsetCommit commit, RequestExchange exchange) {
             // The rate comes last: others at the address shall not pay for what finds no room.
             return refuseToAddForAccount(commit, exchange)
                     || refuseToAdd(commit, exchange)
@@ -163,8 +158,8 @@ final class ClientLimits implements AutoCloseable {
                     || refuseTooFast(commit.positions().size(), exchange);
         }
 
-        /** Answers a request that sets more positions than its sender may at a time; whether it did. */
-        boolean refuseTooFast(int positions, RequestExchange exchange) {
+        @Override
+        public boolean refuseTooFast(int positions, RequestExchange exchange) {
             Share signer = account;
             int byAddress = settings.commitsPerSecondPerAddressMax();
             int byAccount = signer == null ? 0 : commitsPerSecondMax(signer.client());

@@ -25,7 +25,7 @@ final class RequestExchange {
             AtomicIntegerFieldUpdater.newUpdater(RequestExchange.class, "answered");
 
     private final AnswerTaker taker;
-    private final ClientLimits.@Nullable Quota quota;
+    private final @Nullable RequestQuota quota;
 
     /** Invariant: without content. */
     private final RemotingCommand request;
@@ -54,7 +54,7 @@ final class RequestExchange {
      * @param quota what its sender may take of the node; null for the node itself
      * @param frameBytes the size of the request's frame with the length word
      */
-    RequestExchange(AnswerTaker taker, ClientLimits.@Nullable Quota quota, RemotingCommand request, int frameBytes) {
+    RequestExchange(AnswerTaker taker, @Nullable RequestQuota quota, RemotingCommand request, int frameBytes) {
         this.taker = taker;
         this.quota = quota;
         this.request = request.withoutContent();
