@@ -1,5 +1,11 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.limit.ClientLimits;
+import io.tidemark.server.request.ReadBarrier;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.ErrorDelivery;
+import io.tidemark.server.routing.RequestRouter;
+import io.tidemark.server.request.AnswerTaker;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -42,7 +48,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements AnswerTak
     /** Answers are written in pieces of about this size. */
     private static final int WRITE_BYTES = 64 << 10;
 
-    /** Within which a client has to take an answer that keeps a place until then, as in {@link TableScans}. */
+    /** Within which a client has to take an answer that keeps a place until then, as in {@code TableScans}. */
     private static final int WRITE_SECONDS_MAX = 30;
 
     private final Channel channel;

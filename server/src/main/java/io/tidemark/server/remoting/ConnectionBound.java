@@ -1,5 +1,6 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.limit.ClientLimits;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;

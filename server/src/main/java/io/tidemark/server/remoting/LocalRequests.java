@@ -1,5 +1,7 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.routing.RequestRouter;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.access.Caller;
 import java.util.Objects;

@@ -1,5 +1,10 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.limit.ClientLimits;
+import io.tidemark.server.routing.RequestAudit;
+import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.routing.RequestRouter;
+import io.tidemark.server.request.BrokerNames;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;

@@ -1,8 +1,9 @@
 /**
- * The listener for clients. A request's way: {@link io.tidemark.server.remoting.RemotingFrameDecoder} makes a command
- * of bytes, {@link io.tidemark.server.remoting.RequestRouter} finds the handler of its code, the handler asks the
- * store, and the answer goes back through {@link io.tidemark.server.remoting.Connection}, which flushes once for all
- * that are ready.
+ * The client port: the Netty listener, TLS, frame decoding and connections. It passes each decoded request to {@code
+ * routing} and writes the response. May use {@code routing}, {@code request}, {@code scan} and {@code limit}.
+ *
+ * {@code ClientLimit}, {@code RequestObserver} and {@code RateLimitedLog} depend on nothing else here, and other
+ * packages may use them.
  */
 @NullMarked
 package io.tidemark.server.remoting;

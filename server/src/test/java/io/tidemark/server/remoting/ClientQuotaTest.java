@@ -1,5 +1,7 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.limit.ClientLimits;
+import io.tidemark.server.request.RequestExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 

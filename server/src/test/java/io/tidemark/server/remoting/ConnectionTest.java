@@ -1,5 +1,8 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.routing.RequestAudit;
+import io.tidemark.server.routing.RequestRouter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.AbstractByteBufAllocator;

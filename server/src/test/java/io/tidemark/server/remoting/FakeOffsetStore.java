@@ -76,7 +76,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /** Commits and waits until it is done. */
-    void commitAndWait(List<Position> positions) {
+    public void commitAndWait(List<Position> positions) {
         CompletableFuture<Long> done = new CompletableFuture<>();
         commit(new OffsetCommit(positions), new CommitListener() {
             @Override
@@ -93,7 +93,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /** Deletes and waits until it is done. */
-    void deleteAndWait(RowSelection rows) {
+    public void deleteAndWait(RowSelection rows) {
         CompletableFuture<Integer> done = new CompletableFuture<>();
         change(TableChange.delete(rows), new ChangeListener() {
             @Override
@@ -118,7 +118,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
         return adminRequests;
     }
 
-    List<ReadConsistency> reads() {
+    public List<ReadConsistency> reads() {
         return reads;
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.request.BrokerNames;
 import static io.tidemark.core.protocol.RequestCode.CHECK_CLIENT_CONFIG;
 import static io.tidemark.core.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.tidemark.core.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;

@@ -1,5 +1,11 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.server.request.ReadBarrier;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.routing.RequestAudit;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.routing.RequestRouter;
+import io.tidemark.server.routing.ServedRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;

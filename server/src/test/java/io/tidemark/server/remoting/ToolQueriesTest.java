@@ -293,12 +293,4 @@ class ToolQueriesTest {
                         + "{\"brokerName\":\"broker-b\",\"queueId\":0,\"topic\":\"orders\"}:"
                         + "{\"brokerOffset\":77,\"consumerOffset\":77,\"lastTimestamp\":0,\"pullOffset\":77}}}");
     }
-
-    @Test
-    void whatIsNotAsciiIsEscaped() {
-        RocketMqJson json = new RocketMqJson(1_000).beginArray();
-        json.value("a\"b\\c\u00e9\n").value(true).endArray();
-
-        assertThat(new String(json.toBytes(), UTF_8)).isEqualTo("[\"a\\u0022b\\u005cc\\u00e9\\u000a\",true]");
-    }
 }

@@ -1,0 +1,50 @@
+package io.tidemark.server.handler.admin;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.NodeStatusBody;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.StoreStatus;
+
+/** Our request for what a node knows of itself and its cluster; answered from cached values, with or without a leader. */
+public final class NodeStatusHandler implements RequestHandler {
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+    private final String clientAddress;
+
+    /** @param clientAddress where clients reach this node, host:port */
+    public NodeStatusHandler(OffsetStore store, BrokerNames brokers, String clientAddress) {
+        this.store = store;
+        this.brokers = brokers;
+        this.clientAddress = clientAddress;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        exchange.succeed(ExtFields.EMPTY, body(store.status()).encode());
+    }
+
+    private NodeStatusBody body(StoreStatus status) {
+        return new NodeStatusBody(
+                status.nodeId(),
+                status.role().name(),
+                clientAddress,
+                status.term(),
+                status.table().index(),
+                "%016x".formatted(status.table().hash()),
+                status.clusterId(),
+                brokers.told(""),
+                status.leaderId(),
+                status.leaderClientAddress(),
+                status.table().positions(),
+                status.members().stream()
+                        .map(member -> new NodeStatusBody.Member(
+                                member.nodeId(), member.raftAddress(), member.clientAddress(), member.voter()))
+                        .toList(),
+                status.troubles());
+    }
+}

@@ -1,0 +1,58 @@
+package io.tidemark.server.handler.admin;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.StoreFailures;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.SnapshotPartHeader;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.SnapshotPartListener;
+import io.tidemark.raft.StoreFailure;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Our request for the whole table as the file that a node keeps of it, a part of some 1 MiB at a time. There are few at
+ * a time, from the request until the part is written: a client that does not read keeps it.
+ */
+public final class ReadSnapshotHandler implements RequestHandler {
+
+    private static final int PARTS_MAX = 8;
+
+    private final OffsetStore store;
+    private final Semaphore places = new Semaphore(PARTS_MAX);
+
+    public ReadSnapshotHandler(OffsetStore store) {
+        this.store = store;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        ReadSnapshotRequestHeader header = ReadSnapshotRequestHeader.from(request.extFields());
+        if (!places.tryAcquire()) {
+            exchange.fail(ErrorKind.BUSY, "the node hands out " + PARTS_MAX + " parts of snapshots already, ask again");
+            return;
+        }
+        exchange.whenWritten(places::release);
+        if (header.equals(ReadSnapshotRequestHeader.FIRST)) {
+            store.beginCopy(new Answer(exchange));
+        } else {
+            store.continueCopy(header.revision(), header.from(), new Answer(exchange));
+        }
+    }
+
+    /** Answers with the part. */
+    private record Answer(RequestExchange exchange) implements SnapshotPartListener {
+
+        @Override
+        public void read(long revision, long fileBytes, byte[] part) {
+            exchange.succeed(new SnapshotPartHeader(revision, fileBytes).toFields(), part);
+        }
+
+        @Override
+        public void failed(StoreFailure failure) {
+            StoreFailures.answer(exchange, failure);
+        }
+    }
+}

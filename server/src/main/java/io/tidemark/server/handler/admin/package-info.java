@@ -1,0 +1,9 @@
+/**
+ * Handlers for node status, membership, leadership, format levels and snapshots. May use {@code request}.
+ *
+ * Internal: types are public only for the other packages of the server.
+ */
+@NullMarked
+package io.tidemark.server.handler.admin;
+
+import org.jspecify.annotations.NullMarked;

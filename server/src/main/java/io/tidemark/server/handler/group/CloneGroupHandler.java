@@ -1,0 +1,52 @@
+package io.tidemark.server.handler.group;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.SelectedRows;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.WireNames;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.offset.InvalidPositionException;
+import io.tidemark.core.offset.RowSelection;
+import io.tidemark.core.protocol.CloneGroupRequestHeader;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.TableChange;
+
+/**
+ * Sets a group's positions to those of another one, in one log entry: our request, and RocketMQ's (314), whose fields
+ * are among ours. Without a topic all of the group's are cloned; RocketMQ's own broker then clones none. Without a broker's name
+ * ours covers the default broker, and 314 all brokers (see {@link BrokerScope}).
+ */
+public final class CloneGroupHandler implements RequestHandler {
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+
+    public CloneGroupHandler(OffsetStore store, BrokerNames brokers) {
+        this.store = store;
+        this.brokers = brokers;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        CloneGroupRequestHeader header = CloneGroupRequestHeader.from(request.extFields());
+        if (header.sourceGroup().isEmpty()) {
+            throw InvalidFieldException.missing(FieldName.SOURCE_GROUP);
+        }
+        boolean allBrokers = header.allBrokers()
+                || (request.code() == RequestCode.CLONE_GROUP_OFFSET && BrokerScope.isAll(request.extFields()));
+        RowSelection source = new SelectedRows(brokers, FieldName.SOURCE_GROUP)
+                .of(header.topic(), header.sourceGroup(), header.brokerName(), allBrokers);
+        TableChange clone;
+        try {
+            clone = TableChange.clone(source, header.destinationGroup());
+        } catch (InvalidPositionException e) {
+            throw WireNames.invalid(e, FieldName.DESTINATION_GROUP);
+        }
+        store.change(clone, new ChangeAnswer(exchange));
+    }
+}

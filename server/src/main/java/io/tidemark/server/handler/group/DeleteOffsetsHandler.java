@@ -1,0 +1,94 @@
+package io.tidemark.server.handler.group;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.SelectedRows;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.TableChange;
+import java.util.Set;
+
+/**
+ * The requests that delete positions in one log entry: ours, and RocketMQ's for a group (207) and for a topic (215).
+ * RocketMQ's cover the brokers of their {@link BrokerScope}.
+ */
+public final class DeleteOffsetsHandler implements RequestHandler {
+
+    /** RocketMQ's {@code TopicValidator} has them: a broker's own topics, like all with the prefix. */
+    private static final Set<String> SYSTEM_TOPICS = Set.of(
+            "BenchmarkTest",
+            "CHECKPOINT_TOPIC",
+            "OFFSET_MOVED_EVENT",
+            "RMQ_SYS_ROCKSDB_TRANS_HALF_TOPIC",
+            "RMQ_SYS_ROCKSDB_TRANS_OP_HALF_TOPIC",
+            "RMQ_SYS_TRACE_TOPIC",
+            "RMQ_SYS_TRANS_HALF_TOPIC",
+            "RMQ_SYS_TRANS_OP_HALF_TOPIC",
+            "SCHEDULE_TOPIC_XXXX",
+            "SELF_TEST_TOPIC",
+            "TBW102",
+            "TRANS_CHECK_MAX_TIME_TOPIC");
+
+    private static final String SYSTEM_TOPIC_PREFIX = "rmq_sys_";
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+
+    public DeleteOffsetsHandler(OffsetStore store, BrokerNames brokers) {
+        this.store = store;
+        this.brokers = brokers;
+    }
+
+    /** Serves 11011. */
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        DeleteOffsetsRequestHeader header = DeleteOffsetsRequestHeader.from(request.extFields());
+        SelectedRows rows = new SelectedRows(brokers, FieldName.CONSUMER_GROUP);
+        delete(rows, header.topic(), header.consumerGroup(), header.brokerName(), header.allBrokers(), exchange);
+    }
+
+    /** Serves 207. A group has no configuration here, so without {@code cleanOffset} there is nothing to delete. */
+    public void deleteSubscriptionGroup(RemotingCommand request, RequestExchange exchange) {
+        ExtFields fields = request.extFields();
+        String group = fields.require(FieldName.GROUP_NAME);
+        if (fields.flag(FieldName.CLEAN_OFFSET)) {
+            SelectedRows rows = new SelectedRows(brokers, FieldName.GROUP_NAME);
+            delete(rows, "", group, fields.getOr(FieldName.BROKER_NAME, ""), BrokerScope.isAll(fields), exchange);
+        } else {
+            exchange.succeed(ExtFields.EMPTY);
+        }
+    }
+
+    /** Serves 215. What is a topic of RocketMQ's own is refused, as by its broker. */
+    public void deleteTopic(RemotingCommand request, RequestExchange exchange) {
+        ExtFields fields = request.extFields();
+        String topic = fields.require(FieldName.TOPIC);
+        if (topic.isBlank()) {
+            throw InvalidFieldException.bad(FieldName.TOPIC, topic, "a topic's name");
+        }
+        if (SYSTEM_TOPICS.contains(topic) || topic.startsWith(SYSTEM_TOPIC_PREFIX)) {
+            throw InvalidFieldException.bad(
+                    FieldName.TOPIC,
+                    topic,
+                    "no system topic of RocketMQ's; 'tidemark offsets delete' deletes the offsets of those too");
+        }
+        SelectedRows rows = new SelectedRows(brokers, FieldName.CONSUMER_GROUP);
+        delete(rows, topic, "", fields.getOr(FieldName.BROKER_NAME, ""), BrokerScope.isAll(fields), exchange);
+    }
+
+    private void delete(
+            SelectedRows rows,
+            String topic,
+            String group,
+            String broker,
+            boolean allBrokers,
+            RequestExchange exchange) {
+        store.change(TableChange.delete(rows.of(topic, group, broker, allBrokers)), new ChangeAnswer(exchange));
+    }
+}

@@ -1,0 +1,31 @@
+package io.tidemark.server.handler.group;
+
+import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.GroupOffsetsBody;
+
+/** How whole rows of the table come into a page of positions, and what they take there. */
+final class PageRows {
+
+    /** What a row takes in the body besides its names, and what a position takes, at most. */
+    private static final int ROW_BYTES = 50;
+
+    private static final int POSITION_BYTES = 20;
+
+    private PageRows() {}
+
+    /** The most bytes that the row takes. */
+    static long bytesMax(String row, OffsetRow offsets) {
+        return ROW_BYTES + row.length() + (long) POSITION_BYTES * offsets.size();
+    }
+
+    static void add(GroupOffsetsBody.Builder body, String row, OffsetRow offsets) {
+        String broker = RowKey.broker(row);
+        String topic = RowKey.topic(row);
+        String group = RowKey.group(row);
+        for (int i = 0; i < offsets.size(); i++) {
+            body.add(broker, topic, group, offsets.queueId(i), offsets.offset(i), offsets.held(i));
+        }
+        body.rowTimes(offsets.movedSeconds(), offsets.committedSeconds());
+    }
+}

@@ -1,0 +1,35 @@
+package io.tidemark.server.handler.group;
+
+import io.tidemark.server.request.BatchBounds;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.BatchRows;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.protocol.CommitOffsetsBody;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.TableChange;
+
+/** Our request that sets positions on behalf of an operator, in one log entry, and has them held. */
+public final class ResetOffsetsHandler implements RequestHandler {
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+
+    public ResetOffsetsHandler(OffsetStore store, BrokerNames brokers) {
+        this.store = store;
+        this.brokers = brokers;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        if (BatchBounds.refuseTooLarge(request, exchange)) {
+            return;
+        }
+        CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
+        TableChange reset = TableChange.reset(new BatchRows(body.positions(), brokers).positions(body));
+        if (!exchange.refuseBeyondRate(body.positions().size())) {
+            store.change(reset, new ChangeAnswer(exchange));
+        }
+    }
+}

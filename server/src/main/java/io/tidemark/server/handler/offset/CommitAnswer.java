@@ -1,0 +1,21 @@
+package io.tidemark.server.handler.offset;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.StoreFailures;
+import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.raft.CommitListener;
+import io.tidemark.raft.StoreFailure;
+
+/** Answers a commit, of one position or of a batch, when the store has decided it. */
+record CommitAnswer(RequestExchange exchange) implements CommitListener {
+
+    @Override
+    public void committed(long revision) {
+        exchange.succeed(AnswerHeader.success(revision).toFields());
+    }
+
+    @Override
+    public void failed(StoreFailure failure) {
+        StoreFailures.answer(exchange, failure);
+    }
+}

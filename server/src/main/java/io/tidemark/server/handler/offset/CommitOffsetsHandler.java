@@ -1,0 +1,35 @@
+package io.tidemark.server.handler.offset;
+
+import io.tidemark.server.request.BatchBounds;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.BatchRows;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.protocol.CommitOffsetsBody;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.OffsetCommit;
+import io.tidemark.raft.OffsetStore;
+
+/** Our request for several positions of any groups and brokers: all of them are committed in one log entry, or none. */
+public final class CommitOffsetsHandler implements RequestHandler {
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+
+    public CommitOffsetsHandler(OffsetStore store, BrokerNames brokers) {
+        this.store = store;
+        this.brokers = brokers;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        if (BatchBounds.refuseTooLarge(request, exchange)) {
+            return;
+        }
+        CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
+        OffsetCommit commit = new OffsetCommit(new BatchRows(body.positions(), brokers).positions(body));
+        if (!exchange.refuseBeyondQuota(commit)) {
+            store.commit(commit, new CommitAnswer(exchange));
+        }
+    }
+}

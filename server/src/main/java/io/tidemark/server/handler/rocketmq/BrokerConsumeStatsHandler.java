@@ -1,0 +1,83 @@
+package io.tidemark.server.handler.rocketmq;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.RemotingCommand;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Request 317: how far all groups are, on the brokers of its {@link BrokerScope}. Its {@code isOrder} has no effect: which topics are consumed in order
+ * is not known here.
+ */
+public final class BrokerConsumeStatsHandler implements RequestHandler {
+
+    private final BrokerNames brokers;
+    private final TableScans scans;
+    private final String clientAddress;
+
+    /** @param clientAddress where clients reach this node */
+    public BrokerConsumeStatsHandler(BrokerNames brokers, TableScans scans, String clientAddress) {
+        this.brokers = brokers;
+        this.scans = scans;
+        this.clientAddress = clientAddress;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        ExtFields fields = request.extFields();
+        scans.submit(exchange, Consistency.from(fields), new GroupsScan(BrokerScope.of(fields, brokers)));
+    }
+
+    /** Collects the covered rows, as long as their text can fit a frame. */
+    private final class GroupsScan implements TableScan {
+
+        private final BrokerScope scope;
+
+        /** By group, then by the row's key. */
+        private final SortedMap<String, SortedMap<String, OffsetRow>> groups = new TreeMap<>();
+
+        private long bytes;
+
+        GroupsScan(BrokerScope scope) {
+            this.scope = scope;
+        }
+
+        @Override
+        public void row(String row, OffsetRow offsets) {
+            if (bytes > scans.bodyBytesMax() || !scope.covers(row)) {
+                return;
+            }
+            bytes += (long) ConsumeStatsJson.QUEUE_BYTES_MIN * offsets.size();
+            groups.computeIfAbsent(RowKey.group(row), group -> new TreeMap<>()).put(row, offsets);
+        }
+
+        @Override
+        public void answer(TableAnswer answer) {
+            if (bytes > answer.bodyBytesMax()) {
+                answer.refuseTooLarge();
+                return;
+            }
+            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+            json.name("brokerAddr").value(clientAddress);
+            json.name("consumeStatsList").beginArray();
+            groups.forEach((group, rows) -> {
+                json.beginObject().name(group).beginArray();
+                rows.forEach((row, offsets) -> ConsumeStatsJson.write(json, brokers, Map.of(row, offsets)));
+                json.endArray().endObject();
+            });
+            json.endArray().name("totalDiff").value(0).name("totalInflightDiff").value(0);
+            answer.succeed(json.endObject().toBytes());
+        }
+    }
+}

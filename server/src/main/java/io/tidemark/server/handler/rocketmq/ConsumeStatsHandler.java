@@ -1,0 +1,106 @@
+package io.tidemark.server.handler.rocketmq;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.ClientVersions;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.RemotingCommand;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Request 208: how far a group is, in all its topics or in those that are named, on the brokers of its {@link BrokerScope}. */
+public final class ConsumeStatsHandler implements RequestHandler {
+
+    private static final String TOPIC_SEPARATOR = ";";
+
+    private static final String OLD_TOOL =
+            "the group has positions on a broker other than the default one, and this release of RocketMQ's tools"
+                    + " commits without a broker's name, so its cloneGroupOffset would mix them up; use the tools of"
+                    + " 4.9.5 or newer, or 'tidemark groups describe'";
+
+    private final BrokerNames brokers;
+    private final TableScans scans;
+
+    public ConsumeStatsHandler(BrokerNames brokers, TableScans scans) {
+        this.brokers = brokers;
+        this.scans = scans;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        ExtFields fields = request.extFields();
+        String group = NameFields.requireGroup(fields, FieldName.CONSUMER_GROUP);
+        scans.submit(
+                exchange,
+                Consistency.from(fields),
+                new GroupScan(
+                        group,
+                        BrokerScope.of(fields, brokers),
+                        topics(fields),
+                        ClientVersions.commitsWithoutBrokerName(request)));
+    }
+
+    /** The topics that are asked about; none means all of the group's. RocketMQ lets a list go before the one topic. */
+    public static Set<String> topics(ExtFields fields) {
+        String list = fields.getOr(FieldName.TOPIC_LIST, "");
+        if (!list.isBlank()) {
+            // Names that a client chose so that they collide make a copyOf slow, and not a HashSet.
+            return new HashSet<>(Arrays.asList(list.split(TOPIC_SEPARATOR)));
+        }
+        String topic = fields.getOr(FieldName.TOPIC, "");
+        return topic.isBlank() ? Set.of() : Set.of(topic);
+    }
+
+    /** Collects the group's rows. */
+    private final class GroupScan implements TableScan {
+
+        private final String group;
+        private final BrokerScope scope;
+        private final Set<String> topics;
+        private final boolean oldTool;
+
+        /** By the row's key. */
+        private final SortedMap<String, OffsetRow> rows = new TreeMap<>();
+
+        /** @param oldTool whether the sender would commit the offsets of all brokers to the default one */
+        GroupScan(String group, BrokerScope scope, Set<String> topics, boolean oldTool) {
+            this.group = group;
+            this.scope = scope;
+            this.topics = topics;
+            this.oldTool = oldTool;
+        }
+
+        @Override
+        public void row(String row, OffsetRow offsets) {
+            if (RowKey.isOfGroup(row, group)
+                    && scope.covers(row)
+                    && (topics.isEmpty() || topics.contains(RowKey.topic(row)))) {
+                rows.put(row, offsets);
+            }
+        }
+
+        @Override
+        public void answer(TableAnswer answer) {
+            if (oldTool && scope.all() && rows.keySet().stream().anyMatch(row -> !RowKey.isOfBroker(row, ""))) {
+                answer.refuse(OLD_TOOL);
+                return;
+            }
+            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax());
+            ConsumeStatsJson.write(json, brokers, rows);
+            answer.succeed(json.toBytes());
+        }
+    }
+}

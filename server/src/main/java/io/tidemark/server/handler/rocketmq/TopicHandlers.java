@@ -1,0 +1,102 @@
+package io.tidemark.server.handler.rocketmq;
+
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.OffsetStore;
+import java.util.SortedMap;
+
+/**
+ * What RocketMQ's clients and tools ask a name server and a broker about one topic, so that a node can be both to them:
+ * requests 105 (its route) and 351 (its configuration). Every broker has the addresses of the cluster's nodes, and its queues are
+ * read-only: nobody may send messages here.
+ */
+public final class TopicHandlers {
+
+    /** RocketMQ's {@code PERM_READ}. */
+    private static final int PERM_READ = 4;
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+    private final TableScans scans;
+
+    public TopicHandlers(OffsetStore store, BrokerNames brokers, TableScans scans) {
+        this.store = store;
+        this.brokers = brokers;
+        this.scans = scans;
+    }
+
+    /** Request 105. */
+    public void route(RemotingCommand request, RequestExchange exchange) {
+        handle(request, exchange, (topic, queues, answer) -> {
+            SortedMap<Integer, String> addresses = BrokerAddresses.of(store.status());
+            if (addresses.isEmpty()) {
+                BrokerAddresses.refuse(answer.exchange());
+                return;
+            }
+            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+            json.name("brokerDatas").beginArray();
+            queues.keySet().forEach(broker -> BrokerAddresses.write(json, brokers.told(broker), addresses));
+            json.endArray().name("filterServerTable").beginObject().endObject();
+            json.name("queueDatas").beginArray();
+            queues.forEach((broker, count) -> {
+                json.beginObject().name("brokerName").value(brokers.told(broker));
+                json.name("perm").value(PERM_READ);
+                json.name("readQueueNums").value(count);
+                json.name("topicSysFlag").value(0);
+                json.name("writeQueueNums").value(count).endObject();
+            });
+            answer.succeed(json.endArray().endObject().toBytes());
+        });
+    }
+
+    /** Request 351, about the named broker or else the default one. */
+    public void configuration(RemotingCommand request, RequestExchange exchange) {
+        handle(request, exchange, (topic, queues, answer) -> {
+            int count = queues.values().iterator().next();
+            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+            json.name("attributes").beginObject().endObject();
+            json.name("order").value(false);
+            json.name("perm").value(PERM_READ);
+            json.name("readQueueNums").value(count);
+            json.name("topicFilterType").value("SINGLE_TAG");
+            json.name("topicName").value(topic);
+            json.name("topicSysFlag").value(0);
+            json.name("writeQueueNums").value(count);
+            answer.succeed(json.endObject().toBytes());
+        });
+    }
+
+    private void handle(RemotingCommand request, RequestExchange exchange, TopicAnswer answer) {
+        ExtFields fields = request.extFields();
+        Consistency consistency = Consistency.from(fields);
+        BrokerScope scope = BrokerScope.of(fields, brokers);
+        String topic = fields.require(FieldName.TOPIC);
+        try {
+            String unused = NameFields.requireTopic(fields, FieldName.TOPIC);
+        } catch (InvalidFieldException e) {
+            // To tools no error of theirs: they ask for what their user typed.
+            exchange.fail(
+                    ErrorKind.NO_TOPIC, "No topic route info in name server, there can be none: " + e.getMessage());
+            return;
+        }
+        scans.submit(
+                exchange, consistency, new TopicQueues(topic, scope, (to, queues) -> answer.answer(topic, queues, to)));
+    }
+
+    /** Says what is known of a topic. */
+    @FunctionalInterface
+    private interface TopicAnswer {
+
+        void answer(String topic, SortedMap<String, Integer> queues, TableAnswer to);
+    }
+}

@@ -1,0 +1,83 @@
+package io.tidemark.server.handler.rocketmq;
+
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.ErrorKind;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * Finds how many queues a topic has on each broker, for those who would ask a name server: as many as the greatest queue id that any
+ * group has a position of tells. A topic without positions may have consumers that have not committed yet, and they
+ * must find their broker, so it has as many as RocketMQ gives a new topic. Only the retry topic of a group without
+ * positions does not exist: from that, tools tell a group's name that was mistyped.
+ */
+final class TopicQueues implements TableScan {
+
+    static final String RETRY_PREFIX = "%RETRY%";
+
+    /** RocketMQ's {@code defaultTopicQueueNums}. */
+    private static final int DEFAULT = 8;
+
+    /** RocketMQ's {@code retryQueueNums}. */
+    private static final int RETRY_DEFAULT = 1;
+
+    /** Most brokers in a route. It keeps the response small; RocketMQ's tools reach the others through the listed ones. */
+    private static final int BROKERS_MAX = 1_024;
+
+    private final String topic;
+    private final BrokerScope scope;
+    private final BiConsumer<TableAnswer, SortedMap<String, Integer>> found;
+
+    /** The group whose retry topic is asked about, or "". */
+    private final String retriedGroup;
+
+    /** The number of queues by the broker's name as in a row's key. */
+    private final NavigableMap<String, Integer> queues = new TreeMap<>();
+
+    /** @param found receives the number of queues, at least 1, by broker; the scope's own broker is always the first */
+    TopicQueues(String topic, BrokerScope scope, BiConsumer<TableAnswer, SortedMap<String, Integer>> found) {
+        this.topic = topic;
+        this.scope = scope;
+        this.found = found;
+        this.retriedGroup = topic.startsWith(RETRY_PREFIX) ? topic.substring(RETRY_PREFIX.length()) : "";
+    }
+
+    @Override
+    public boolean isLarge() {
+        return false;
+    }
+
+    @Override
+    public void row(String row, OffsetRow offsets) {
+        boolean ofTopic = RowKey.isOfTopic(row, topic);
+        boolean ofGroup = !retriedGroup.isEmpty() && RowKey.isOfGroup(row, retriedGroup);
+        if ((ofTopic || ofGroup) && scope.covers(row)) {
+            add(RowKey.broker(row), ofTopic ? offsets.queueId(offsets.size() - 1) + 1 : RETRY_DEFAULT);
+        }
+    }
+
+    private void add(String broker, int count) {
+        queues.merge(broker, count, Math::max);
+        if (queues.size() > BROKERS_MAX) {
+            queues.pollLastEntry();
+        }
+    }
+
+    @Override
+    public void answer(TableAnswer answer) {
+        if (queues.isEmpty() && !retriedGroup.isEmpty()) {
+            answer.missing(ErrorKind.NO_TOPIC, "No topic route info in name server for the topic: " + topic);
+            return;
+        }
+        if (!queues.containsKey(scope.broker())) {
+            add(scope.broker(), retriedGroup.isEmpty() ? DEFAULT : RETRY_DEFAULT);
+        }
+        found.accept(answer, queues);
+    }
+}

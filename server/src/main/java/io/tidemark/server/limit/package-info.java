@@ -1,0 +1,10 @@
+/**
+ * Limits on connections, commit rates and new positions, per address and per account. May use {@code request} and
+ * {@code access}.
+ *
+ * Internal: types are public only for the other packages of the server.
+ */
+@NullMarked
+package io.tidemark.server.limit;
+
+import org.jspecify.annotations.NullMarked;

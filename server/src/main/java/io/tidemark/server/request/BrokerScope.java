@@ -1,0 +1,29 @@
+package io.tidemark.server.request;
+
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+
+/**
+ * The brokers that a request of RocketMQ's tools covers: the one in {@code bname}, or else all of them. The tools name no
+ * broker, because they expect one address for each; a node stands for all brokers at once.
+ *
+ * @param broker the named broker as in a row's key; "" for the default broker, and with {@code all}
+ */
+public record BrokerScope(String broker, boolean all) {
+
+    /** Reads the scope from a request's fields. */
+    public static BrokerScope of(ExtFields fields, BrokerNames names) {
+        return new BrokerScope(names.resolve(fields), isAll(fields));
+    }
+
+    /** Returns whether a request with these fields covers all brokers. */
+    public static boolean isAll(ExtFields fields) {
+        return fields.getOr(FieldName.BROKER_NAME, "").isBlank();
+    }
+
+    /** Returns whether the row with this key belongs to a covered broker. */
+    public boolean covers(String row) {
+        return all || RowKey.isOfBroker(row, broker);
+    }
+}

@@ -1,0 +1,34 @@
+package io.tidemark.server.request;
+
+import io.tidemark.core.protocol.RemotingCommand;
+
+/** Recognizes RocketMQ's clients by the language and version in a request's header. Versions are ordinals of its {@code MQVersion}. */
+public final class ClientVersions {
+
+    private static final int LANGUAGE_CPP = 1;
+
+    private static final int V4_9_5 = 403;
+    private static final int V5_0_0 = 413;
+
+    private ClientVersions() {}
+
+    /** Returns whether the sender is the C++ client, or a wrapper of it such as the Python client. */
+    static boolean isCpp(RemotingCommand request) {
+        return request.languageCode() == LANGUAGE_CPP;
+    }
+
+    /** Returns whether the sender is a client of a release before 5.0.0. */
+    static boolean isBefore5(RemotingCommand request) {
+        return !isBareTransport(request) && request.version() < V5_0_0;
+    }
+
+    /** Returns whether the sender is of a release before 4.9.5, whose commits have no {@code bname}. */
+    public static boolean commitsWithoutBrokerName(RemotingCommand request) {
+        return !isBareTransport(request) && request.version() < V4_9_5;
+    }
+
+    /** RocketMQ's Java consumers and tools always send their version. Only a program that uses the transport directly sends 0. */
+    private static boolean isBareTransport(RemotingCommand request) {
+        return request.languageCode() == RemotingCommand.LANGUAGE_JAVA && request.version() == 0;
+    }
+}

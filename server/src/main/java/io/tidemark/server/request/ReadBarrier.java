@@ -1,0 +1,152 @@
+package io.tidemark.server.request;
+
+import io.tidemark.core.protocol.ErrorKind;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives one connection read-your-writes: a read starts only when the writes that arrived before it are decided. The read is
+ * linearizable, so it then sees them on any node. Writes never wait, and a read never waits for a write that arrived after it.
+ * Confined to the connection's event loop.
+ *
+ * <p>A rejected write is not applied, so the reads behind it go ahead. If a write found no leader, or its outcome is unknown, the
+ * reads behind it are rejected: they might miss the write, and a second wait for a leader would outlast the client's timeout.
+ */
+public final class ReadBarrier {
+
+    /** Longest wait of a read. RocketMQ's clients time out after 5 s. */
+    public static final int WAIT_MILLIS_MAX = 3_000;
+
+    /** Heap that the waiting reads of all connections may hold together, in bytes. */
+    public static final int NODE_BYTES_MAX = 32 << 20;
+
+    /** Estimated heap of a waiting read in addition to its frame, in bytes. */
+    private static final int READ_OVERHEAD_BYTES = 512;
+
+    private final ScheduledExecutorService eventLoop;
+    private final Semaphore nodeBytes;
+
+    /** Segments that a read has ended, oldest first. Invariant: the first one has an open write. */
+    private final Deque<Segment> ended = new ArrayDeque<>();
+
+    /** The writes since the last waiting read. */
+    private Segment current = new Segment();
+
+    /** @param nodeBytes one permit for each byte that waiting reads may hold; shared by all connections */
+    public ReadBarrier(ScheduledExecutorService eventLoop, Semaphore nodeBytes) {
+        this.eventLoop = eventLoop;
+        this.nodeBytes = nodeBytes;
+    }
+
+    /** Consecutive writes, and the reads that directly follow them. */
+    static final class Segment {
+        private final List<WaitingRead> reads = new ArrayList<>();
+        private int openWrites;
+    }
+
+    /** Returns whether a read that arrives now has to wait. */
+    public boolean hasOpenWrites() {
+        return current.openWrites > 0 || !ended.isEmpty();
+    }
+
+    /** Makes later reads wait until this write is passed to {@link #answered}. */
+    public void addWrite(RequestExchange write) {
+        current.openWrites++;
+        write.joinSegment(current);
+    }
+
+    /** Runs {@code start} when the open writes are decided, or rejects the read. Requires {@link #hasOpenWrites}. */
+    public void addRead(RequestExchange read, Runnable start) {
+        int bytes = read.frameBytes() + READ_OVERHEAD_BYTES;
+        if (!nodeBytes.tryAcquire(bytes)) {
+            read.fail(ErrorKind.BUSY, "too many reads wait for earlier commits of their connections; try again");
+            return;
+        }
+        if (current.openWrites > 0) {
+            ended.add(current);
+            current = new Segment();
+        }
+        ended.getLast().reads.add(new WaitingRead(read, start, bytes));
+    }
+
+    /** Takes any answered request of the connection; a write releases the reads that waited for it. */
+    public void answered(RequestExchange exchange) {
+        Segment segment = exchange.segment();
+        if (segment == null) {
+            return;
+        }
+        segment.openWrites--;
+        ErrorKind error = exchange.error();
+        if (error == ErrorKind.UNAVAILABLE || error == ErrorKind.OUTCOME_UNKNOWN) {
+            rejectReadsFrom(segment, error);
+        }
+        while (!ended.isEmpty() && ended.getFirst().openWrites == 0) {
+            ended.removeFirst().reads.forEach(WaitingRead::start);
+        }
+    }
+
+    private void rejectReadsFrom(Segment first, ErrorKind error) {
+        boolean behind = false;
+        for (Segment segment : ended) {
+            behind |= segment == first;
+            if (behind) {
+                segment.reads.forEach(read -> read.reject("ended with " + error));
+                segment.reads.clear();
+            }
+        }
+    }
+
+    /** A read that waits; it is started or rejected, once. */
+    private final class WaitingRead {
+
+        private final RequestExchange exchange;
+        private final int bytes;
+        private final Future<?> timeout;
+
+        /** Holds the request's content; null when the wait is over. */
+        private @Nullable Runnable start;
+
+        WaitingRead(RequestExchange exchange, Runnable start, int bytes) {
+            this.exchange = exchange;
+            this.start = start;
+            this.bytes = bytes;
+            this.timeout = eventLoop.schedule(this::expire, WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        }
+
+        void start() {
+            Runnable action = endWait();
+            if (action != null) {
+                action.run();
+            }
+        }
+
+        void reject(String reason) {
+            if (endWait() != null) {
+                exchange.fail(
+                        ErrorKind.UNAVAILABLE,
+                        "an earlier commit on this connection " + reason + ", so the read might miss it; try again");
+            }
+        }
+
+        private void expire() {
+            reject("is still undecided after " + WAIT_MILLIS_MAX + " ms");
+        }
+
+        private @Nullable Runnable endWait() {
+            Runnable action = start;
+            if (action != null) {
+                start = null;
+                timeout.cancel(false);
+                nodeBytes.release(bytes);
+            }
+            return action;
+        }
+    }
+}

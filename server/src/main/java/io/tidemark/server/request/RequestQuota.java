@@ -1,0 +1,20 @@
+package io.tidemark.server.request;
+
+import io.tidemark.raft.OffsetCommit;
+import io.tidemark.server.access.Caller;
+
+/** The limits that apply to the sender of a request. Each method that returns true has rejected the exchange. */
+public interface RequestQuota {
+
+    /** Counts the connection for the caller's account, and rejects the request if the account has too many. */
+    boolean refuse(Caller caller, RequestExchange exchange);
+
+    /** Rejects a commit that exceeds the sender's rate or position limits. */
+    boolean refuse(OffsetCommit commit, RequestExchange exchange);
+
+    /** Rejects a request that sets more positions than the sender's rate allows. */
+    boolean refuseTooFast(int positions, RequestExchange exchange);
+
+    /** Whether an account signed the current request. */
+    boolean isSigned();
+}

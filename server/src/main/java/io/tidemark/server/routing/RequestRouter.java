@@ -1,0 +1,244 @@
+package io.tidemark.server.routing;
+
+import io.tidemark.server.handler.admin.FormatLevelsHandler;
+import io.tidemark.server.handler.rocketmq.BrokerConsumeStatsHandler;
+import io.tidemark.server.request.ReadBarrier;
+import io.tidemark.server.handler.group.CloneGroupHandler;
+import io.tidemark.server.handler.group.DeleteOffsetsHandler;
+import io.tidemark.server.handler.rocketmq.ConsumeStatsHandler;
+import io.tidemark.server.handler.admin.WriteSnapshotHandler;
+import io.tidemark.server.handler.rocketmq.NameHandlers;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.handler.offset.UpdateConsumerOffsetHandler;
+import io.tidemark.server.handler.group.ListOffsetsHandler;
+import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.handler.group.ResetOffsetsHandler;
+import io.tidemark.server.handler.offset.QueryOffsetsHandler;
+import io.tidemark.server.handler.rocketmq.CorrectionOffsetHandler;
+import io.tidemark.server.handler.group.DescribeGroupHandler;
+import io.tidemark.server.handler.group.ListGroupsHandler;
+import io.tidemark.server.handler.admin.ReadSnapshotHandler;
+import io.tidemark.server.handler.rocketmq.RocketMqResetHandler;
+import io.tidemark.server.handler.admin.AdminRequestHandler;
+import io.tidemark.server.handler.offset.QueryConsumerOffsetHandler;
+import io.tidemark.server.handler.admin.NodeStatusHandler;
+import io.tidemark.server.handler.rocketmq.ClientHandlers;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.handler.rocketmq.GetAllConsumerOffsetHandler;
+import io.tidemark.server.handler.rocketmq.TopicHandlers;
+import io.tidemark.server.handler.offset.CommitOffsetsHandler;
+import io.tidemark.server.handler.rocketmq.ClusterInfoHandler;
+import static java.util.Map.entry;
+
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.server.access.AccessControl;
+import io.tidemark.server.access.Caller;
+import io.tidemark.server.access.NoPermissionException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the handler of a request's code, and answers what no handler should have to: unknown codes, callers without the
+ * permission that it takes, and mistakes.
+ */
+public final class RequestRouter {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);
+
+    /** By the codes of their requests. */
+    private final Map<Integer, Route> routes;
+
+    private final AccessControl access;
+    private final RequestAudit audit;
+
+    private final Semaphore waitingReadBytes = new Semaphore(ReadBarrier.NODE_BYTES_MAX);
+
+    /** What a request takes, and who answers it. */
+    private record Route(ServedRequest served, RequestHandler handler) {}
+
+    /** @throws IllegalArgumentException nobody has said in {@link ServedRequest} which permission a request takes */
+    public RequestRouter(Map<Integer, RequestHandler> handlers, AccessControl access, RequestAudit audit) {
+        Map<Integer, Route> found = new HashMap<>();
+        handlers.forEach((code, handler) -> found.put(code, new Route(ServedRequest.of(code), handler)));
+        this.routes = Map.copyOf(found);
+        this.access = access;
+        this.audit = audit;
+    }
+
+    /** The router of a node. */
+    public static RequestRouter of(
+            OffsetStore store,
+            BrokerNames brokers,
+            String clientAddress,
+            TableScans scans,
+            AccessControl access,
+            RequestAudit audit) {
+        Map<Integer, RequestHandler> handlers = new HashMap<>();
+        handlers.putAll(commitsAndReads(store, brokers, scans));
+        handlers.putAll(changes(store, brokers, scans));
+        handlers.putAll(queriesOfTools(brokers, clientAddress, scans));
+        handlers.putAll(nameServer(store, brokers, clientAddress, scans));
+        handlers.putAll(administration(store, brokers, clientAddress));
+        return new RequestRouter(handlers, access, audit);
+    }
+
+    private static Map<Integer, RequestHandler> commitsAndReads(
+            OffsetStore store, BrokerNames brokers, TableScans scans) {
+        return Map.ofEntries(
+                entry(RequestCode.QUERY_CONSUMER_OFFSET, new QueryConsumerOffsetHandler(store, brokers)),
+                entry(RequestCode.UPDATE_CONSUMER_OFFSET, new UpdateConsumerOffsetHandler(store, brokers)),
+                entry(RequestCode.GET_ALL_CONSUMER_OFFSET, new GetAllConsumerOffsetHandler(scans)),
+                entry(RequestCode.COMMIT_OFFSETS, new CommitOffsetsHandler(store, brokers)),
+                entry(RequestCode.QUERY_OFFSETS, new QueryOffsetsHandler(store, brokers)),
+                entry(RequestCode.LIST_GROUPS, new ListGroupsHandler(scans)),
+                entry(RequestCode.DESCRIBE_GROUP, new DescribeGroupHandler(scans)),
+                entry(RequestCode.LIST_OFFSETS, new ListOffsetsHandler(scans)),
+                entry(RequestCode.READ_SNAPSHOT, new ReadSnapshotHandler(store)));
+    }
+
+    /** What changes more than single offsets, by RocketMQ's requests and by ours. */
+    private static Map<Integer, RequestHandler> changes(OffsetStore store, BrokerNames brokers, TableScans scans) {
+        DeleteOffsetsHandler deletes = new DeleteOffsetsHandler(store, brokers);
+        CloneGroupHandler clones = new CloneGroupHandler(store, brokers);
+        WriteSnapshotHandler snapshots = new WriteSnapshotHandler(store);
+        return Map.ofEntries(
+                entry(RequestCode.DELETE_SUBSCRIPTIONGROUP, deletes::deleteSubscriptionGroup),
+                entry(RequestCode.DELETE_TOPIC_IN_BROKER, deletes::deleteTopic),
+                entry(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, new RocketMqResetHandler(store, brokers, scans)),
+                entry(RequestCode.CLONE_GROUP_OFFSET, clones),
+                entry(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, snapshots::export),
+                entry(RequestCode.DELETE_OFFSETS, deletes),
+                entry(RequestCode.CLONE_GROUP, clones),
+                entry(RequestCode.RESET_OFFSETS, new ResetOffsetsHandler(store, brokers)),
+                entry(RequestCode.WRITE_SNAPSHOT, snapshots));
+    }
+
+    /** What RocketMQ's tools ask a broker about its groups. */
+    private static Map<Integer, RequestHandler> queriesOfTools(
+            BrokerNames brokers, String clientAddress, TableScans scans) {
+        NameHandlers names = new NameHandlers(brokers, scans, clientAddress);
+        return Map.ofEntries(
+                entry(RequestCode.GET_CONSUME_STATS, new ConsumeStatsHandler(brokers, scans)),
+                entry(
+                        RequestCode.GET_BROKER_CONSUME_STATS,
+                        new BrokerConsumeStatsHandler(brokers, scans, clientAddress)),
+                entry(RequestCode.QUERY_TOPIC_CONSUME_BY_WHO, names::groupsOfTopic),
+                entry(RequestCode.QUERY_TOPICS_BY_CONSUMER, names::topicsOfGroup),
+                entry(RequestCode.QUERY_CORRECTION_OFFSET, new CorrectionOffsetHandler(brokers, scans)));
+    }
+
+    /** What makes a node the name server of RocketMQ's clients, and the broker that takes note of them. */
+    private static Map<Integer, RequestHandler> nameServer(
+            OffsetStore store, BrokerNames brokers, String clientAddress, TableScans scans) {
+        TopicHandlers topics = new TopicHandlers(store, brokers, scans);
+        NameHandlers names = new NameHandlers(brokers, scans, clientAddress);
+        return Map.ofEntries(
+                entry(RequestCode.GET_ROUTEINFO_BY_TOPIC, topics::route),
+                entry(RequestCode.GET_TOPIC_CONFIG, topics::configuration),
+                entry(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, names::topics),
+                entry(
+                        RequestCode.GET_BROKER_CLUSTER_INFO,
+                        new ClusterInfoHandler(store, brokers, scans.bodyBytesMax())),
+                entry(RequestCode.DELETE_TOPIC_IN_NAMESRV, ClientHandlers::accept),
+                entry(RequestCode.DELETE_KV_CONFIG, ClientHandlers::accept),
+                entry(RequestCode.HEART_BEAT, ClientHandlers::accept),
+                entry(RequestCode.UNREGISTER_CLIENT, ClientHandlers::accept),
+                entry(RequestCode.CHECK_CLIENT_CONFIG, ClientHandlers::accept),
+                entry(RequestCode.GET_CONSUMER_CONNECTION_LIST, ClientHandlers::connections),
+                entry(RequestCode.GET_CONSUMER_LIST_BY_GROUP, ClientHandlers::ofGroup));
+    }
+
+    private static Map<Integer, RequestHandler> administration(
+            OffsetStore store, BrokerNames brokers, String clientAddress) {
+        return Map.ofEntries(
+                entry(RequestCode.NODE_STATUS, new NodeStatusHandler(store, brokers, clientAddress)),
+                entry(RequestCode.FORMAT_LEVELS, new FormatLevelsHandler(store)),
+                entry(RequestCode.UPGRADE_CLUSTER, AdminRequestHandler.upgradeCluster(store)),
+                entry(RequestCode.REPLACE_MEMBER, AdminRequestHandler.replaceMember(store)),
+                entry(RequestCode.TRANSFER_LEADERSHIP, AdminRequestHandler.transferLeadership(store)),
+                entry(RequestCode.ADD_MEMBER, AdminRequestHandler.addMember(store)),
+                entry(RequestCode.PROMOTE_MEMBER, AdminRequestHandler.promoteMember(store)),
+                entry(RequestCode.REMOVE_MEMBER, AdminRequestHandler.removeMember(store)));
+    }
+
+    /** Creates the barrier of a new connection. */
+    public ReadBarrier newBarrier(ScheduledExecutorService eventLoop) {
+        return new ReadBarrier(eventLoop, waitingReadBytes);
+    }
+
+    /** Routes a request that belongs to no connection. */
+    public void route(RemotingCommand request, Caller sender, RequestExchange exchange) {
+        route(request, sender, exchange, null);
+    }
+
+    /**
+     * Has a request answered; never throws because of what it holds.
+     *
+     * @param connection who is at the other end of the connection that it came from
+     * @param barrier orders the reads of that connection behind its writes
+     */
+    public void route(RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier) {
+        int code = request.code();
+        Route route = routes.get(code);
+        if (route == null) {
+            // RocketMQ's words, with its leading space.
+            exchange.fail(ErrorKind.UNSUPPORTED, " request type " + code + " not supported");
+            return;
+        }
+        ServedRequest served = route.served();
+        try {
+            Caller caller = access.identify(request, connection);
+            if (exchange.refuseBeyondQuota(caller)) {
+                return;
+            }
+            access.require(caller, () -> served.needs(request));
+            audit.watch(served, request, caller, exchange);
+            if (barrier != null && barrier.hasOpenWrites() && served.readsLinearizably(request)) {
+                barrier.addRead(exchange, () -> handle(route, request, exchange));
+            } else {
+                handle(route, request, exchange);
+            }
+            // After addRead: a shift both reads and writes, and must not wait for itself.
+            if (barrier != null && served.writesOffsets()) {
+                barrier.addWrite(exchange);
+            }
+        } catch (NoPermissionException e) {
+            audit.refused(served, e);
+            exchange.fail(ErrorKind.NO_PERMISSION, e.remark());
+        } catch (RuntimeException e) {
+            fail(route, exchange, e);
+        }
+    }
+
+    private static void handle(Route route, RemotingCommand request, RequestExchange exchange) {
+        try {
+            route.handler().handle(request, exchange);
+        } catch (RuntimeException e) {
+            fail(route, exchange, e);
+        }
+    }
+
+    private static void fail(Route route, RequestExchange exchange, RuntimeException cause) {
+        if (cause instanceof InvalidFieldException invalid) {
+            exchange.fail(ErrorKind.INVALID_FIELD, Objects.requireNonNullElse(invalid.getMessage(), invalid.field()));
+            return;
+        }
+        LOG.error(
+                "handler={} code={} failed",
+                route.handler().getClass().getSimpleName(),
+                route.served().code(),
+                cause);
+        exchange.fail(ErrorKind.INTERNAL, "internal error, see the node's log");
+    }
+}

@@ -1,0 +1,271 @@
+package io.tidemark.server.routing;
+
+import io.tidemark.server.request.BatchBounds;
+import io.tidemark.server.handler.rocketmq.ConsumeStatsHandler;
+import static io.tidemark.core.access.Permission.ADMIN;
+import static io.tidemark.core.access.Permission.COMMIT;
+import static io.tidemark.core.access.Permission.GET;
+
+import io.tidemark.core.access.Permission;
+import io.tidemark.core.protocol.CloneGroupRequestHeader;
+import io.tidemark.core.protocol.CommitOffsetsBody;
+import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.PositionList;
+import io.tidemark.core.protocol.QueryOffsetsBody;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.server.access.Need;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every request that nodes serve, with the permission that it takes and the offsets for which it takes it. The
+ * {@link RequestRouter} serves none that is not here.
+ *
+ * <p>A list is answered whole or refused, never shortened to what an account may see: whoever copies a table, or plans
+ * a change by it, would not notice the gaps.
+ */
+@SuppressWarnings("ImmutableEnumChecker") public // the functions hold nothing
+enum ServedRequest {
+    QUERY_CONSUMER_OFFSET(RequestCode.QUERY_CONSUMER_OFFSET, GET, ServedRequest::query),
+    UPDATE_CONSUMER_OFFSET(
+            RequestCode.UPDATE_CONSUMER_OFFSET, COMMIT, named(FieldName.TOPIC, FieldName.CONSUMER_GROUP)),
+    COMMIT_OFFSETS(RequestCode.COMMIT_OFFSETS, COMMIT, ServedRequest::commits),
+    QUERY_OFFSETS(RequestCode.QUERY_OFFSETS, GET, ServedRequest::batchQuery),
+
+    GET_CONSUME_STATS(RequestCode.GET_CONSUME_STATS, GET, ServedRequest::statistics),
+    DESCRIBE_GROUP(RequestCode.DESCRIBE_GROUP, GET, group(FieldName.CONSUMER_GROUP)),
+    QUERY_TOPICS_BY_CONSUMER(RequestCode.QUERY_TOPICS_BY_CONSUMER, GET, group(FieldName.GROUP)),
+    QUERY_TOPIC_CONSUME_BY_WHO(RequestCode.QUERY_TOPIC_CONSUME_BY_WHO, GET, ServedRequest::topic),
+    QUERY_CORRECTION_OFFSET(RequestCode.QUERY_CORRECTION_OFFSET, GET, ServedRequest::topic),
+    GET_ALL_CONSUMER_OFFSET(RequestCode.GET_ALL_CONSUMER_OFFSET, GET, ServedRequest::everything),
+    GET_ALL_TOPIC_LIST_FROM_NAMESERVER(RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER, GET, ServedRequest::everything),
+    GET_BROKER_CONSUME_STATS(RequestCode.GET_BROKER_CONSUME_STATS, GET, ServedRequest::everything),
+    LIST_GROUPS(RequestCode.LIST_GROUPS, GET, ServedRequest::everything),
+    LIST_OFFSETS(RequestCode.LIST_OFFSETS, GET, ServedRequest::everything),
+    READ_SNAPSHOT(RequestCode.READ_SNAPSHOT, GET, ServedRequest::everything),
+
+    INVOKE_BROKER_TO_RESET_OFFSET(
+            RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, ADMIN, named(FieldName.TOPIC, FieldName.GROUP)),
+    RESET_OFFSETS(RequestCode.RESET_OFFSETS, ADMIN, ServedRequest::batch),
+    DELETE_SUBSCRIPTIONGROUP(RequestCode.DELETE_SUBSCRIPTIONGROUP, ADMIN, group(FieldName.GROUP_NAME)),
+    DELETE_TOPIC_IN_BROKER(RequestCode.DELETE_TOPIC_IN_BROKER, ADMIN, ServedRequest::topic),
+    DELETE_OFFSETS(RequestCode.DELETE_OFFSETS, ADMIN, ServedRequest::deleted),
+    CLONE_GROUP_OFFSET(RequestCode.CLONE_GROUP_OFFSET, ADMIN, ServedRequest::cloned),
+    CLONE_GROUP(RequestCode.CLONE_GROUP, ADMIN, ServedRequest::cloned),
+
+    EXPORT_ROCKSDB_CONFIG_TO_JSON(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, ADMIN, ServedRequest::everything),
+    WRITE_SNAPSHOT(RequestCode.WRITE_SNAPSHOT, ADMIN, ServedRequest::everything),
+    ADD_MEMBER(RequestCode.ADD_MEMBER, ADMIN, ServedRequest::everything),
+    PROMOTE_MEMBER(RequestCode.PROMOTE_MEMBER, ADMIN, ServedRequest::everything),
+    REMOVE_MEMBER(RequestCode.REMOVE_MEMBER, ADMIN, ServedRequest::everything),
+    REPLACE_MEMBER(RequestCode.REPLACE_MEMBER, ADMIN, ServedRequest::everything),
+    UPGRADE_CLUSTER(RequestCode.UPGRADE_CLUSTER, ADMIN, ServedRequest::everything),
+    TRANSFER_LEADERSHIP(RequestCode.TRANSFER_LEADERSHIP, ADMIN, ServedRequest::everything),
+
+    // Where the nodes are and how they are, how many queues a topic has, and what is answered the same to everybody.
+    NODE_STATUS(RequestCode.NODE_STATUS),
+    FORMAT_LEVELS(RequestCode.FORMAT_LEVELS),
+    GET_BROKER_CLUSTER_INFO(RequestCode.GET_BROKER_CLUSTER_INFO),
+    GET_ROUTEINFO_BY_TOPIC(RequestCode.GET_ROUTEINFO_BY_TOPIC),
+    GET_TOPIC_CONFIG(RequestCode.GET_TOPIC_CONFIG),
+    HEART_BEAT(RequestCode.HEART_BEAT),
+    UNREGISTER_CLIENT(RequestCode.UNREGISTER_CLIENT),
+    CHECK_CLIENT_CONFIG(RequestCode.CHECK_CLIENT_CONFIG),
+    DELETE_TOPIC_IN_NAMESRV(RequestCode.DELETE_TOPIC_IN_NAMESRV),
+    DELETE_KV_CONFIG(RequestCode.DELETE_KV_CONFIG),
+    GET_CONSUMER_LIST_BY_GROUP(RequestCode.GET_CONSUMER_LIST_BY_GROUP),
+    GET_CONSUMER_CONNECTION_LIST(RequestCode.GET_CONSUMER_CONNECTION_LIST);
+
+    private static final Map<Integer, ServedRequest> BY_CODE =
+            Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(ServedRequest::code, Function.identity()));
+
+    private final int code;
+    private final @Nullable Permission permission;
+    private final Needs needs;
+
+    /** One that every account may send. */
+    ServedRequest(int code) {
+        this(code, null, (permission, request) -> List.of());
+    }
+
+    ServedRequest(int code, @Nullable Permission permission, Needs needs) {
+        this.code = code;
+        this.permission = permission;
+        this.needs = needs;
+    }
+
+    /** Finds out by a request's fields and body what it is about, as its handler does. */
+    private interface Needs {
+
+        /** @throws InvalidFieldException when a field that tells it is missing or bad */
+        List<Need> of(Permission permission, RemotingCommand request);
+    }
+
+    /** @throws IllegalArgumentException there is none with this code, so nobody knows who may send it */
+    static ServedRequest of(int code) {
+        ServedRequest served = BY_CODE.get(code);
+        if (served == null) {
+            throw new IllegalArgumentException(
+                    "code=" + code + " is none of ServedRequest, expected its permission there");
+        }
+        return served;
+    }
+
+    public int code() {
+        return code;
+    }
+
+    /** What it takes at least; null when every account may send it. */
+    @Nullable
+    Permission permission() {
+        return permission;
+    }
+
+    /** Whether its body holds positions with offsets. */
+    boolean isBatch() {
+        return this == COMMIT_OFFSETS || this == RESET_OFFSETS;
+    }
+
+    /** Returns whether the request may change offsets, so that later reads of its connection wait for it. */
+    boolean writesOffsets() {
+        return switch (this) {
+            case UPDATE_CONSUMER_OFFSET,
+                    COMMIT_OFFSETS,
+                    INVOKE_BROKER_TO_RESET_OFFSET,
+                    RESET_OFFSETS,
+                    DELETE_SUBSCRIPTIONGROUP,
+                    DELETE_TOPIC_IN_BROKER,
+                    DELETE_OFFSETS,
+                    CLONE_GROUP_OFFSET,
+                    CLONE_GROUP -> true;
+            default -> false;
+        };
+    }
+
+    /**
+     * Returns whether the request reads the table linearizably, and so waits for earlier writes of its connection. A clone reads
+     * its source in the log, behind those writes.
+     *
+     * @throws InvalidFieldException when the field {@code consistency} is invalid
+     */
+    boolean readsLinearizably(RemotingCommand request) {
+        return switch (this) {
+            case READ_SNAPSHOT -> true;
+            case INVOKE_BROKER_TO_RESET_OFFSET -> request.extFields().get(FieldName.SHIFT) != null;
+            default ->
+                (permission == GET || this == GET_ROUTEINFO_BY_TOPIC || this == GET_TOPIC_CONFIG)
+                        && Consistency.from(request.extFields()) == Consistency.LINEARIZABLE;
+        };
+    }
+
+    /** Whether the audit log tells of it: of what only operators do, and of commits that they say are theirs. */
+    boolean isAudited(RemotingCommand request) {
+        return permission == ADMIN
+                || (this == COMMIT_OFFSETS && request.extFields().flag(FieldName.BY_OPERATOR));
+    }
+
+    /**
+     * What its sender has to be allowed; nothing when every account may send it.
+     *
+     * @throws InvalidFieldException when a field that tells it is missing or bad
+     */
+    List<Need> needs(RemotingCommand request) {
+        return permission == null ? List.of() : needs.of(permission, request);
+    }
+
+    private static Needs named(String topicField, String groupField) {
+        return (permission, request) -> List.of(new Need(
+                permission,
+                request.extFields().require(topicField),
+                request.extFields().require(groupField)));
+    }
+
+    /** All topics of a group. */
+    private static Needs group(String field) {
+        return (permission, request) ->
+                List.of(new Need(permission, "", request.extFields().require(field)));
+    }
+
+    /** All groups of a topic. */
+    private static List<Need> topic(Permission permission, RemotingCommand request) {
+        return List.of(new Need(permission, request.extFields().require(FieldName.TOPIC), ""));
+    }
+
+    private static List<Need> everything(Permission permission, RemotingCommand request) {
+        return List.of(new Need(permission, "", ""));
+    }
+
+    /**
+     * Unless it says otherwise, it takes the position over: what a reset holds is let go, as by a consumer's commit.
+     */
+    private static List<Need> query(Permission permission, RemotingCommand request) {
+        ExtFields fields = request.extFields();
+        boolean looksOnly = Consistency.from(fields) == Consistency.STALE
+                || fields.getOr(FieldName.TAKE_OVER, "").equals("false");
+        return named(FieldName.TOPIC, FieldName.CONSUMER_GROUP).of(looksOnly ? permission : COMMIT, request);
+    }
+
+    private static List<Need> batchQuery(Permission permission, RemotingCommand request) {
+        return ofRows(
+                request.extFields().flag(FieldName.TAKE_OVER) ? COMMIT : permission,
+                request,
+                body -> QueryOffsetsBody.decode(body).positions());
+    }
+
+    /** Those that say that they are an operator's take his permission: consumers shall not fill the audit log. */
+    private static List<Need> commits(Permission permission, RemotingCommand request) {
+        return batch(request.extFields().flag(FieldName.BY_OPERATOR) ? ADMIN : permission, request);
+    }
+
+    private static List<Need> batch(Permission permission, RemotingCommand request) {
+        return ofRows(
+                permission, request, body -> CommitOffsetsBody.decode(body).positions());
+    }
+
+    private static List<Need> ofRows(
+            Permission permission, RemotingCommand request, Function<byte[], PositionList> reader) {
+        if (BatchBounds.isTooLarge(request)) {
+            return List.of(); // whoever sent it is told that, and nothing else
+        }
+        PositionList positions = reader.apply(request.body());
+        int rows = positions.rowCount();
+        List<Need> needs = new ArrayList<>(rows);
+        for (int row = 0; row < rows; row++) {
+            needs.add(new Need(permission, positions.topic(row), positions.group(row)));
+        }
+        return needs;
+    }
+
+    private static List<Need> statistics(Permission permission, RemotingCommand request) {
+        String group = request.extFields().require(FieldName.CONSUMER_GROUP);
+        Set<String> topics = ConsumeStatsHandler.topics(request.extFields());
+        return topics.isEmpty()
+                ? List.of(new Need(permission, "", group))
+                : topics.stream()
+                        .map(topic -> new Need(permission, topic, group))
+                        .toList();
+    }
+
+    private static List<Need> deleted(Permission permission, RemotingCommand request) {
+        DeleteOffsetsRequestHeader header = DeleteOffsetsRequestHeader.from(request.extFields());
+        return List.of(new Need(permission, header.topic(), header.consumerGroup()));
+    }
+
+    private static List<Need> cloned(Permission permission, RemotingCommand request) {
+        CloneGroupRequestHeader header = CloneGroupRequestHeader.from(request.extFields());
+        return List.of(
+                new Need(GET, header.topic(), header.sourceGroup()),
+                new Need(permission, header.topic(), header.destinationGroup()));
+    }
+}

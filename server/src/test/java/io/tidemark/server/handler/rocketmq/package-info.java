@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.handler.rocketmq;
+
+import org.jspecify.annotations.NullMarked;

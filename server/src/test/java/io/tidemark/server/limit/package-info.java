@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.limit;
+
+import org.jspecify.annotations.NullMarked;

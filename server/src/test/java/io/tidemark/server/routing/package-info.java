@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.routing;
+
+import org.jspecify.annotations.NullMarked;
