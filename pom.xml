@@ -20,6 +20,7 @@
     <modules>
         <module>core</module>
         <module>client</module>
+        <module>cli</module>
         <module>failover</module>
         <module>raft</module>
         <module>server</module>
@@ -112,6 +113,11 @@
             <dependency>
                 <groupId>io.tidemark</groupId>
                 <artifactId>tidemark-client</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.tidemark</groupId>
+                <artifactId>tidemark-cli</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -11,7 +11,7 @@
 
     <artifactId>tidemark-client</artifactId>
     <name>Tidemark client</name>
-    <description>TidemarkClient, and the command line.</description>
+    <description>The Java client.</description>
 
     <dependencies>
         <dependency>
@@ -21,14 +21,6 @@
         <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-handler</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>com.fasterxml.jackson.dataformat</groupId>
-            <artifactId>jackson-dataformat-csv</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>info.picocli</groupId>
-            <artifactId>picocli</artifactId>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>
@@ -47,13 +39,25 @@
     </dependencies>
     <build>
         <plugins>
+            <!-- The tests of the command line use the same scripted node. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-clean-plugin</artifactId>
-            </plugin>
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-dependency-plugin</artifactId>
+                <artifactId>maven-jar-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>test-fixtures</id>
+                        <goals>
+                            <goal>test-jar</goal>
+                        </goals>
+                        <configuration>
+                            <!-- Created even with -Dmaven.test.skip, because Maven resolves it all the same. -->
+                            <skip>false</skip>
+                            <includes>
+                                <include>**/ScriptedNode*.class</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                </executions>
             </plugin>
         </plugins>
     </build>

@@ -23,7 +23,7 @@
              need has the wider scope, compile. -->
         <dependency>
             <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-client</artifactId>
+            <artifactId>tidemark-cli</artifactId>
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>

@@ -49,6 +49,12 @@
             <artifactId>tidemark-failover</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- Tests run scripts/tidemark, so it must be built first. -->
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-cli</artifactId>
+            <scope>test</scope>
+        </dependency>
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-broker</artifactId>

@@ -65,7 +65,7 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-client</artifactId>
+            <artifactId>tidemark-cli</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -63,13 +63,13 @@ access_options() { # HOME
     fi
 }
 
-# Prints the class path of a module that has a command line: client (the command line of Tidemark), server (a node) or one of
+# Prints the class path of a module that has a command line: cli (the tidemark command), server (a node) or one of
 # the developers'. No other place knows where the jars lie in a package and in a tree that was built.
 module_class_path() { # ROOT MODULE
     if [[ -d $1/lib ]]; then
         # A package. What only a node needs has a folder of its own, so that the command line starts without it.
         printf '%s' "$1/lib/*"
-        [[ $2 == client ]] || printf ':%s' "$1/lib/$2/*"
+        [[ $2 == cli ]] || printf ':%s' "$1/lib/$2/*"
         return
     fi
     local target=$1/$2/target jar found=''

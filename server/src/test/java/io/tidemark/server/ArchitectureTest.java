@@ -138,7 +138,7 @@ class ArchitectureTest {
             .resideInAPackage("io.tidemark.server..")
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.tidemark.client..");
+            .resideInAnyPackage("io.tidemark.client..", "io.tidemark.cli..");
 
     @ArchTest
     static final ArchRule clientKnowsCoreAlone = noClasses()
@@ -146,7 +146,18 @@ class ArchitectureTest {
             .resideInAPackage("io.tidemark.client..")
             .should()
             .dependOnClassesThat()
+            .resideInAnyPackage("io.tidemark.server..", "io.tidemark.raft..", "io.tidemark.cli..", "picocli..", "com.fasterxml.jackson.dataformat..");
+
+    @ArchTest
+    static final ArchRule cliKnowsNoNode = noClasses()
+            .that()
+            .resideInAPackage("io.tidemark.cli..")
+            .should()
+            .dependOnClassesThat()
             .resideInAnyPackage("io.tidemark.server..", "io.tidemark.raft..");
+
+    @ArchTest
+    static final ArchRule packagesOfCliHaveNoCycles = slices().matching("io.tidemark.cli.(*)..").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule raftApiDoesNotKnowItsImplementation = noClasses()

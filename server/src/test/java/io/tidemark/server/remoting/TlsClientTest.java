@@ -13,7 +13,7 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.client.cli.TidemarkMain;
+import io.tidemark.cli.TidemarkMain;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.tls.IdentityFiles;

@@ -1,0 +1,63 @@
+package io.tidemark.cli;
+
+import io.tidemark.cli.account.AccountsCommand;
+import io.tidemark.cli.cluster.ClusterCommand;
+import io.tidemark.cli.cluster.SnapshotCommand;
+import io.tidemark.cli.exit.FailureReport;
+import io.tidemark.cli.file.BackupCommand;
+import io.tidemark.cli.file.VerifyCommand;
+import io.tidemark.cli.offline.RecoverCommand;
+import io.tidemark.cli.offline.RestoreCommand;
+import io.tidemark.cli.group.GroupsCommand;
+import io.tidemark.cli.offline.DumpLogCommand;
+import io.tidemark.cli.member.LeaderCommand;
+import io.tidemark.cli.member.MemberCommand;
+import io.tidemark.cli.offset.OffsetsCommand;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.connect.EnvironmentDefaults;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code tidemark}: all commands, and what they have in common. */
+@Command(
+        name = "tidemark",
+        description = "Shows and changes the consumer offsets in a Tidemark cluster, its groups and its nodes.",
+        mixinStandardHelpOptions = true,
+        scope = CommandLine.ScopeType.INHERIT,
+        version = "tidemark 0.1.0",
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:done",
+            "1:refused, or it failed; nothing was changed, unless it says how far it came",
+            "2:the command line is wrong",
+            "3:unavailable: no node, no leader, or busy; nothing was changed",
+            "4:outcome unknown: it may or may not have happened",
+            "5:no such position or group"
+        })
+final class TidemarkCommand {
+
+    /** The command line, ready to carry out one command. */
+    static CommandLine commandLine(Terminal terminal) {
+        FailureReport failures = new FailureReport();
+        return new CommandLine(new TidemarkCommand())
+                .addSubcommand(GroupsCommand.line(terminal))
+                .addSubcommand(OffsetsCommand.line(terminal))
+                .addSubcommand(ClusterCommand.line(terminal))
+                .addSubcommand(MemberCommand.line(terminal))
+                .addSubcommand(LeaderCommand.line(terminal))
+                .addSubcommand(new SnapshotCommand(terminal))
+                .addSubcommand(new BackupCommand(terminal))
+                .addSubcommand(new RestoreCommand(terminal))
+                .addSubcommand(new RecoverCommand(terminal))
+                .addSubcommand(AccountsCommand.line(terminal))
+                .addSubcommand(new VerifyCommand(terminal))
+                .addSubcommand(new DumpLogCommand(terminal))
+                .addSubcommand(new CompletionCommand(terminal))
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .setOut(terminal.out())
+                .setErr(terminal.err())
+                .setDefaultValueProvider(new EnvironmentDefaults(terminal.environment()))
+                .setExecutionExceptionHandler(failures)
+                .setParameterExceptionHandler(failures);
+    }
+}

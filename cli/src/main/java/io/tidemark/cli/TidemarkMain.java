@@ -1,0 +1,37 @@
+package io.tidemark.cli;
+
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.PipeOutput;
+import io.tidemark.cli.output.Terminal;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+
+/** Where the process of {@code scripts/tidemark} begins. */
+public final class TidemarkMain {
+
+    /** The script knows whether the error stream is a terminal; Java has no way to find out. */
+    private static final String TERMINAL_PROPERTY = "tidemark.stderr.terminal";
+
+    private TidemarkMain() {}
+
+    /** Carries out one command and ends the process with its exit code. */
+    public static void main(String[] arguments) {
+        PrintWriter out =
+                new PrintWriter(new PipeOutput(new FileOutputStream(FileDescriptor.out)), true, StandardCharsets.UTF_8);
+        PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
+        Terminal terminal = new Terminal(out, err, Boolean.getBoolean(TERMINAL_PROPERTY), System.getenv());
+        int exitCode = run(terminal, arguments);
+        if (out.checkError() && exitCode == ExitCode.DONE) {
+            terminal.say("the command succeeded, but its output could not be written completely. Is the disk full?");
+            exitCode = ExitCode.FAILED;
+        }
+        System.exit(exitCode);
+    }
+
+    /** Carries out one command and returns its exit code. */
+    public static int run(Terminal terminal, String... arguments) {
+        return TidemarkCommand.commandLine(terminal).execute(arguments);
+    }
+}

@@ -1,0 +1,218 @@
+package io.tidemark.cli.connect;
+
+import io.tidemark.client.ClusterStatus;
+import io.tidemark.client.Credentials;
+import io.tidemark.client.NodeReport;
+import io.tidemark.client.ServerAddress;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkClientBuilder;
+import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.client.TlsOptions;
+import io.tidemark.client.UnavailableException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.exit.FileFailure;
+import io.tidemark.core.protocol.NodeStatusBody;
+import io.tidemark.core.tls.PemException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The nodes that a command may ask, and how one of them is found that can do it. */
+public final class Servers {
+
+    private static final Duration SILENCE_MIN = Duration.ofSeconds(2);
+
+    @Option(
+            names = EnvironmentDefaults.SERVER_OPTION,
+            required = true,
+            split = "[,;]",
+            splitSynopsisLabel = ",",
+            paramLabel = "HOST:PORT",
+            converter = NamedServer.Converter.class,
+            description = {
+                "Nodes to ask, in this order, separated by ',' or ';'. Each may be NAME=HOST:PORT.",
+                "Default: " + EnvironmentDefaults.SERVERS_VARIABLE + ", else " + EnvironmentDefaults.LOCAL_NODE + "."
+            })
+    private List<NamedServer> servers = List.of();
+
+    @Option(
+            names = "--answer-timeout",
+            defaultValue = "5",
+            paramLabel = "SECONDS",
+            converter = SecondsConverter.class,
+            description = "How long to wait for one answer (default: ${DEFAULT-VALUE}). A node answers within 3 s.")
+    private Duration answerTimeout = Duration.ZERO;
+
+    @Mixin
+    private final TlsArguments tls = new TlsArguments();
+
+    @Mixin
+    private final AccountArguments account = new AccountArguments();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
+    /** What people call a node: its own name when it has answered, else the command line's for it, else its address. */
+    public String nameOf(NodeReport node) {
+        return node.status()
+                .map(NodeStatusBody::name)
+                .or(() -> givenName(node.address()))
+                .orElseGet(() -> node.address().toString());
+    }
+
+    private Optional<String> givenName(ServerAddress address) {
+        return servers.stream()
+                .filter(server -> server.address().equals(address))
+                .flatMap(server -> server.name().stream())
+                .findFirst();
+    }
+
+    /** A client of the cluster that the nodes belong to; whoever asked for it closes it. */
+    public TidemarkClient client() {
+        // Two fifths, as in the client's defaults: there is time left to ask another node after a silent one.
+        return client(Collections.max(
+                List.of(SILENCE_MIN, answerTimeout.multipliedBy(2).dividedBy(5))));
+    }
+
+    /** Asks all nodes for their status, and waits for each as long as {@code --answer-timeout} allows. */
+    public ClusterStatus clusterStatus() throws TidemarkException {
+        // A node is given up after half of the silence limit at the earliest.
+        try (TidemarkClient client = client(answerTimeout.multipliedBy(2))) {
+            return client.clusterStatus();
+        }
+    }
+
+    private TidemarkClient client(Duration silenceMax) {
+        ServerAddress[] addresses = servers.stream().map(NamedServer::address).toArray(ServerAddress[]::new);
+        TidemarkClientBuilder client = TidemarkClient.builder()
+                .servers(addresses)
+                .deadline(answerTimeout)
+                .answerWait(answerTimeout)
+                .connectTimeout(silenceMax)
+                .silenceMax(silenceMax);
+        tls().ifPresent(client::tls);
+        credentials().ifPresent(client::credentials);
+        return client.build();
+    }
+
+    private Optional<TlsOptions> tls() {
+        try {
+            return tls.options();
+        } catch (PemException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    private Optional<Credentials> credentials() {
+        try {
+            PrintWriter err = command.commandLine().getErr();
+            return account.credentials(warning -> err.println("tidemark: " + warning));
+        } catch (IOException e) {
+            throw new ParameterException(command.commandLine(), FileFailure.describe(e), e);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+        }
+    }
+
+    /** What the cluster calls the broker whose positions name none. */
+    public DefaultBroker defaultBroker() throws TidemarkException, CommandFailedException {
+        return new DefaultBroker(askAny(TidemarkConnection::status).brokerName());
+    }
+
+    /** How positions name a broker that people call so; empty when none was named, and then nobody is asked. */
+    public Optional<String> brokerInPositions(Optional<String> called)
+            throws TidemarkException, CommandFailedException {
+        return called.isEmpty() ? called : Optional.of(defaultBroker().inPositions(called.get()));
+    }
+
+    /** Asks one node after the other until one is available. Where one was not, nothing was changed. */
+    private <T> T askAny(Question<T> question) throws TidemarkException, CommandFailedException {
+        List<UnavailableException> failures = new ArrayList<>();
+        for (NamedServer server : servers) {
+            try {
+                return ask(server.address(), question);
+            } catch (UnavailableException e) {
+                failures.add(e);
+            }
+        }
+        throw allFailed(failures);
+    }
+
+    /** Asks the leader that the given nodes know; it need not be among them. */
+    public <T> T askLeader(Question<T> question) throws TidemarkException, CommandFailedException {
+        List<UnavailableException> failures = new ArrayList<>();
+        for (NamedServer server : servers) {
+            try {
+                NodeStatusBody status = ask(server.address(), TidemarkConnection::status);
+                if (!status.leaderClient().isEmpty()) {
+                    return askLeader(status, question);
+                }
+            } catch (UnavailableException e) {
+                failures.add(e);
+            }
+        }
+        if (failures.size() == servers.size()) {
+            throw allFailed(failures);
+        }
+        throw new CommandFailedException(
+                ExitCode.UNAVAILABLE,
+                "the nodes know of no leader at present. See 'tidemark cluster status', then try again.");
+    }
+
+    /** Asks the leader that a node names, once it is sure that nobody else has its address by now. */
+    private <T> T askLeader(NodeStatusBody status, Question<T> question)
+            throws TidemarkException, CommandFailedException {
+        try (TidemarkConnection connection = open(ServerAddress.parse(status.leaderClient()))) {
+            if (!connection.status().clusterId().equals(status.clusterId())) {
+                throw new CommandFailedException(
+                        ExitCode.UNAVAILABLE,
+                        status.name() + " says that the leader is at " + status.leaderClient()
+                                + ", but the node there belongs to another cluster. Nothing was changed. "
+                                + "Run the command where the cluster's own addresses lead to it.");
+            }
+            return question.ask(connection);
+        }
+    }
+
+    private static CommandFailedException allFailed(List<UnavailableException> failures) {
+        CommandFailedException all = new CommandFailedException(
+                ExitCode.UNAVAILABLE,
+                failures.stream()
+                        .map(Throwable::getMessage)
+                        .collect(
+                                Collectors.joining(
+                                        "; ",
+                                        "",
+                                        ". Nothing was changed. "
+                                                + "See which nodes run and who leads with 'tidemark cluster status', then try again.")));
+        failures.forEach(all::addSuppressed);
+        return all;
+    }
+
+    private <T> T ask(ServerAddress address, Question<T> question) throws TidemarkException {
+        try (TidemarkConnection connection = open(address)) {
+            return question.ask(connection);
+        }
+    }
+
+    private TidemarkConnection open(ServerAddress address) throws UnavailableException {
+        return TidemarkConnection.open(address, answerTimeout, tls(), credentials());
+    }
+
+    /** What to do with a connection. */
+    public interface Question<T> {
+        T ask(TidemarkConnection connection) throws TidemarkException;
+    }
+}

@@ -1,0 +1,143 @@
+package io.tidemark.cli.file;
+
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.OutputFormat;
+import io.tidemark.cli.output.RowPrinter;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.cli.plan.PresentOffsets;
+import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.NodeStatusBody;
+import io.tidemark.core.snapshot.CorruptFile;
+import io.tidemark.core.snapshot.OffsetSnapshotWriter;
+import io.tidemark.core.snapshot.RocketMqOffsetMerger;
+import io.tidemark.core.snapshot.RocketMqOffsetMerger.Precedence;
+import io.tidemark.core.snapshot.SnapshotFormatException;
+import io.tidemark.core.snapshot.SnapshotOrigin;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A cluster's positions on their way to a file. The file is there whole, or not at all. */
+public final class ExportedPositions {
+
+    private final FrozenOffsets table;
+    private final SnapshotOrigin origin;
+
+    private ExportedPositions(FrozenOffsets table, SnapshotOrigin origin) {
+        this.table = table;
+        this.origin = origin;
+    }
+
+    /**
+     * Reads those that are chosen.
+     *
+     * @param format the file's; a RocketMQ broker's names no broker, so the positions of the chosen one become its own
+     */
+    public static ExportedPositions read(
+            TidemarkClient client, Terminal terminal, PositionChoice choice, FileFormat format)
+            throws TidemarkException {
+        boolean nameless = format == FileFormat.rocketmq;
+        OffsetTable.Builder table = new OffsetTable.Builder();
+        long revision = new PresentOffsets(client, terminal).forEach(choice, position -> {
+            String key = position.key().row();
+            String row = nameless ? RowKey.topicAtGroup(key) : key;
+            int queueId = position.key().queueId();
+            table.put(row, queueId, position.offset());
+            if (position.held() && !table.hold(row, queueId, position.offset())) {
+                throw new IllegalStateException("a position that was put is not there: " + position);
+            }
+        });
+        Optional<NodeStatusBody> leader = client.clusterStatus().leader();
+        long term = leader.map(NodeStatusBody::term).orElse(0L);
+        // RocketMQ takes a file over only when its counter, here the commands, is above that of what it has. No broker
+        // has counted as many changes as there are milliseconds since 1970.
+        long now = System.currentTimeMillis();
+        return new ExportedPositions(
+                table.build(revision, term, now, now).freeze(),
+                SnapshotOrigin.export(leader.map(NodeStatusBody::clusterId).orElse(""), choice.isAll()));
+    }
+
+    /** How many there are. */
+    public long size() {
+        return table.summary().positions();
+    }
+
+    /** Writes them; returns how many. */
+    public long write(ExportTarget target, FileFormat format) throws IOException, CommandFailedException {
+        return target.write(part -> {
+            switch (format) {
+                case csv -> writeCsv(part);
+                case rocketmq -> writeRocketMq(part);
+                case tidemark -> new OffsetSnapshotWriter().write(table, origin, part);
+            }
+            return size();
+        });
+    }
+
+    /** Writes a copy of a broker's file with these positions merged into it. */
+    public RocketMqOffsetMerger.Result merge(Path brokerFile, Precedence precedence, ExportTarget target)
+            throws IOException, CommandFailedException {
+        HeapBudget budget = HeapBudget.ofJvm();
+        Path name = InputFile.name(brokerFile);
+        try (InputFile input = InputFile.open(brokerFile, budget)) {
+            budget.addJson(input.path(), false);
+            return target.write(part -> {
+                try (OutputStream out = Files.newOutputStream(part)) {
+                    return new RocketMqOffsetMerger(table, precedence).merge(input.path(), out);
+                }
+            });
+        } catch (SnapshotFormatException e) {
+            throw notMerged(name, e.problem(), e);
+        } catch (NotTextException e) {
+            throw notMerged(name, CorruptFile.problem(name, e), e);
+        } catch (UnusableFileException e) {
+            throw notMerged(name, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static CommandFailedException notMerged(Path name, String problem, IOException cause) {
+        return new CommandFailedException(ExitCode.FAILED, name + ": " + problem + ". Nothing was written.", cause);
+    }
+
+    /** In the order of topic, group, broker and queue. */
+    private void writeCsv(Path path) throws IOException {
+        Map<String, OffsetRow> ordered = new TreeMap<>();
+        table.<RuntimeException>forEachRow(ordered::put);
+        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(path, StandardCharsets.UTF_8))) {
+            try (RowPrinter rows = OutputFormat.csv.rows(out, CsvPositions.COLUMNS)) {
+                for (Map.Entry<String, OffsetRow> row : ordered.entrySet()) {
+                    writeCsv(row.getKey(), row.getValue(), rows);
+                }
+            }
+            if (out.checkError()) {
+                throw new IOException(path + " cannot be written: is the disk full?");
+            }
+        }
+    }
+
+    private static void writeCsv(String row, OffsetRow offsets, RowPrinter rows) throws IOException {
+        for (int i = 0; i < offsets.size(); i++) {
+            rows.row(RowKey.broker(row), RowKey.topic(row), RowKey.group(row), offsets.queueId(i), offsets.offset(i));
+        }
+    }
+
+    private void writeRocketMq(Path path) throws IOException {
+        try (OutputStream out = Files.newOutputStream(path)) {
+            new OffsetSnapshotWriter().writeOffsetTable(table, out, Long.MAX_VALUE);
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package io.tidemark.cli.file;
+
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.snapshot.RefusedEntries;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The content of an offset file.
+ *
+ * @param format how it was written
+ * @param namesBrokers whether the file itself names the broker of each position
+ * @param positions each position once, ordered by broker, topic, group and queue
+ * @param refused the invalid entries
+ * @param notes how the file was interpreted, and which valid parts were left out
+ */
+public record PositionFile(
+        FileFormat format, boolean namesBrokers, List<Position> positions, RefusedEntries refused, List<String> notes) {
+
+    public PositionFile {
+        positions = List.copyOf(positions);
+        notes = List.copyOf(notes);
+    }
+
+    /** Returns the notes and the invalid entries as lines for the user, each starting with the file's name. */
+    public List<String> messages(Path path) {
+        Path name = InputFile.name(path);
+        return Stream.concat(notes.stream().map(note -> name + ": " + note), refused.lines(name).stream())
+                .toList();
+    }
+}

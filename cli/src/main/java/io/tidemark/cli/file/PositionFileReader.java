@@ -1,0 +1,136 @@
+package io.tidemark.cli.file;
+
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.connect.DefaultBroker;
+import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.snapshot.CorruptFile;
+import io.tidemark.core.snapshot.OffsetFile;
+import io.tidemark.core.snapshot.OffsetFileLoader;
+import io.tidemark.core.snapshot.RefusedEntries;
+import io.tidemark.core.snapshot.RocketMqOffsets;
+import io.tidemark.core.snapshot.SnapshotFormatException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Reads files of positions of every {@linkplain FileFormat format}; which one it is shows in the file itself. */
+public final class PositionFileReader {
+
+    private static final Comparator<Position> ORDER = Comparator.comparing(
+                    (Position position) -> RowKey.broker(position.key().row()))
+            .thenComparing(position -> position.key().row())
+            .thenComparing(position -> position.key().queueId());
+
+    private final DefaultBroker defaultBroker;
+    private final long heapBytes;
+
+    /** @param defaultBroker that of the cluster which the positions are for: a file may call it by its name */
+    public PositionFileReader(DefaultBroker defaultBroker) {
+        this(defaultBroker, Runtime.getRuntime().maxMemory());
+    }
+
+    PositionFileReader(DefaultBroker defaultBroker, long heapBytes) {
+        this.defaultBroker = defaultBroker;
+        this.heapBytes = heapBytes;
+    }
+
+    /**
+     * Reads a file, a pipe, or standard input for the path {@code -}.
+     *
+     * @param broker the broker of a RocketMQ broker's file and of CSV lines without a broker, or "" for the default one
+     * @throws CommandFailedException the file as a whole is unusable, or names its brokers itself although one is given
+     */
+    public PositionFile read(Path path, String broker) throws IOException, CommandFailedException {
+        return read(path, broker, false);
+    }
+
+    /**
+     * Reads like {@link #read(Path, String)}, but applies the broker only to a file that names no brokers itself. The
+     * caller uses the broker to select among the positions of any other file.
+     */
+    public PositionFile readForSelection(Path path, String broker) throws IOException, CommandFailedException {
+        return read(path, broker, true);
+    }
+
+    private PositionFile read(Path path, String broker, boolean selecting) throws IOException, CommandFailedException {
+        Path name = InputFile.name(path);
+        HeapBudget budget = new HeapBudget(heapBytes);
+        try (InputFile input = InputFile.open(path, budget)) {
+            if (!input.isJson()) {
+                return sorted(name, new CsvPositions(defaultBroker, broker, selecting, budget).read(input.path()));
+            }
+            budget.addJson(input.path(), true);
+            OffsetFile file = new OffsetFileLoader().load(input.path());
+            if (file instanceof OffsetFile.RocketMq rocketMq) {
+                RocketMqOffsets offsets = rocketMq.offsets();
+                List<Position> positions = positions(offsets.table(), broker);
+                return sorted(
+                        name,
+                        new PositionFile(FileFormat.rocketmq, false, positions, offsets.refused(), offsets.notes()));
+            }
+            if (!broker.isEmpty() && !selecting) {
+                throw new CommandFailedException(
+                        ExitCode.USAGE,
+                        name + " is Tidemark's and names the brokers of its positions itself. Leave --broker out.");
+            }
+            List<Position> positions = positions(file.table(), "");
+            return sorted(
+                    name, new PositionFile(FileFormat.tidemark, true, positions, new RefusedEntries(), List.of()));
+        } catch (SnapshotFormatException e) {
+            throw unusable(name, e.problem(), e);
+        } catch (NotTextException e) {
+            throw unusable(name, CorruptFile.problem(name, e), e);
+        } catch (UnusableFileException e) {
+            throw unusable(name, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private static CommandFailedException unusable(Path name, String problem, IOException cause) {
+        return new CommandFailedException(
+                ExitCode.FAILED, name + ": " + problem + ". Nothing was taken from it.", cause);
+    }
+
+    /**
+     * How the cluster's positions name a broker.
+     *
+     * @param called its name in the file, or "" for the one that the file as a whole is of
+     */
+    private String inPositions(String called, String ofFile) {
+        return defaultBroker.inPositions(called.isEmpty() ? ofFile : called);
+    }
+
+    /** @param broker the broker that the default table's rows are of */
+    private List<Position> positions(OffsetTable table, String broker) {
+        List<Position> positions = new ArrayList<>();
+        table.freeze().<RuntimeException>forEachRow((row, offsets) -> {
+            String key = RowKey.of(inPositions(RowKey.broker(row), broker), RowKey.topic(row), RowKey.group(row));
+            for (int i = 0; i < offsets.size(); i++) {
+                positions.add(new Position(new PositionKey(key, offsets.queueId(i)), offsets.offset(i)));
+            }
+        });
+        return positions;
+    }
+
+    private PositionFile sorted(Path path, PositionFile file) throws CommandFailedException {
+        List<Position> positions = new ArrayList<>(file.positions());
+        positions.sort(ORDER);
+        for (int i = 1; i < positions.size(); i++) {
+            if (positions.get(i).key().equals(positions.get(i - 1).key())) {
+                throw new CommandFailedException(
+                        ExitCode.FAILED,
+                        path + " has offsets of its default broker and of " + defaultBroker.name()
+                                + ", which is the default broker here: "
+                                + positions.get(i).key()
+                                + " stands twice. Nothing was taken from it. Export one of them with --broker.");
+            }
+        }
+        return new PositionFile(file.format(), file.namesBrokers(), positions, file.refused(), file.notes());
+    }
+}

@@ -1,0 +1,106 @@
+package io.tidemark.cli.file;
+
+import io.tidemark.cli.exit.FileFailure;
+import io.tidemark.cli.output.RowPrinter;
+import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.offset.TableSummary;
+import io.tidemark.core.snapshot.CorruptFile;
+import io.tidemark.core.snapshot.LoadedSnapshot;
+import io.tidemark.core.snapshot.OffsetFile;
+import io.tidemark.core.snapshot.OffsetFileLoader;
+import io.tidemark.core.snapshot.RocketMqOffsets;
+import io.tidemark.core.snapshot.SnapshotFormatException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file of offsets, and what is wrong with it. What is not known of it is null.
+ *
+ * @param writtenBy Tidemark or RocketMQ
+ * @param positions how many it holds, those that no table can hold left out
+ * @param problem what is wrong and where; null for a good file
+ * @param notes what else people should know of it
+ */
+record VerifiedFile(
+        String file,
+        @Nullable String writtenBy,
+        @Nullable String clusterId,
+        @Nullable String nodeId,
+        @Nullable Long index,
+        @Nullable Long term,
+        @Nullable String time,
+        @Nullable Long positions,
+        @Nullable String tableHash,
+        @Nullable String problem,
+        List<String> notes) {
+
+    static final List<String> COLUMNS = List.of(
+            "file", "writtenBy", "clusterId", "nodeId", "index", "term", "time", "positions", "tableHash", "problem");
+
+    static VerifiedFile verify(Path path) {
+        HeapBudget budget = HeapBudget.ofJvm();
+        try (InputFile input = InputFile.open(path, budget)) {
+            budget.addJson(input.path(), false);
+            OffsetFile file = new OffsetFileLoader().load(input.path());
+            return file instanceof OffsetFile.Ours ours
+                    ? ofTidemark(path, ours.snapshot())
+                    : ofRocketMq(path, ((OffsetFile.RocketMq) file).offsets());
+        } catch (SnapshotFormatException e) {
+            return unusable(path, e.problem());
+        } catch (NotTextException e) {
+            return unusable(path, CorruptFile.problem(path, e));
+        } catch (IOException e) {
+            return unusable(path, FileFailure.describe(e));
+        }
+    }
+
+    private static VerifiedFile unusable(Path path, String problem) {
+        return new VerifiedFile(path.toString(), null, null, null, null, null, null, null, null, problem, List.of());
+    }
+
+    void print(RowPrinter rows) throws IOException {
+        rows.row(file, writtenBy, clusterId, nodeId, index, term, time, positions, tableHash, problem);
+    }
+
+    static VerifiedFile ofTidemark(Path path, LoadedSnapshot snapshot) {
+        TableSummary summary = snapshot.summary();
+        return new VerifiedFile(
+                path.toString(),
+                "Tidemark",
+                snapshot.origin().clusterId(),
+                snapshot.origin().nodeId(),
+                summary.index(),
+                summary.term(),
+                Instant.ofEpochMilli(summary.timeMillis()).toString(),
+                summary.positions(),
+                HexFormat.of().toHexDigits(summary.hash()),
+                null,
+                List.of());
+    }
+
+    private static VerifiedFile ofRocketMq(Path path, RocketMqOffsets offsets) {
+        List<String> notes = new ArrayList<>();
+        notes.add(path + " has no checksum, as all files of RocketMQ: a changed digit would not be seen.");
+        offsets.notes().forEach(note -> notes.add(path + ": " + note));
+        notes.addAll(offsets.refused().lines(path));
+        long refused = offsets.refused().count();
+        TableSummary summary = offsets.table().summary();
+        return new VerifiedFile(
+                path.toString(),
+                "RocketMQ",
+                null,
+                null,
+                null,
+                null,
+                null,
+                summary.positions(),
+                HexFormat.of().toHexDigits(summary.hash()),
+                refused == 0 ? null : refused + " entries that no table can hold",
+                notes);
+    }
+}

@@ -1,0 +1,49 @@
+package io.tidemark.cli.member;
+
+import io.tidemark.client.StepAnswer;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.connect.Servers;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code tidemark leader transfer}. Asked once only: asked again, a new leader would hand leadership on. */
+@Command(
+        name = "transfer",
+        description = "Hands leadership to a voter that is named, or to any that answers.",
+        footerHeading = "%nExample:%n",
+        footer = "  tidemark leader transfer n2 --execute --server 10.0.0.1:10911")
+final class LeaderTransferCommand implements Callable<Integer> {
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The member that is to lead.")
+    private Optional<String> node = Optional.empty();
+
+    @Mixin
+    private final PlanOptions plans = new PlanOptions();
+
+    LeaderTransferCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+        if (MemberPlan.approves(terminal, servers, plans, plan -> plan.handOver(node))) {
+            StepAnswer answer = servers.askLeader(connection -> connection.transferLeadership(node));
+            terminal.say(answer.remark().isEmpty() ? "The leader hands leadership over." : answer.remark());
+            return answer.done() ? ExitCode.DONE : ExitCode.FAILED;
+        }
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,40 @@
+package io.tidemark.cli.member;
+
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.output.Terminal;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code tidemark member remove}. */
+@Command(
+        name = "remove",
+        description = {
+            "Takes a member out, a voter or a learner.",
+            "A leader hands over first. Stop the node afterwards. Refused when the voters that remain would be "
+                    + "no quorum. Run again, it goes on where it stopped."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  tidemark member remove n1 --execute --server 10.0.0.2:10911")
+final class MemberRemoveCommand implements Callable<Integer> {
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final MemberSteps steps = new MemberSteps();
+
+    @Parameters(paramLabel = "NODE", description = "The member's name, or its raft address.")
+    private String node = "";
+
+    MemberRemoveCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
+        return steps.take(terminal, plan -> plan.leave(node), connection -> connection.removeMember(node));
+    }
+}

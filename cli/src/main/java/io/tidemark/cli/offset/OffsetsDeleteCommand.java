@@ -1,0 +1,65 @@
+package io.tidemark.cli.offset;
+
+import io.tidemark.client.OffsetSelection;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.Deletion;
+import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.cli.plan.PresentOffsets;
+import io.tidemark.cli.connect.Servers;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code tidemark offsets delete}. */
+@Command(
+        name = "delete",
+        description = {
+            "Deletes the offsets of a group, of a topic, or of a group in a topic.",
+            "All of them at once; those of a topic for all groups. A consumer that finds no offset starts as it "
+                    + "does on its first day."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  tidemark offsets delete --topic orders-old --all-brokers --execute")
+final class OffsetsDeleteCommand implements Callable<Integer> {
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Mixin
+    private final NameOptions names = new NameOptions();
+
+    @Mixin
+    private final AllBrokersOption allBrokers = new AllBrokersOption();
+
+    @Mixin
+    private final PlanOptions plans = new PlanOptions();
+
+    OffsetsDeleteCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+        names.require(names.group().isPresent() || names.topic().isPresent(), "--group or --topic is missing");
+        Optional<String> broker = allBrokers.chosen(names, servers);
+        OffsetSelection selection = new OffsetSelection(names.group(), names.topic(), broker, broker.isEmpty());
+        try (TidemarkClient client = servers.client()) {
+            if (allBrokers.isDefaulted(names)) {
+                PositionChoice choice = new PositionChoice(names.group(), names.topic(), broker, Set.of());
+                OtherBrokers.read(new PresentOffsets(client, terminal), choice).report(terminal, OtherBrokers.INCLUDE);
+            }
+            new Deletion(client, terminal).carryOut(selection, plans);
+        }
+        return ExitCode.DONE;
+    }
+}

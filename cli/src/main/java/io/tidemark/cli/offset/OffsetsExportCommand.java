@@ -1,0 +1,143 @@
+package io.tidemark.cli.offset;
+
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.file.ExportTarget;
+import io.tidemark.cli.file.ExportedPositions;
+import io.tidemark.cli.file.FileFormat;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.core.snapshot.RocketMqOffsetMerger;
+import io.tidemark.core.snapshot.RocketMqOffsetMerger.Precedence;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tidemark offsets export}. */
+@Command(
+        name = "export",
+        description = {
+            "Writes offsets to a file, which 'offsets import' reads.",
+            "All of them, or a group's, or a broker's. Many are read in parts, each at a revision of its own; a "
+                    + "node's consumerOffset.json is the table at a single one."
+        },
+        footerHeading = "%nExample:%n",
+        footer = {
+            "  tidemark offsets export offsets.csv",
+            "  tidemark offsets export merged.json --merge consumerOffset.json --group billing"
+        })
+final class OffsetsExportCommand implements Callable<Integer> {
+
+    /** Groups that a message names. */
+    private static final int GROUPS_NAMED_MAX = 100;
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Parameters(paramLabel = "FILE", description = "Where to write, or - for standard output.")
+    private Path path = Path.of("");
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description =
+                    "csv; rocketmq: a consumerOffset.json that holds one broker's offsets, for that broker; tidemark:"
+                            + " a consumerOffset.json with a checksum and all brokers. Default: csv, or rocketmq with --merge.")
+    private Optional<FileFormat> chosenFormat = Optional.empty();
+
+    @Option(
+            names = "--merge",
+            paramLabel = "BROKER_FILE",
+            description =
+                    "Start from a stopped broker's consumerOffset.json and keep everything else in it. With"
+                            + " --group, that group gets Tidemark's offsets. Without it, the greater offset of each position wins.")
+    private Optional<Path> brokerFile = Optional.empty();
+
+    @Option(names = "--group", paramLabel = "GROUP", description = "The offsets of this group alone.")
+    private Optional<String> group = Optional.empty();
+
+    @Option(
+            names = "--broker",
+            paramLabel = "BROKER",
+            description =
+                    "The offsets of this broker alone. Without it those of all, or of the default one in a rocketmq"
+                            + " file.")
+    private Optional<String> broker = Optional.empty();
+
+    @Option(names = "--overwrite", description = "Replace a file that is there.")
+    private boolean overwrite;
+
+    OffsetsExportCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+        FileFormat format = chosenFormat.orElse(brokerFile.isPresent() ? FileFormat.rocketmq : FileFormat.csv);
+        if (brokerFile.isPresent() && format != FileFormat.rocketmq) {
+            throw new CommandFailedException(
+                    ExitCode.USAGE, "--merge writes a RocketMQ broker's file. Remove --format " + format + ".");
+        }
+        ExportTarget target = new ExportTarget(path, overwrite, terminal);
+        Optional<String> ofBroker = servers.brokerInPositions(broker);
+        if (format == FileFormat.rocketmq) {
+            ofBroker = Optional.of(ofBroker.orElse(""));
+        }
+        ExportedPositions exported;
+        try (TidemarkClient client = servers.client()) {
+            PositionChoice choice = new PositionChoice(group, Optional.empty(), ofBroker, Set.of());
+            exported = ExportedPositions.read(client, terminal, choice, format);
+        }
+        if (exported.size() == 0 && (group.isPresent() || ofBroker.isPresent())) {
+            // Before anything is written: neither a mistyped name nor a forgotten one may replace a file by an empty
+            // one.
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "there are no such positions, and nothing was written. 'tidemark groups describe' shows a group's, with"
+                            + " their brokers.");
+        }
+        if (brokerFile.isPresent()) {
+            Precedence precedence = group.isPresent() ? Precedence.TIDEMARK : Precedence.GREATER;
+            report(exported.merge(brokerFile.get(), precedence, target), target);
+            return ExitCode.DONE;
+        }
+        long written = exported.write(target, format);
+        terminal.say("Wrote " + ChangePlan.count(written, "position") + " to " + target.name() + ".");
+        if (format == FileFormat.rocketmq) {
+            terminal.say("Do not replace a broker's consumerOffset.json with this file: the broker would lose all other"
+                    + " offsets. Use --merge with the broker's file for that.");
+        }
+        return ExitCode.DONE;
+    }
+
+    private void report(RocketMqOffsetMerger.Result merged, ExportTarget target) {
+        terminal.say("Wrote the broker's offsets to " + target.name() + ", with "
+                + ChangePlan.count(merged.changed(), "position") + " added or changed"
+                + (merged.changed() == 0 ? "" : " (groups: " + names(merged.changedGroups()) + ")") + ".");
+        if (merged.kept() > 0) {
+            terminal.say("Kept the broker's greater offset at " + ChangePlan.count(merged.kept(), "position")
+                    + " (groups: " + names(merged.keptGroups())
+                    + "). If one of these groups consumes through Tidemark, merge it again with --group.");
+        }
+    }
+
+    private static String names(Set<String> groups) {
+        String named = groups.stream().limit(GROUPS_NAMED_MAX).collect(Collectors.joining(", "));
+        return groups.size() > GROUPS_NAMED_MAX
+                ? named + " and " + (groups.size() - GROUPS_NAMED_MAX) + " more"
+                : named;
+    }
+}

@@ -1,0 +1,110 @@
+package io.tidemark.cli.offset;
+
+import io.tidemark.client.GroupDescription;
+import io.tidemark.client.GroupPosition;
+import io.tidemark.client.ReadOptions;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.OutputOption;
+import io.tidemark.cli.output.PositionRows;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.core.offset.PositionKey;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code tidemark offsets get}. */
+@Command(
+        name = "get",
+        description = {
+            "Shows a group's offsets: the next messages it will read.",
+            "Ends with 5 when there are none, or not all of the queues that are named."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  tidemark offsets get --group billing --topic orders --queue 0,1")
+final class OffsetsGetCommand implements Callable<Integer> {
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Mixin
+    private final NameOptions names = new NameOptions();
+
+    @Mixin
+    private final QueueOption queues = new QueueOption();
+
+    @Mixin
+    private final AllBrokersOption allBrokers = new AllBrokersOption();
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    @Option(
+            names = "--stale",
+            description = "Read what some node has, without asking the leader; answered without one too.")
+    private boolean stale;
+
+    OffsetsGetCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+        String name = names.requiredGroup();
+        queues.requireTopic(names);
+        PositionChoice choice =
+                new PositionChoice(names.group(), names.topic(), allBrokers.chosen(names, servers), queues.queues());
+        GroupDescription group;
+        try (TidemarkClient client = servers.client()) {
+            group = client.describeGroup(name, stale ? ReadOptions.stale() : ReadOptions.linearizable());
+        }
+        List<GroupPosition> found = choice.of(group.positions());
+        List<PositionKey> missing = missing(choice, found);
+        try (PositionRows rows = new PositionRows(output, terminal, group.revision())) {
+            for (GroupPosition position : found) {
+                rows.found(position);
+            }
+            for (PositionKey key : missing) {
+                rows.missing(key);
+            }
+        }
+        OtherBrokers others = new OtherBrokers(choice);
+        if (allBrokers.isDefaulted(names)) {
+            group.positions().forEach(others::count);
+        }
+        others.report(terminal, OtherBrokers.INCLUDE);
+        if (found.isEmpty() && missing.isEmpty() && others.isEmpty()) {
+            terminal.say("the group has no such position at revision " + group.revision()
+                    + ". 'tidemark groups list' shows the groups that have some.");
+        }
+        if (group.stale()) {
+            terminal.say("a stale read: newer commits may have been acknowledged before it.");
+        }
+        return found.isEmpty() || !missing.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.DONE;
+    }
+
+    /** The queues that were named and are not there; of all brokers' none can be said to miss. */
+    private List<PositionKey> missing(PositionChoice choice, List<GroupPosition> found) {
+        if (choice.broker().isEmpty()) {
+            return List.of();
+        }
+        Set<Integer> there =
+                found.stream().map(position -> position.key().queueId()).collect(Collectors.toSet());
+        return queues.queues().stream()
+                .filter(queue -> !there.contains(queue))
+                .map(queue ->
+                        PositionKey.of(choice.broker().get(), names.requiredTopic(), names.requiredGroup(), queue))
+                .toList();
+    }
+}

@@ -1,0 +1,173 @@
+package io.tidemark.cli.offset;
+
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.file.PositionFile;
+import io.tidemark.cli.file.PositionFileReader;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.BatchedCommits;
+import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.cli.plan.PresentOffsets;
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tidemark offsets import}. */
+@Command(
+        name = "import",
+        description = {
+            "Commits the offsets that a file holds.",
+            "It may be a consumerOffset.json of Tidemark or of a RocketMQ broker, or CSV with the header "
+                    + "broker,topic,group,queueId,offset. Shows what would move backwards, and how much would change. "
+                    + "Sends batches, each of which is committed whole or not at all. Run again, it goes on with what is "
+                    + "left."
+        },
+        footerHeading = "%nExample:%n",
+        footer = {
+            "  tidemark offsets import consumerOffset.json --broker broker-b --execute",
+            "  tidemark offsets import backup.json --group billing --reset --allow-backwards"
+        })
+final class OffsetsImportCommand implements Callable<Integer> {
+
+    /** How many held positions are named one by one; a reset may have left thousands. */
+    private static final int HELD_NAMED_MAX = 100;
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Parameters(paramLabel = "FILE", description = "What to import, or - for standard input.")
+    private Path path = Path.of("");
+
+    @Option(
+            names = "--broker",
+            paramLabel = "BROKER",
+            description =
+                    "Whose positions a RocketMQ broker's file holds, and lines of CSV without a broker; without it,"
+                            + " the cluster's default broker's.")
+    private String broker = "";
+
+    @Option(names = "--group", paramLabel = "GROUP", description = "Import only this group's positions.")
+    private Optional<String> group = Optional.empty();
+
+    @Option(names = "--topic", paramLabel = "TOPIC", description = "Import only this topic's positions.")
+    private Optional<String> topic = Optional.empty();
+
+    @Option(
+            names = "--reset",
+            description = "Write the positions as 'offsets reset' does: replace an earlier reset, and hold them so that"
+                    + " running consumers cannot overwrite them. Restart those consumers afterwards.")
+    private boolean reset;
+
+    @Option(
+            names = "--allow-backwards",
+            description = "Also move positions back, so that their consumers read messages again.")
+    private boolean allowBackwards;
+
+    @Option(names = "--skip-invalid", description = "Go on without entries that no table can hold.")
+    private boolean skipInvalid;
+
+    @Mixin
+    private final PlanOptions plans = new PlanOptions();
+
+    OffsetsImportCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+        PositionFile file = new PositionFileReader(servers.defaultBroker()).read(path, broker);
+        file.messages(path).forEach(terminal::say);
+        if (file.refused().count() > 0) {
+            terminal.say(
+                    "Invalid entries, left out of the plan: " + file.refused().count() + ".");
+        }
+        List<Position> selected = selected(file);
+        try (TidemarkClient client = servers.client()) {
+            ChangePlan plan = ChangePlan.of(new PresentOffsets(client, terminal).movesTo(selected));
+            plans.show(terminal, plan, reset ? plan.moves() : plan.backwards());
+            boolean approved = plans.admits(terminal, objection(file, plan), "Nothing")
+                    && !plan.isEmpty()
+                    && plans.approves(terminal);
+            return approved ? carryOut(plan, client) : ExitCode.DONE;
+        }
+    }
+
+    private List<Position> selected(PositionFile file) throws CommandFailedException {
+        PositionChoice choice = new PositionChoice(group, topic, Optional.empty(), Set.of());
+        if (choice.isAll()) {
+            return file.positions();
+        }
+        List<Position> selected = file.positions().stream()
+                .filter(position -> choice.matches(position.key()))
+                .toList();
+        if (selected.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "the file has no position that matches"
+                            + group.map(" --group "::concat).orElse("")
+                            + topic.map(" --topic "::concat).orElse("")
+                            + ". Nothing was changed. Check the spelling: names are case-sensitive.");
+        }
+        return selected;
+    }
+
+    private int carryOut(ChangePlan plan, TidemarkClient client) throws TidemarkException, CommandFailedException {
+        BatchedCommits.Result result = new BatchedCommits(client, terminal, reset).commit(plan.moves());
+        if (result.committed() > 0) {
+            terminal.say("Committed " + ChangePlan.count(result.committed(), "position")
+                    + ", the last of them at revision " + result.revision() + ".");
+            if (reset) {
+                terminal.say("They are held until a consumer reads them. Restart the consumers that are running.");
+            }
+        }
+        if (result.overtaken() > 0) {
+            terminal.say("Left " + ChangePlan.count(result.overtaken(), "position")
+                    + " alone: consumers moved on beyond the file meanwhile. Run the command again to see which.");
+        }
+        if (!result.held().isEmpty()) {
+            terminal.say("Left " + ChangePlan.count(result.held().size(), "position")
+                    + " alone that a reset holds until a consumer takes over: " + names(result.held())
+                    + ". Add --reset to replace that reset with the file's offsets.");
+        }
+        return result.overtaken() == 0 && result.held().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private static String names(List<PositionKey> held) {
+        String named = held.stream()
+                .limit(HELD_NAMED_MAX)
+                .map(key -> key.row() + " queue " + key.queueId())
+                .collect(Collectors.joining(", "));
+        int more = held.size() - HELD_NAMED_MAX;
+        return more <= 0 ? named : named + String.format(Locale.ROOT, " and %,d more", more);
+    }
+
+    /** What speaks against it as the command line stands, or "". */
+    private String objection(PositionFile file, ChangePlan plan) {
+        if (file.refused().count() > 0 && !skipInvalid) {
+            return "the file has entries that no table can hold. Correct it, or add --skip-invalid.";
+        }
+        if (!plan.backwards().isEmpty() && !allowBackwards) {
+            return "positions would move backwards, and their consumers read messages again. Select fewer with --group or"
+                    + " --topic, or add --allow-backwards.";
+        }
+        return "";
+    }
+}

@@ -1,0 +1,33 @@
+package io.tidemark.cli.offset;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Option;
+
+/** The option that names queues of a topic. */
+final class QueueOption {
+
+    @Option(
+            names = "--queue",
+            split = ",",
+            paramLabel = "N",
+            converter = QueueRange.Converter.class,
+            description = "Queue ids and ranges: 0,1,2 or 0-3,8")
+    private List<QueueRange> queues = List.of();
+
+    /** Each once, in the order in which they were named; none when the option was not given. */
+    Set<Integer> queues() {
+        return queues.stream()
+                .flatMap(range ->
+                        IntStream.rangeClosed(range.first(), range.last()).boxed())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    /** Fails when queues are named without their topic. */
+    void requireTopic(NameOptions names) {
+        names.require(queues.isEmpty() || names.topic().isPresent(), "--queue needs --topic: queues are a topic's");
+    }
+}

@@ -1,0 +1,124 @@
+package io.tidemark.cli.offset;
+
+import io.tidemark.client.NoPermissionException;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.plan.PlannedMove;
+import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.cli.plan.PresentOffsets;
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a command without {@code --broker} from creating a position on the default broker when the real one is on
+ * another broker. The command would report success, and the consumer would never read the new position.
+ *
+ * <p>The narrowest scope in which the group has positions decides: the queue, then the topic, then the whole group. A
+ * new position is rejected if none of those positions is on the default broker.
+ */
+final class ShadowCheck {
+
+    /** Above this many groups, one scan of the table is cheaper than one scan for each group. */
+    private static final int GROUP_READS_MAX = 16;
+
+    /** The brokers that have positions in each scope; "" is the default broker. */
+    private final Map<Scope, Set<String>> brokers = new HashMap<>();
+
+    private ShadowCheck() {}
+
+    /** A group, a group's topic or one of its queues. */
+    private record Scope(String group, Optional<String> topic, Optional<Integer> queueId) {
+
+        /** Returns the scopes that contain a position, the narrowest first. */
+        static Stream<Scope> of(PositionKey key) {
+            String group = RowKey.group(key.row());
+            Optional<String> topic = Optional.of(RowKey.topic(key.row()));
+            return Stream.of(
+                    new Scope(group, topic, Optional.of(key.queueId())),
+                    new Scope(group, topic, Optional.empty()),
+                    new Scope(group, Optional.empty(), Optional.empty()));
+        }
+
+        @Override
+        public String toString() {
+            return "group " + group
+                    + topic.map(name -> ", topic " + name).orElse("")
+                    + queueId.map(id -> ", queue " + id).orElse("");
+        }
+    }
+
+    /**
+     * Checks the positions that these moves would create.
+     *
+     * @param moves on the default broker, because the user named none
+     * @throws CommandFailedException if a new position would shadow a real one, or if that cannot be checked
+     */
+    static void require(List<PlannedMove> moves, PresentOffsets present, Servers servers)
+            throws TidemarkException, CommandFailedException {
+        List<PositionKey> created = moves.stream()
+                .filter(move -> move.from() == null)
+                .map(PlannedMove::key)
+                .toList();
+        ShadowCheck check = new ShadowCheck();
+        try {
+            check.read(created, present);
+        } catch (NoPermissionException e) {
+            throw rejection("cannot check whether the group is on another broker (" + e.getMessage() + ")", servers);
+        }
+        Optional<String> shadowed =
+                created.stream().flatMap(key -> check.shadowedBy(key).stream()).findFirst();
+        if (shadowed.isPresent()) {
+            throw rejection(shadowed.get(), servers);
+        }
+    }
+
+    private void read(List<PositionKey> created, PresentOffsets present) throws TidemarkException {
+        Set<String> groups =
+                created.stream().map(key -> RowKey.group(key.row())).collect(Collectors.toSet());
+        List<Optional<String>> reads = groups.size() > GROUP_READS_MAX
+                ? List.of(Optional.empty())
+                : groups.stream().map(Optional::of).toList();
+        for (Optional<String> group : reads) {
+            present.forEach(new PositionChoice(group, Optional.empty(), Optional.empty(), Set.of()), position -> {
+                String row = position.key().row();
+                if (groups.contains(RowKey.group(row))) {
+                    Scope.of(position.key())
+                            .forEach(scope -> brokers.computeIfAbsent(scope, first -> new TreeSet<>())
+                                    .add(RowKey.broker(row)));
+                }
+            });
+        }
+    }
+
+    private Optional<String> shadowedBy(PositionKey created) {
+        return Scope.of(created)
+                .filter(brokers::containsKey)
+                .findFirst()
+                .filter(scope -> !brokersOf(scope).contains(""))
+                .map(scope -> scope + " exists on " + String.join(", ", brokersOf(scope))
+                        + ", but not on the default broker");
+    }
+
+    private Set<String> brokersOf(Scope scope) {
+        return brokers.getOrDefault(scope, Set.of());
+    }
+
+    private static CommandFailedException rejection(String problem, Servers servers)
+            throws TidemarkException, CommandFailedException {
+        return new CommandFailedException(
+                ExitCode.FAILED,
+                problem + ". Nothing was changed. Name the broker with --broker; to create the position on the"
+                        + " default broker, use --broker "
+                        + servers.defaultBroker().name() + ".");
+    }
+}

@@ -1,0 +1,157 @@
+package io.tidemark.cli;
+
+import static io.tidemark.cli.CommandRun.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.RequestCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class ClusterCommandTest {
+
+    private static final String NOBODY = "127.0.0.1:1";
+
+    private final TableNode node = new TableNode().with("", "orders", "billing", 0, 100);
+
+    @AfterEach
+    void close() throws IOException {
+        node.close();
+    }
+
+    @Test
+    void statusShowsNodesThatAnswerThatDoNotAndThatWereNotAsked() {
+        CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.rows())
+                .satisfiesExactly(
+                        heading -> assertThat(heading)
+                                .isEqualTo("NAME ROLE CLIENT TERM APPLIED POSITIONS TABLE HASH TROUBLE"),
+                        leader -> assertThat(leader)
+                                .isEqualTo("n1 LEADER " + node.address() + " 2 100 1 00000000000000ff"),
+                        down -> assertThat(down).startsWith(NOBODY + " DOWN " + NOBODY + " - - - - "),
+                        unheard ->
+                                assertThat(unheard).startsWith("n2 UNHEARD - ").contains("127.0.0.1:3"));
+        assertThat(result.err()).contains("n1 leads cluster uuid");
+    }
+
+    @Test
+    void statusShowsANodeThatIsDownOnceWhenTheOthersKnowItsAddress() {
+        node.knowsOtherAt(NOBODY);
+        CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);
+
+        assertThat(result.rows()).hasSize(3).last().asString().startsWith("n2 DOWN " + NOBODY + " - - - - ");
+    }
+
+    @Test
+    void statusCallsANodeThatIsDownWhatTheCommandLineCallsIt() {
+        CommandRun result = run("cluster status --output json --server n1=" + node.address() + ",n2=" + NOBODY);
+
+        assertThat(result.err()).isEmpty();
+        assertThat(result.out().lines())
+                .hasSize(4)
+                .satisfies(lines -> assertThat(lines.get(2))
+                        .contains("\"name\":\"n2\",\"role\":\"DOWN\",\"client\":\"" + NOBODY + "\""));
+    }
+
+    @Test
+    void statusOfACleftClusterIsUnavailable() {
+        CommandRun result = run("cluster status --answer-timeout 1 --server " + NOBODY);
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(result.err()).contains("no node tells how it is", "TIDEMARK_SERVERS");
+    }
+
+    /** The delay is above the client's default limits for a status (1 s) and for silence (2 s). */
+    @Test
+    void statusWaitsForASlowNodeAsLongAsTheAnswerTimeoutAllows() {
+        node.reportsStatusAfter(Duration.ofMillis(2_500));
+
+        assertThat(run("cluster status --answer-timeout 60 --server " + node.address())
+                        .out())
+                .contains("LEADER");
+        assertThat(run("cluster status --answer-timeout 1 --server " + node.address())
+                        .out())
+                .contains("DOWN");
+    }
+
+    @Test
+    void longAnswerTimeoutLetsOtherCommandsFindASlowNode() {
+        node.reportsStatusAfter(Duration.ofMillis(1_200));
+
+        assertThat(run("groups list --answer-timeout 30 --server " + node.address())
+                        .out())
+                .contains("billing");
+    }
+
+    /** Consumers that ask such a node skip what they have not read. */
+    @Test
+    void statusTellsOfANodeThatCallsItsBrokerOtherwiseThanTheLeader() throws IOException {
+        try (TableNode other = new TableNode()) {
+            other.isToldAnotherBrokerName("broker-b");
+            CommandRun result = run("cluster status --server " + node.address() + "," + other.address());
+
+            assertThat(result.rows())
+                    .anySatisfy(row -> assertThat(row)
+                            .contains(other.address(), "brokerName=broker-b here, but broker-a on the leader"));
+        }
+    }
+
+    @Test
+    void snapshotAsksEveryNodeAndTellsTheRevision() {
+        CommandRun result = run("snapshot --output csv --server " + node.address());
+
+        assertThat(result)
+                .isEqualTo(new CommandRun(0, "name,client,revision,problem\nn1," + node.address() + ",100,\n", ""));
+        assertThat(node.requests(RequestCode.WRITE_SNAPSHOT)).isEqualTo(1);
+        assertThat(run("snapshot n1 --server " + node.address()).exitCode()).isZero();
+    }
+
+    @Test
+    void snapshotThatANodeRefusesIsTold() {
+        node.fail(RequestCode.WRITE_SNAPSHOT, 0, ErrorKind.REFUSED);
+        CommandRun result = run("snapshot --server " + node.address());
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(result.out()).contains("as the test wants");
+    }
+
+    @Test
+    void snapshotOfANodeThatIsDownIsToldByTheNameThatTheCommandLineGivesIt() {
+        CommandRun result = run("snapshot n2 --output csv --server n1=" + node.address() + ",n2=" + NOBODY);
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
+        assertThat(result.out()).contains("\nn2," + NOBODY + ",,").contains("cannot connect");
+        assertThat(node.requests(RequestCode.WRITE_SNAPSHOT)).isZero();
+    }
+
+    @Test
+    void snapshotOfAStrangerIsRefused() {
+        CommandRun result = run("snapshot n7 --server " + node.address());
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(result.err()).contains("no node n7").contains("--server");
+        assertThat(node.requests(RequestCode.WRITE_SNAPSHOT)).isZero();
+    }
+
+    @Test
+    void serversComeFromTheEnvironmentWhenNoneIsNamed() {
+        Map<String, String> environment = Map.of("TIDEMARK_SERVERS", NOBODY + ", " + node.address());
+        assertThat(run(environment, "groups list --output csv").out()).contains("billing,1,1,1");
+        assertThat(run(environment, "cluster status").rows()).hasSize(4);
+        assertThat(run(Map.of("TIDEMARK_SERVERS", NOBODY), "groups list --output csv --server " + node.address())
+                        .out())
+                .contains("billing,1,1,1");
+    }
+
+    @Test
+    void withoutAnythingANodeOnThisMachineIsAsked() {
+        assertThat(run("cluster status --answer-timeout 1").out()).contains("127.0.0.1:10921");
+        assertThat(run("groups list --help").out()).contains("TIDEMARK_SERVERS").contains("127.0.0.1:10921");
+    }
+}

@@ -1,0 +1,88 @@
+package io.tidemark.cli;
+
+import static io.tidemark.cli.CommandRun.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.cli.exit.ExitCode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code restore} and {@code recover}, as far as they know nothing of a node's files. */
+class FoundingCommandsTest {
+
+    private static final String AGREED = " --lose-acknowledged-commits";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore b.json --config empty", "recover --config used" + AGREED})
+    void aPlanIsShownAndCarriedOutWhenThatIsWanted(String command) {
+        CommandRun planned = run(command);
+        assertThat(planned.exitCode()).isZero();
+        assertThat(planned.rows())
+                .containsExactly(
+                        "NODE DIRECTORY CLUSTER ID INDEX TERM TIME POSITIONS TABLE HASH",
+                        "n1 /data old 4711 3 2023-11-14T22:13:20Z 5 00000000000000ff");
+        assertThat(planned.err()).contains("Add --execute").doesNotContain("Founded");
+
+        CommandRun done = run(command + " --execute --output csv");
+        assertThat(done.exitCode()).isZero();
+        assertThat(done.out()).startsWith("node,directory,clusterId,index,term,time,positions,tableHash\n");
+        assertThat(done.err())
+                .contains("Founded cluster of-" + (command.startsWith("restore") ? "b.json" : "remains"))
+                .contains("5 positions", "00000000000000ff", "Start n1", "member add");
+    }
+
+    @Test
+    void aDirectoryInUseIsReplacedOnlyWhenToldTo() {
+        assertThat(run("restore b.json --config used").err())
+                .contains("will be refused")
+                .contains("--replace");
+        CommandRun refused = run("restore b.json --config used --execute");
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(refused.err()).contains("Nothing was changed").contains("--replace");
+        assertThat(run("restore b.json --config used --replace --execute").err())
+                .contains("Founded cluster");
+    }
+
+    @Test
+    void theLossOfCommitsIsToldAndHasToBeAgreedTo() {
+        assertThat(run("recover --config used").err())
+                .contains("h2:1, h3:1", "index 4711 of term 3", "2023-11-14T22:13:20Z", "will be lost")
+                .contains("will be refused", AGREED.strip());
+        CommandRun refused = run("recover --config used --execute");
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(refused.err()).contains("Nothing was changed").contains(AGREED.strip());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore b.json --config founded", "recover --config founded"})
+    void whatIsDoneAlreadyIsNotDoneAgain(String command) {
+        CommandRun result = run(command + " --execute");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).contains("already").doesNotContain("Founded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"restore b.json --replace", "recover" + AGREED})
+    void whatSpeaksAgainstItIsSaidAndIsTheEndOfIt(String command) {
+        assertThat(run(command + " --config opposed").err()).contains("will be refused: n2 runs.");
+        CommandRun refused = run(command + " --config opposed --execute");
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(refused.err()).endsWith("Nothing was changed: n2 runs.\n");
+    }
+
+    @Test
+    void anEarlierFoundingThatWasFinishedIsTold() {
+        assertThat(run("restore b.json --config finished --execute").err())
+                .contains("An earlier founding had been interrupted in /data. It is finished now.")
+                .contains("Nothing else was changed: ");
+    }
+
+    @Test
+    void aBackupThatCannotBeUsedIsNamed() {
+        assertThat(run("restore damaged --config empty --execute"))
+                .isEqualTo(new CommandRun(
+                        ExitCode.FAILED, "", "tidemark: damaged: it is cut off. Nothing was changed.\n"));
+    }
+}

@@ -1,0 +1,70 @@
+package io.tidemark.cli;
+
+import io.tidemark.core.founding.ClusterFounder;
+import io.tidemark.core.founding.Founding;
+import io.tidemark.core.founding.FoundingPlan;
+import io.tidemark.core.founding.FoundingPlan.Standing;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * Founds nothing: the settings file is called as what its node's directory holds, {@code empty}, {@code used} or {@code
+ * founded}, {@code opposed} when something speaks against it, or {@code finished} when an earlier founding had been
+ * interrupted there. The new cluster is called after what it was founded with.
+ */
+public final class ScriptedFounder implements ClusterFounder {
+
+    @Override
+    public Founding withBackup(String settings, String backup, boolean execute) throws IOException {
+        if (backup.equals("damaged")) {
+            throw new IOException("damaged: it is cut off. Nothing was changed.");
+        }
+        return founding(settings, "of-" + backup, execute);
+    }
+
+    @Override
+    public Founding withRemains(String settings, boolean execute) {
+        return founding(settings, "of-remains", execute);
+    }
+
+    private static Founding founding(String settings, String clusterId, boolean execute) {
+        boolean opposed = settings.equals("opposed");
+        boolean finished = settings.equals("finished");
+        Standing standing = opposed
+                ? Standing.EMPTY
+                : finished ? Standing.USED : Standing.valueOf(settings.toUpperCase(Locale.ROOT));
+        FoundingPlan plan = new FoundingPlan(
+                "n1",
+                "/data",
+                "old",
+                4711,
+                3,
+                1_700_000_000_000L,
+                5,
+                "00000000000000ff",
+                List.of("h2:1", "h3:1"),
+                standing,
+                opposed ? "n2 runs." : "",
+                finished);
+        return new Founding() {
+            @Override
+            public FoundingPlan plan() {
+                return plan;
+            }
+
+            @Override
+            public String carryOut() {
+                if (!execute) {
+                    throw new IllegalStateException("the directory is only looked at");
+                }
+                return clusterId;
+            }
+
+            @Override
+            public void close() {
+                // It holds nothing.
+            }
+        };
+    }
+}

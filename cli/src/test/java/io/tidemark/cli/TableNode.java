@@ -1,0 +1,338 @@
+package io.tidemark.cli;
+
+import io.tidemark.client.ScriptedNode;
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.ChangedResponseHeader;
+import io.tidemark.core.protocol.CloneGroupRequestHeader;
+import io.tidemark.core.protocol.CommitOffsetsBody;
+import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
+import io.tidemark.core.protocol.DescribeGroupRequestHeader;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.GroupListBody;
+import io.tidemark.core.protocol.GroupOffsetsBody;
+import io.tidemark.core.protocol.NodeStatusBody;
+import io.tidemark.core.protocol.NodeStatusBody.Member;
+import io.tidemark.core.protocol.PageResponseHeader;
+import io.tidemark.core.protocol.PositionList;
+import io.tidemark.core.protocol.QueryOffsetsBody;
+import io.tidemark.core.protocol.QueryOffsetsResponseBody;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A leader on loopback with a table in memory, which takes the requests of the command line as a real one does. */
+final class TableNode implements AutoCloseable {
+
+    /** What it calls the default broker, whose positions name none. */
+    static final String BROKER = "broker-a";
+
+    /** When an offset of all groups last changed, 2026-01-01T00:00:00Z. */
+    private static final long MOVED_MILLIS = 1_767_225_600_000L;
+
+    private final ScriptedNode node = new ScriptedNode(this::answer);
+    private final Map<PositionKey, Long> offsets =
+            new TreeMap<>(Comparator.comparing(PositionKey::row).thenComparing(PositionKey::queueId));
+    private final Set<PositionKey> held = new HashSet<>();
+    private long revision = 100;
+    private String brokerName = BROKER;
+
+    /** Where clients reach the other member, as far as this one knows. */
+    private String otherClient = "";
+
+    /** What happens right after positions were committed. */
+    private Runnable afterCommit = () -> {};
+
+    private Runnable beforeRead = () -> {};
+    private Runnable beforeStatus = () -> {};
+    private int readsBefore;
+
+    private int failingCode;
+    private int successesBefore;
+    private @Nullable ErrorKind failure;
+
+    String address() {
+        return node.address().toString();
+    }
+
+    synchronized TableNode with(String broker, String topic, String group, int queueId, long offset) {
+        offsets.put(PositionKey.of(broker, topic, group, queueId), offset);
+        return this;
+    }
+
+    /** What it holds, as it is now. */
+    synchronized Map<PositionKey, Long> table() {
+        return Map.copyOf(offsets);
+    }
+
+    synchronized @Nullable Long offset(String broker, String topic, String group, int queueId) {
+        return offsets.get(PositionKey.of(broker, topic, group, queueId));
+    }
+
+    synchronized boolean holds(String broker, String topic, String group, int queueId) {
+        return held.contains(PositionKey.of(broker, topic, group, queueId));
+    }
+
+    synchronized void isToldAnotherBrokerName(String name) {
+        brokerName = name;
+    }
+
+    /** Delays every status response, as on an overloaded machine. */
+    synchronized void reportsStatusAfter(Duration delay) {
+        beforeStatus = () -> new CompletableFuture<Boolean>()
+                .completeOnTimeout(true, delay.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    synchronized void knowsOtherAt(String clientAddress) {
+        otherClient = clientAddress;
+    }
+
+    synchronized void onCommit(Runnable event) {
+        afterCommit = event;
+    }
+
+    /** What happens right before a read of named positions is answered, the one after so many others. */
+    synchronized void beforeRead(int reads, Runnable event) {
+        readsBefore = reads;
+        beforeRead = event;
+    }
+
+    /** After so many successes requests with this code fail. */
+    synchronized void fail(int code, int successes, ErrorKind kind) {
+        failingCode = code;
+        successesBefore = successes;
+        failure = kind;
+    }
+
+    synchronized void recover() {
+        failure = null;
+    }
+
+    /** All requests that came so far. */
+    List<RemotingCommand> requests() {
+        return node.requests();
+    }
+
+    /** How many requests with this code came. */
+    long requests(int code) {
+        return node.requests().stream()
+                .filter(request -> request.code() == code)
+                .count();
+    }
+
+    @Override
+    public void close() throws IOException {
+        node.close();
+    }
+
+    private synchronized void answer(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
+        ErrorKind kind = failure;
+        if (kind != null && request.code() == failingCode && successesBefore-- <= 0) {
+            refuse(peer, request, kind, "as the test wants");
+            return;
+        }
+        switch (request.code()) {
+            case RequestCode.NODE_STATUS -> {
+                beforeStatus.run();
+                send(peer, request, ExtFields.EMPTY, status());
+            }
+            case RequestCode.QUERY_OFFSETS -> {
+                if (readsBefore-- == 0) {
+                    beforeRead.run();
+                }
+                send(peer, request, AnswerHeader.read(revision, false).toFields(), query(request));
+            }
+            case RequestCode.COMMIT_OFFSETS -> commit(peer, request);
+            case RequestCode.RESET_OFFSETS -> {
+                List<Position> positions = positions(request);
+                positions.forEach(position -> {
+                    offsets.put(position.key(), position.offset());
+                    held.add(position.key());
+                });
+                sendChanged(peer, request, positions.size());
+            }
+            case RequestCode.LIST_GROUPS -> send(peer, request, page(), groups());
+            case RequestCode.DESCRIBE_GROUP -> {
+                String group =
+                        DescribeGroupRequestHeader.from(request.extFields()).consumerGroup();
+                send(peer, request, page(), describe(row -> RowKey.isOfGroup(row, group)));
+            }
+            case RequestCode.LIST_OFFSETS -> send(peer, request, page(), describe(row -> true));
+            case RequestCode.DELETE_OFFSETS -> sendChanged(peer, request, delete(request));
+            case RequestCode.CLONE_GROUP -> sendChanged(peer, request, cloneGroup(request));
+            case RequestCode.WRITE_SNAPSHOT ->
+                send(peer, request, AnswerHeader.success(revision).toFields());
+            default -> refuse(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
+        }
+    }
+
+    private void commit(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
+        List<Position> positions = positions(request);
+        if (positions.stream().anyMatch(position -> held.contains(position.key()))) {
+            refuse(peer, request, ErrorKind.HELD, "the position was reset");
+            return;
+        }
+        positions.forEach(position -> offsets.put(position.key(), position.offset()));
+        afterCommit.run();
+        send(peer, request, AnswerHeader.success(++revision).toFields());
+    }
+
+    private static void refuse(ScriptedNode.Peer peer, RemotingCommand request, ErrorKind kind, String remark)
+            throws IOException {
+        peer.send(RemotingCommand.response(
+                request, kind.code(), remark, AnswerHeader.error(kind).toFields()));
+    }
+
+    private static void send(ScriptedNode.Peer peer, RemotingCommand request, ExtFields fields, byte... body)
+            throws IOException {
+        peer.send(RemotingCommand.response(request, 0, null, fields, body));
+    }
+
+    private void sendChanged(ScriptedNode.Peer peer, RemotingCommand request, long changed) throws IOException {
+        send(peer, request, new ChangedResponseHeader(++revision, changed).toFields());
+    }
+
+    private ExtFields page() {
+        return new PageResponseHeader(revision, false, false).toFields();
+    }
+
+    private byte[] status() {
+        return new NodeStatusBody(
+                        "n1",
+                        "LEADER",
+                        address(),
+                        2,
+                        revision,
+                        "00000000000000ff",
+                        "uuid",
+                        brokerName,
+                        "n1",
+                        address(),
+                        offsets.size(),
+                        List.of(
+                                new Member("n1", "127.0.0.1:2", "", true),
+                                new Member("n2", "127.0.0.1:3", otherClient, true)),
+                        List.of())
+                .encode();
+    }
+
+    private byte[] query(RemotingCommand request) {
+        List<PositionKey> keys = keys(QueryOffsetsBody.decode(request.body()).positions());
+        return QueryOffsetsResponseBody.of(keys.stream()
+                        .mapToLong(key -> offsets.getOrDefault(key, QueryOffsetsResponseBody.NONE))
+                        .toArray())
+                .encode();
+    }
+
+    private static List<Position> positions(RemotingCommand request) {
+        CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
+        List<PositionKey> keys = keys(body.positions());
+        List<Position> positions = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++) {
+            positions.add(new Position(keys.get(i), body.offset(i)));
+        }
+        return positions;
+    }
+
+    private static List<PositionKey> keys(PositionList list) {
+        List<PositionKey> keys = new ArrayList<>();
+        for (int i = 0; i < list.size(); i++) {
+            int row = list.rowOf(i);
+            keys.add(PositionKey.of(list.broker(row), list.topic(row), list.group(row), list.queueId(i)));
+        }
+        return keys;
+    }
+
+    private byte[] groups() {
+        Map<String, List<PositionKey>> groups = new TreeMap<>();
+        offsets.keySet()
+                .forEach(key -> groups.computeIfAbsent(RowKey.group(key.row()), name -> new ArrayList<>())
+                        .add(key));
+        return new GroupListBody(groups.entrySet().stream()
+                        .map(group -> new GroupListBody.Group(
+                                group.getKey(),
+                                (int) group.getValue().stream()
+                                        .map(key -> RowKey.topic(key.row()))
+                                        .distinct()
+                                        .count(),
+                                group.getValue().size(),
+                                (int) group.getValue().stream()
+                                        .map(key -> RowKey.broker(key.row()))
+                                        .distinct()
+                                        .count(),
+                                MOVED_MILLIS,
+                                MOVED_MILLIS + 1_000))
+                        .toList())
+                .encode();
+    }
+
+    private byte[] describe(Predicate<String> chosen) {
+        GroupOffsetsBody.Builder body = GroupOffsetsBody.builder();
+        offsets.forEach((key, offset) -> {
+            String row = key.row();
+            if (chosen.test(row)) {
+                body.add(
+                                RowKey.broker(row),
+                                RowKey.topic(row),
+                                RowKey.group(row),
+                                key.queueId(),
+                                offset,
+                                held.contains(key))
+                        .rowTimes(MOVED_MILLIS / 1_000, MOVED_MILLIS / 1_000 + 1);
+            }
+        });
+        return body.build().encode();
+    }
+
+    private long delete(RemotingCommand request) {
+        DeleteOffsetsRequestHeader header = DeleteOffsetsRequestHeader.from(request.extFields());
+        Predicate<String> chosen = row -> isAnyOr(header.consumerGroup(), RowKey.group(row))
+                && isAnyOr(header.topic(), RowKey.topic(row))
+                && (header.allBrokers() || header.brokerName().equals(RowKey.broker(row)));
+        int before = offsets.size();
+        offsets.keySet().removeIf(key -> chosen.test(key.row()));
+        return (long) before - offsets.size();
+    }
+
+    private long cloneGroup(RemotingCommand request) {
+        CloneGroupRequestHeader header = CloneGroupRequestHeader.from(request.extFields());
+        Map<PositionKey, Long> clones = new HashMap<>();
+        offsets.forEach((key, offset) -> {
+            String row = key.row();
+            if (RowKey.group(row).equals(header.sourceGroup())
+                    && !RowKey.isOfDerivedTopic(row)
+                    && isAnyOr(header.topic(), RowKey.topic(row))
+                    && (header.allBrokers() || header.brokerName().equals(RowKey.broker(row)))) {
+                clones.put(
+                        PositionKey.of(RowKey.broker(row), RowKey.topic(row), header.destinationGroup(), key.queueId()),
+                        offset);
+            }
+        });
+        Set<String> rows = clones.keySet().stream().map(PositionKey::row).collect(Collectors.toSet());
+        offsets.keySet().removeIf(key -> rows.contains(key.row()));
+        offsets.putAll(clones);
+        return clones.size();
+    }
+
+    private static boolean isAnyOr(String wanted, String name) {
+        return wanted.isEmpty() || wanted.equals(name);
+    }
+}

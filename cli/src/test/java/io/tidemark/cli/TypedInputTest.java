@@ -1,0 +1,134 @@
+package io.tidemark.cli;
+
+import static io.tidemark.cli.CommandRun.run;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.cli.exit.ExitCode;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Spellings and shell habits that people bring from other tools. */
+class TypedInputTest {
+
+    private final TableNode node = new TableNode().with("", "orders", "billing", 0, 100);
+
+    @AfterEach
+    void close() throws IOException {
+        node.close();
+    }
+
+    @Test
+    void queueTakesRanges() {
+        run("offsets set --group g --topic t --queue 1-3,7,2-2 --offset 5 --execute --server " + node.address());
+
+        assertThat(node.table().keySet())
+                .filteredOn(key -> key.row().equals("t@g"))
+                .extracting(key -> key.queueId())
+                .containsExactlyInAnyOrder(1, 2, 3, 7);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3-0", "0-", "0-65536", "0-99999999999", "1-2-3", "-1"})
+    void badRangeIsNamed(String range) {
+        CommandRun result = run("offsets get --group g --topic t --queue=" + range + " --server " + node.address());
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.err()).contains("--queue", "'" + range + "', expected a queue id from 0 to 65535");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-o json", "-ojson", "-o JSON"})
+    void outputHasAShortName(String option) {
+        assertThat(run("groups list " + option + " --server " + node.address()))
+                .isEqualTo(run("groups list --output json --server " + node.address()));
+    }
+
+    @Test
+    void semicolonsSeparateServers() throws Exception {
+        try (TableNode other = new TableNode()) {
+            String both = node.address() + ";" + other.address() + ";";
+
+            assertThat(run("cluster status --server " + both).out()).contains(node.address(), other.address());
+            assertThat(run(Map.of("TIDEMARK_SERVERS", both), "cluster status").out())
+                    .contains(node.address(), other.address());
+            try (TidemarkClient client = TidemarkClient.builder().servers(both).build()) {
+                assertThat(client.clusterStatus().nodes()).hasSize(2);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "ofsets get --group g       | 'tidemark offsets'",
+                "group list                 | 'tidemark groups'",
+                "offsets rest --group g     | 'tidemark offsets reset'",
+                "cluster stauts             | 'tidemark cluster status'",
+                "groups desc billing        | 'tidemark groups describe'",
+                "status                     | 'tidemark cluster status'",
+                "list                       | 'tidemark groups list' or 'tidemark member list'",
+                "offsets get --gruop g      | '--group'",
+                "offsets delete --all-broker | '--all-brokers'",
+                "offsets set --ofset 1      | '--offset'"
+            })
+    void mistypedWordGetsASuggestion(String line, String meant) {
+        CommandRun result = run(line);
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.err()).contains("Did you mean " + meant + "?");
+    }
+
+    @Test
+    void wordThatResemblesNothingGetsTheListOfCommands() {
+        assertThat(run("frobnicate").err()).doesNotContain("Did you mean").contains("tidemark has groups, offsets");
+    }
+
+    @Test
+    void readerThatExitsEarlyIsNoError() throws Exception {
+        for (int queue = 1; queue < 3_000; queue++) {
+            node.with("", "orders", "billing", queue, 1); // more output than a pipe buffers
+        }
+        Process process = describe().start();
+        process.getInputStream().close();
+
+        assertThat(new String(process.getErrorStream().readAllBytes(), UTF_8)).doesNotContain("tidemark:");
+        assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void fullDiskIsAnError() throws Exception {
+        Process process = describe().redirectOutput(new File("/dev/full")).start();
+
+        assertThat(new String(process.getErrorStream().readAllBytes(), UTF_8)).contains("could not be written");
+        assertThat(process.waitFor()).isEqualTo(ExitCode.FAILED);
+    }
+
+    private ProcessBuilder describe() {
+        return new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
+                "-cp",
+                System.getProperty("java.class.path"),
+                TidemarkMain.class.getName(),
+                "groups",
+                "describe",
+                "billing",
+                "--answer-timeout=60",
+                "--server=" + node.address());
+    }
+}

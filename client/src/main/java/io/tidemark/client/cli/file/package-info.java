@@ -1,5 +1,0 @@
-/** Files of offsets: of RocketMQ, of Tidemark, and CSV. */
-@NullMarked
-package io.tidemark.client.cli.file;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Consumer groups as a whole. */
-@NullMarked
-package io.tidemark.client.cli.group;
-
-import org.jspecify.annotations.NullMarked;
