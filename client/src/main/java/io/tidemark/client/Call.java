@@ -6,7 +6,7 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * What a method of the client asks for, before the {@link Door} has let it in.
+ * What a method of the client asks for, before the {@link AdmissionControl} has let it in.
  *
  * @param positions how much room it takes while it waits
  * @param deadline how long it may take, from when it comes to the door

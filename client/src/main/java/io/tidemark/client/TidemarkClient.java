@@ -53,7 +53,7 @@ public final class TidemarkClient implements AutoCloseable {
     private final CommitSender commits;
     private final RequestSender requests;
     private final Calls calls;
-    private final Door door;
+    private final AdmissionControl door;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     TidemarkClient(ClientOptions options) {
@@ -68,7 +68,7 @@ public final class TidemarkClient implements AutoCloseable {
         this.commits = new CommitSender(options, loop, route, random);
         this.requests = new RequestSender(options, loop, route, random);
         this.calls = new Calls(options, loop, route, commits, requests);
-        this.door = new Door(waiting, answers);
+        this.door = new AdmissionControl(waiting, answers);
     }
 
     /**

@@ -18,7 +18,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The process of one node: {@value CommandLine#USAGE}. Its exit codes are {@link ExitCode}. */
+/** The process of one node: {@value CommandLine#USAGE}. Its exit codes are {@link NodeExitCode}. */
 public final class Main {
 
     /** Time enough to hand leadership over and to write a snapshot of a large table; supervisors wait 30 s. */
@@ -57,13 +57,13 @@ public final class Main {
         } catch (StartCancelledException e) {
             throw new InterruptedException(e.getMessage());
         } catch (NodeWipedException e) {
-            throw new NodeStartException(ExitCode.WIPED, String.valueOf(e.getMessage()), e);
+            throw new NodeStartException(NodeExitCode.WIPED, String.valueOf(e.getMessage()), e);
         } catch (DirectoryFailedException | DirectoryInUseException e) {
-            throw new NodeStartException(ExitCode.RESOURCE_MISSING, String.valueOf(e.getMessage()), e);
+            throw new NodeStartException(NodeExitCode.RESOURCE_MISSING, String.valueOf(e.getMessage()), e);
         } catch (StoreStartException e) {
-            throw new NodeStartException(ExitCode.DATA_REFUSED, String.valueOf(e.getMessage()), e);
+            throw new NodeStartException(NodeExitCode.DATA_REFUSED, String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw new NodeStartException(ExitCode.RESOURCE_MISSING, String.valueOf(e.getMessage()), e);
+            throw new NodeStartException(NodeExitCode.RESOURCE_MISSING, String.valueOf(e.getMessage()), e);
         }
     }
 

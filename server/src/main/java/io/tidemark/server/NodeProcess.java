@@ -47,9 +47,9 @@ final class NodeProcess {
     private final PrintStream errors;
 
     /** Why the node ends; the first reason counts. */
-    private final CompletableFuture<ExitCode> ending = new CompletableFuture<>();
+    private final CompletableFuture<NodeExitCode> ending = new CompletableFuture<>();
 
-    private final CompletableFuture<ExitCode> ended = new CompletableFuture<>();
+    private final CompletableFuture<NodeExitCode> ended = new CompletableFuture<>();
 
     private final Object openerLock = new Object();
 
@@ -67,17 +67,17 @@ final class NodeProcess {
     }
 
     /** Starts the node, serves until it is told to end, stops it in order, and says with which code to exit. */
-    ExitCode run(List<String> arguments) {
-        ExitCode code;
+    NodeExitCode run(List<String> arguments) {
+        NodeExitCode code;
         try {
             CommandLine commandLine = CommandLine.parse(arguments);
             code = serve(ServerSettings.load(commandLine.config(), commandLine.overrides(), commandLine.form()));
         } catch (UsageException | SettingsException e) {
             errors.println(e.getMessage());
-            code = ExitCode.BAD_SETTINGS;
+            code = NodeExitCode.BAD_SETTINGS;
         } catch (ListenException e) {
             LOG.error("{}", e.getMessage());
-            code = ExitCode.RESOURCE_MISSING;
+            code = NodeExitCode.RESOURCE_MISSING;
         } catch (NodeStartException e) {
             if (ending.isDone()) {
                 // JRaft takes an interrupt while it loads its storage for a failure of the storage.
@@ -89,10 +89,10 @@ final class NodeProcess {
             code = ending.getNow(e.exitCode());
         } catch (InterruptedException e) {
             LOG.info("told to end while starting");
-            code = ending.getNow(ExitCode.UNEXPECTED);
+            code = ending.getNow(NodeExitCode.UNEXPECTED);
         } catch (RuntimeException | LinkageError e) {
             LOG.error("the node ends for an unexpected reason", e);
-            code = ExitCode.UNEXPECTED;
+            code = NodeExitCode.UNEXPECTED;
         }
         ended.complete(code);
         LOG.info("the node has ended, exit code {} {}", code.code(), code);
@@ -100,12 +100,12 @@ final class NodeProcess {
     }
 
     /** Tells the node to stop in order, and waits until it has ended. Any thread but the node's. */
-    ExitCode stop() {
-        end(ExitCode.ORDERED_STOP, ExitCode.UNEXPECTED);
+    NodeExitCode stop() {
+        end(NodeExitCode.ORDERED_STOP, NodeExitCode.UNEXPECTED);
         return ended.join();
     }
 
-    private ExitCode serve(ServerSettings settings)
+    private NodeExitCode serve(ServerSettings settings)
             throws SettingsException, ListenException, NodeStartException, InterruptedException {
         Troubles troubles = new Troubles();
         AccessControl access = access(settings, troubles);
@@ -160,7 +160,7 @@ final class NodeProcess {
             LOG.info("node={} is open", settings.store().nodeId());
             letClientsIn(open.store(), store, settings.brokerName());
 
-            ExitCode code = ending.join();
+            NodeExitCode code = ending.join();
             LOG.info("node={} ends: {}", settings.store().nodeId(), code);
             health.stopping();
             listener.stopAccepting();
@@ -193,7 +193,7 @@ final class NodeProcess {
             }
         } catch (SettingsException e) {
             errors.println(e.getMessage());
-            end(ExitCode.BAD_SETTINGS, ExitCode.BAD_SETTINGS);
+            end(NodeExitCode.BAD_SETTINGS, NodeExitCode.BAD_SETTINGS);
         }
     }
 
@@ -239,11 +239,11 @@ final class NodeProcess {
 
     private void faulted(StoreFault fault) {
         LOG.error("replication broke and this process cannot heal it: {}", fault.remark(), fault.cause());
-        ExitCode why = fault.healedByRestart() ? ExitCode.REPLICATION_FAULT : ExitCode.DATA_REFUSED;
+        NodeExitCode why = fault.healedByRestart() ? NodeExitCode.REPLICATION_FAULT : NodeExitCode.DATA_REFUSED;
         end(why, why);
     }
 
-    private void end(ExitCode why, ExitCode whenLate) {
+    private void end(NodeExitCode why, NodeExitCode whenLate) {
         if (ending.complete(why)) {
             deadline.start(ended, whenLate);
             synchronized (openerLock) {

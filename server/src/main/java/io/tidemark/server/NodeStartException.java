@@ -5,15 +5,15 @@ final class NodeStartException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
-    private final ExitCode exitCode;
+    private final NodeExitCode exitCode;
 
     /** @param message for the operator: what is wrong, with the values, and what to do */
-    NodeStartException(ExitCode exitCode, String message, Throwable cause) {
+    NodeStartException(NodeExitCode exitCode, String message, Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
     }
 
-    ExitCode exitCode() {
+    NodeExitCode exitCode() {
         return exitCode;
     }
 }

@@ -18,19 +18,19 @@ import org.slf4j.LoggerFactory;
  * @param brokenLimit how long the end of a broken store may take, which has nothing left to save
  * @param halt ends the process at once
  */
-record StopDeadline(Duration limit, Duration brokenLimit, Consumer<ExitCode> halt) {
+record StopDeadline(Duration limit, Duration brokenLimit, Consumer<NodeExitCode> halt) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StopDeadline.class);
 
     /** Begins to count; halts with {@code whenLate} unless {@code ended} is complete in time. */
-    void start(CompletableFuture<ExitCode> ended, ExitCode whenLate) {
-        boolean broken = whenLate == ExitCode.REPLICATION_FAULT || whenLate == ExitCode.DATA_REFUSED;
+    void start(CompletableFuture<NodeExitCode> ended, NodeExitCode whenLate) {
+        boolean broken = whenLate == NodeExitCode.REPLICATION_FAULT || whenLate == NodeExitCode.DATA_REFUSED;
         Duration longest = broken ? brokenLimit : limit;
         Thread thread = Threads.create("tidemark-stop-deadline", () -> await(ended, longest, whenLate));
         thread.start();
     }
 
-    private void await(CompletableFuture<ExitCode> ended, Duration longest, ExitCode whenLate) {
+    private void await(CompletableFuture<NodeExitCode> ended, Duration longest, NodeExitCode whenLate) {
         try {
             ended.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException e) {

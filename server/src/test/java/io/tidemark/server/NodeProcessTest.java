@@ -43,7 +43,7 @@ class NodeProcessTest {
     Path directory;
 
     final ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    final AtomicReference<@Nullable ExitCode> halted = new AtomicReference<>();
+    final AtomicReference<@Nullable NodeExitCode> halted = new AtomicReference<>();
     final List<String> events = new CopyOnWriteArrayList<>();
     final CompletableFuture<Consumer<StoreFault>> opened = new CompletableFuture<>();
     final StoreFactory goodStore = (settings, host) -> {
@@ -71,14 +71,14 @@ class NodeProcessTest {
 
     @Test
     void aBadCommandLineEndsIt() {
-        assertThat(node(goodStore).run(List.of("--colour"))).isEqualTo(ExitCode.BAD_SETTINGS);
+        assertThat(node(goodStore).run(List.of("--colour"))).isEqualTo(NodeExitCode.BAD_SETTINGS);
         assertThat(errors.toString(UTF_8)).contains("--colour is no option", "usage:");
     }
 
     @Test
     void badSettingsEndIt() {
         assertThat(node(goodStore).run(List.of("--config", config.toString(), "--set", "listenPort=x")))
-                .isEqualTo(ExitCode.BAD_SETTINGS);
+                .isEqualTo(NodeExitCode.BAD_SETTINGS);
         assertThat(errors.toString(UTF_8)).contains("--set: listenPort=x, expected a port");
     }
 
@@ -87,7 +87,7 @@ class NodeProcessTest {
         Path accounts = Files.writeString(directory.resolve("accounts.conf"), "ops.secretKey=short\nops.*@*=ALL");
 
         assertThat(node(goodStore).run(List.of("--config", config.toString(), "--set", "accountsPath=" + accounts)))
-                .isEqualTo(ExitCode.BAD_SETTINGS);
+                .isEqualTo(NodeExitCode.BAD_SETTINGS);
         assertThat(errors.toString(UTF_8).lines())
                 .satisfiesExactly(
                         first -> assertThat(first)
@@ -109,7 +109,7 @@ class NodeProcessTest {
                 "--set", "httpPort=" + httpPort,
                 "--set", "httpAuthentication=" + enabled);
         NodeProcess node = node(goodStore);
-        CompletableFuture<ExitCode> ended = CompletableFuture.supplyAsync(() -> node.run(arguments));
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> node.run(arguments));
         try {
             opened.get(20, TimeUnit.SECONDS);
             HttpTestClient client =
@@ -120,7 +120,7 @@ class NodeProcessTest {
         } finally {
             node.stop();
         }
-        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(ExitCode.ORDERED_STOP);
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(NodeExitCode.ORDERED_STOP);
     }
 
     @ParameterizedTest
@@ -129,14 +129,14 @@ class NodeProcessTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(node(goodStore)
                             .run(List.of("--config", config.toString(), "--set", port + "=" + taken.getLocalPort())))
-                    .isEqualTo(ExitCode.RESOURCE_MISSING);
+                    .isEqualTo(NodeExitCode.RESOURCE_MISSING);
         }
         assertThat(opened).isNotDone();
     }
 
     @ParameterizedTest
     @EnumSource(names = {"DATA_REFUSED", "WIPED", "RESOURCE_MISSING"})
-    void aStoreThatRefusesToOpenSaysWithWhichCodeItEnds(ExitCode code) {
+    void aStoreThatRefusesToOpenSaysWithWhichCodeItEnds(NodeExitCode code) {
         StoreFactory refusing = (settings, host) -> {
             throw new NodeStartException(code, "run: member replace n1", new IOException("no data"));
         };
@@ -150,7 +150,7 @@ class NodeProcessTest {
             throw new IllegalStateException("broken");
         };
 
-        assertThat(run(node(broken))).isEqualTo(ExitCode.UNEXPECTED);
+        assertThat(run(node(broken))).isEqualTo(NodeExitCode.UNEXPECTED);
     }
 
     @Test
@@ -164,12 +164,12 @@ class NodeProcessTest {
             });
         };
         NodeProcess node = node(factory);
-        CompletableFuture<ExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
         opened.get(20, TimeUnit.SECONDS);
         assertThat(accepts()).isTrue();
 
-        assertThat(node.stop()).isEqualTo(ExitCode.ORDERED_STOP);
-        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(ExitCode.ORDERED_STOP);
+        assertThat(node.stop()).isEqualTo(NodeExitCode.ORDERED_STOP);
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(NodeExitCode.ORDERED_STOP);
         assertThat(events).containsExactly("store closed");
         assertThat(halted).hasNullValue();
     }
@@ -183,12 +183,12 @@ class NodeProcessTest {
             throw new IllegalStateException("unreachable");
         };
         NodeProcess node = node(forming);
-        CompletableFuture<ExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
         assertThat(waiting.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(accepts()).isTrue();
 
-        assertThat(node.stop()).isEqualTo(ExitCode.ORDERED_STOP);
-        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(ExitCode.ORDERED_STOP);
+        assertThat(node.stop()).isEqualTo(NodeExitCode.ORDERED_STOP);
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(NodeExitCode.ORDERED_STOP);
     }
 
     @Test
@@ -200,37 +200,37 @@ class NodeProcessTest {
                 new CountDownLatch(1).await();
                 throw new IllegalStateException("unreachable");
             } catch (InterruptedException e) {
-                throw new NodeStartException(ExitCode.DATA_REFUSED, "JRaft could not start", e);
+                throw new NodeStartException(NodeExitCode.DATA_REFUSED, "JRaft could not start", e);
             }
         };
         NodeProcess node = node(interrupted);
-        CompletableFuture<ExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
         assertThat(loading.await(20, TimeUnit.SECONDS)).isTrue();
 
-        assertThat(node.stop()).isEqualTo(ExitCode.ORDERED_STOP);
-        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(ExitCode.ORDERED_STOP);
+        assertThat(node.stop()).isEqualTo(NodeExitCode.ORDERED_STOP);
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(NodeExitCode.ORDERED_STOP);
     }
 
     @Test
     void aFaultOfTheStoreEndsIt() throws Exception {
         NodeProcess node = node(goodStore);
-        CompletableFuture<ExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
 
         opened.get(20, TimeUnit.SECONDS).accept(new StoreFault("log device gone", true, new IOException("EIO")));
 
-        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(ExitCode.REPLICATION_FAULT);
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(NodeExitCode.REPLICATION_FAULT);
         assertThat(events).containsExactly("store closed");
-        assertThat(node.stop()).as("a stop that comes later").isEqualTo(ExitCode.REPLICATION_FAULT);
+        assertThat(node.stop()).as("a stop that comes later").isEqualTo(NodeExitCode.REPLICATION_FAULT);
     }
 
     @Test
     void aFaultThatNoRestartHealsHasAnExitCodeThatNoSupervisorRestartsAfter() throws Exception {
         NodeProcess node = node(goodStore);
-        CompletableFuture<ExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
 
         opened.get(20, TimeUnit.SECONDS).accept(new StoreFault("damaged entry", false, new IOException("CRC")));
 
-        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(ExitCode.DATA_REFUSED);
+        assertThat(ended.get(20, TimeUnit.SECONDS)).isEqualTo(NodeExitCode.DATA_REFUSED);
     }
 
     @Test
@@ -254,11 +254,11 @@ class NodeProcessTest {
                 hanging,
                 new StopDeadline(Duration.ofMinutes(1), Duration.ofMillis(100), halted::set),
                 new PrintStream(errors, true, UTF_8));
-        CompletableFuture<ExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
+        CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
 
         opened.get(20, TimeUnit.SECONDS).accept(new StoreFault("stuck", true, new IOException("EIO")));
 
-        await().untilAsserted(() -> assertThat(halted).hasValue(ExitCode.REPLICATION_FAULT));
+        await().untilAsserted(() -> assertThat(halted).hasValue(NodeExitCode.REPLICATION_FAULT));
         released.countDown();
         ended.get(20, TimeUnit.SECONDS);
         assertThat(events).containsExactly("store closed, interrupted=false");
@@ -271,7 +271,7 @@ class NodeProcessTest {
                 new PrintStream(errors, true, UTF_8));
     }
 
-    private ExitCode run(NodeProcess node) {
+    private NodeExitCode run(NodeProcess node) {
         return node.run(List.of("--config", config.toString()));
     }
 

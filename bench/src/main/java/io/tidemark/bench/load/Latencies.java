@@ -20,11 +20,11 @@ final class Latencies {
     private static final int DIGITS = 3;
     private static final long NANOS_OF_MICRO = 1000;
 
-    private final Map<OperationKind, Recorder> recorders = new EnumMap<>(OperationKind.class);
+    private final Map<RequestKind, Recorder> recorders = new EnumMap<>(RequestKind.class);
     private final Map<Integer, LongAdder> errors = new ConcurrentHashMap<>();
 
     Latencies() {
-        for (OperationKind kind : OperationKind.values()) {
+        for (RequestKind kind : RequestKind.values()) {
             recorders.put(kind, new Recorder(MICROS_MAX, DIGITS));
         }
     }
@@ -35,7 +35,7 @@ final class Latencies {
     }
 
     /** An answer as it was hoped for. */
-    void answered(OperationKind kind, long nanos) {
+    void answered(RequestKind kind, long nanos) {
         recorderOf(kind).recordValue(Math.min(MICROS_MAX, Math.max(0, nanos / NANOS_OF_MICRO)));
     }
 
@@ -45,7 +45,7 @@ final class Latencies {
     }
 
     /** What was recorded of a kind since it was last taken. */
-    Histogram take(OperationKind kind) {
+    Histogram take(RequestKind kind) {
         return recorderOf(kind).getIntervalHistogram();
     }
 
@@ -56,7 +56,7 @@ final class Latencies {
         return Collections.unmodifiableSortedMap(sums);
     }
 
-    private Recorder recorderOf(OperationKind kind) {
+    private Recorder recorderOf(RequestKind kind) {
         Recorder recorder = recorders.get(kind);
         if (recorder == null) {
             throw new IllegalStateException("no recorder of " + kind);

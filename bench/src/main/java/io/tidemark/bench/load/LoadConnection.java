@@ -56,7 +56,7 @@ final class LoadConnection extends ByteToMessageDecoder {
     /** By slot. */
     private final long[] sentNanos;
 
-    private final OperationKind[] kinds;
+    private final RequestKind[] kinds;
 
     private final int[] freeSlots;
     private int free;
@@ -76,7 +76,7 @@ final class LoadConnection extends ByteToMessageDecoder {
         this.random = new SplittableRandom(plan.seed() * 1_000_003 + number);
         int slots = Math.max(plan.inFlight(), PREPARE_IN_FLIGHT);
         this.sentNanos = new long[slots];
-        this.kinds = new OperationKind[slots];
+        this.kinds = new RequestKind[slots];
         this.freeSlots = new int[slots];
         for (int slot = 0; slot < freeSlots.length; slot++) {
             freeSlots[slot] = slot;
@@ -166,7 +166,7 @@ final class LoadConnection extends ByteToMessageDecoder {
         if (slot < 0 || slot >= kinds.length || kinds[slot] == null) {
             throw new IOException("an answer to opaque=" + slot + ", which is not in flight");
         }
-        OperationKind kind = kinds[slot];
+        RequestKind kind = kinds[slot];
         if (code == ResponseCode.SUCCESS) {
             latencies.answered(kind, System.nanoTime() - sentNanos[slot]);
         } else {
@@ -189,11 +189,11 @@ final class LoadConnection extends ByteToMessageDecoder {
             }
             int slot = freeSlots[--free];
             if (phase == Phase.PREPARING) {
-                kinds[slot] = OperationKind.COMMIT;
+                kinds[slot] = RequestKind.COMMIT;
                 sentNanos[slot] = now;
                 frames.writeCommit(positionsPrepared++, slot, out);
             } else {
-                OperationKind kind = plan.mix().kindOf(random.nextInt(OperationMix.ALL));
+                RequestKind kind = plan.mix().kindOf(random.nextInt(OperationMix.ALL));
                 kinds[slot] = kind;
                 sentNanos[slot] = plan.intervalNanos() == 0 ? now : dueNanos;
                 dueNanos += plan.intervalNanos();

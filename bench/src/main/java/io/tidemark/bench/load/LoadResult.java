@@ -71,8 +71,8 @@ record LoadResult(
             boolean tls,
             String begun,
             double seconds,
-            Map<OperationKind, Long> counts,
-            Map<OperationKind, Histogram> totals,
+            Map<RequestKind, Long> counts,
+            Map<RequestKind, Histogram> totals,
             SortedMap<Integer, Long> errors) {
         SortedMap<String, Operations> operations = new TreeMap<>();
         totals.forEach((kind, histogram) -> {
@@ -113,7 +113,7 @@ record LoadResult(
                 some.count(),
                 seconds,
                 some.perSecond(),
-                kind.equals(OperationKind.BATCH.wireName())
+                kind.equals(RequestKind.BATCH.wireName())
                         ? String.format(Locale.ROOT, " (%,.0f positions/s)", some.perSecond() * plan.batchPositions())
                         : "",
                 some.latency().p50(),

@@ -61,15 +61,15 @@ final class LoadRun {
             }
             await("positions are made", connections, LoadConnection::prepared, PREPARE_SECONDS_MAX);
             connections.forEach(LoadConnection::begin);
-            Map<OperationKind, Histogram> uncounted = new EnumMap<>(OperationKind.class);
+            Map<RequestKind, Histogram> uncounted = new EnumMap<>(RequestKind.class);
             pass("warm-up", plan.warmUpSeconds(), connections, uncounted);
             add(uncounted);
-            Map<OperationKind, Histogram> totals = new EnumMap<>(OperationKind.class);
+            Map<RequestKind, Histogram> totals = new EnumMap<>(RequestKind.class);
             long from = System.nanoTime();
             pass("", plan.seconds(), connections, totals);
             add(totals);
             double seconds = (System.nanoTime() - from) / 1e9;
-            Map<OperationKind, Long> counts = new EnumMap<>(OperationKind.class);
+            Map<RequestKind, Long> counts = new EnumMap<>(RequestKind.class);
             totals.forEach((kind, histogram) -> counts.put(kind, histogram.getTotalCount()));
             connections.forEach(LoadConnection::end);
             await("the last answers come in", connections, LoadConnection::ended, DRAIN_SECONDS_MAX);
@@ -80,7 +80,7 @@ final class LoadRun {
     }
 
     /** Lets so many seconds pass, and adds what each of them brought. */
-    private void pass(String phase, int seconds, List<LoadConnection> connections, Map<OperationKind, Histogram> totals)
+    private void pass(String phase, int seconds, List<LoadConnection> connections, Map<RequestKind, Histogram> totals)
             throws IOException, InterruptedException {
         for (int second = 1; second <= seconds; second++) {
             TimeUnit.SECONDS.sleep(1);
@@ -90,9 +90,9 @@ final class LoadRun {
     }
 
     /** Adds what was recorded since the last time to the totals; returns the sum of it, of all kinds. */
-    private Histogram add(Map<OperationKind, Histogram> totals) {
+    private Histogram add(Map<RequestKind, Histogram> totals) {
         Histogram sum = Latencies.histogram();
-        for (OperationKind kind : OperationKind.values()) {
+        for (RequestKind kind : RequestKind.values()) {
             Histogram some = latencies.take(kind);
             totals.computeIfAbsent(kind, unused -> Latencies.histogram()).add(some);
             sum.add(some);

@@ -18,10 +18,10 @@ record OperationMix(int queriesPercent, int batchesPercent) {
     }
 
     /** The kind of a request that drew this number. */
-    OperationKind kindOf(int percentile) {
+    RequestKind kindOf(int percentile) {
         if (percentile < queriesPercent) {
-            return OperationKind.QUERY;
+            return RequestKind.QUERY;
         }
-        return percentile < queriesPercent + batchesPercent ? OperationKind.BATCH : OperationKind.COMMIT;
+        return percentile < queriesPercent + batchesPercent ? RequestKind.BATCH : RequestKind.COMMIT;
     }
 }

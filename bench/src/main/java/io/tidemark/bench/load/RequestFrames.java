@@ -90,7 +90,7 @@ final class RequestFrames {
     }
 
     /** Writes a request of this kind; {@code choice}, which is not negative, says for which position. */
-    void write(OperationKind kind, int choice, int opaque, ByteBuf to) {
+    void write(RequestKind kind, int choice, int opaque, ByteBuf to) {
         switch (kind) {
             case COMMIT -> writeCommit(choice % commits.size(), opaque, to);
             case QUERY -> write(queries.get(choice % queries.size()), opaque, to);

@@ -35,7 +35,7 @@ class LoadResultTest {
 
     @Test
     void positionsOfBatchesAreTold() {
-        LoadResult result = result(plan(0), OperationKind.BATCH);
+        LoadResult result = result(plan(0), RequestKind.BATCH);
 
         assertThat(result.lines().get(0)).contains("batch", "100/s", "(1,600 positions/s)");
     }
@@ -48,8 +48,8 @@ class LoadResultTest {
                 false,
                 "",
                 10,
-                Map.of(OperationKind.COMMIT, 1000L),
-                Map.of(OperationKind.COMMIT, stalled()),
+                Map.of(RequestKind.COMMIT, 1000L),
+                Map.of(RequestKind.COMMIT, stalled()),
                 new TreeMap<>(Map.of(2, 17L)));
 
         assertThat(result.isGood()).isFalse();
@@ -58,10 +58,10 @@ class LoadResultTest {
 
     private static LoadResult.Operations commits(LoadPlan plan) {
         return Objects.requireNonNull(
-                result(plan, OperationKind.COMMIT).operations().get("commit"));
+                result(plan, RequestKind.COMMIT).operations().get("commit"));
     }
 
-    private static LoadResult result(LoadPlan plan, OperationKind kind) {
+    private static LoadResult result(LoadPlan plan, RequestKind kind) {
         return LoadResult.of(
                 plan,
                 List.of(new ServerAddress("127.0.0.1", 10921)),

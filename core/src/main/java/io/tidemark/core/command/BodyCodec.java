@@ -6,7 +6,7 @@ interface BodyCodec<C extends Command> {
     /** How many bytes the body takes. */
     int bytes(C command);
 
-    void write(C command, BodyWriter body);
+    void write(C command, EntryWriter body);
 
-    C read(long timeMillis, BodyReader body) throws CommandFormatException;
+    C read(long timeMillis, EntryReader body) throws CommandFormatException;
 }

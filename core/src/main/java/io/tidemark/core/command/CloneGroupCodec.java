@@ -21,13 +21,13 @@ final class CloneGroupCodec implements BodyCodec<CloneGroup> {
     }
 
     @Override
-    public void write(CloneGroup command, BodyWriter body) {
+    public void write(CloneGroup command, EntryWriter body) {
         RowSelectionCodec.write(command.source(), body);
         body.writeAscii(command.destination());
     }
 
     @Override
-    public CloneGroup read(long timeMillis, BodyReader body) throws DamagedCommandException {
+    public CloneGroup read(long timeMillis, EntryReader body) throws DamagedCommandException {
         RowSelection source = RowSelectionCodec.read(body);
         String destination = body.readAscii("destinationLength", 1, RowKey.LENGTH_MAX);
         try {

@@ -54,7 +54,7 @@ public final class CommandCodec {
                     "length=%d, expected at most %d: %s".formatted(length, MAX_COMMAND_BYTES, command));
         }
         byte[] bytes = new byte[length];
-        BodyWriter writer = new BodyWriter(bytes);
+        EntryWriter writer = new EntryWriter(bytes);
         writer.writeByte(MAGIC >>> Byte.SIZE);
         writer.writeByte(MAGIC);
         writer.writeByte(VERSION);
@@ -111,7 +111,7 @@ public final class CommandCodec {
         if (timeMillis < 0) {
             throw new DamagedCommandException("timeMillis=" + timeMillis + ", expected 0 or more");
         }
-        BodyReader body = new BodyReader(bytes, BODY_AT, bytes.length - CHECKSUM_BYTES);
+        EntryReader body = new EntryReader(bytes, BODY_AT, bytes.length - CHECKSUM_BYTES);
         Command command = type.readBody(timeMillis, body);
         body.requireEnd();
         return command;

@@ -44,11 +44,11 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
         return codec.bytes(kind.cast(command));
     }
 
-    void writeBody(Command command, BodyWriter body) {
+    void writeBody(Command command, EntryWriter body) {
         codec.write(kind.cast(command), body);
     }
 
-    Command readBody(long timeMillis, BodyReader body) throws CommandFormatException {
+    Command readBody(long timeMillis, EntryReader body) throws CommandFormatException {
         return codec.read(timeMillis, body);
     }
 }

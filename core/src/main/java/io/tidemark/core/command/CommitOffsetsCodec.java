@@ -47,7 +47,7 @@ final class CommitOffsetsCodec implements BodyCodec<CommitOffsets> {
     }
 
     @Override
-    public void write(CommitOffsets command, BodyWriter body) {
+    public void write(CommitOffsets command, EntryWriter body) {
         body.writeVarint(command.rows());
         body.writeVarint(command.positions());
         int at = 0;
@@ -66,7 +66,7 @@ final class CommitOffsetsCodec implements BodyCodec<CommitOffsets> {
 
     /** Counts are held against the bytes that are there before anything is allocated for them. */
     @Override
-    public CommitOffsets read(long timeMillis, BodyReader body) throws DamagedCommandException {
+    public CommitOffsets read(long timeMillis, EntryReader body) throws DamagedCommandException {
         int rowCount = body.readVarint("rows", 1, body.remaining() / ROW_BYTES_MIN);
         int positions = body.readVarint("positions", rowCount, body.remaining() / POSITION_BYTES_MIN);
         String[] rows = new String[rowCount];

@@ -9,12 +9,12 @@ final class DeleteOffsetsCodec implements BodyCodec<DeleteOffsets> {
     }
 
     @Override
-    public void write(DeleteOffsets command, BodyWriter body) {
+    public void write(DeleteOffsets command, EntryWriter body) {
         RowSelectionCodec.write(command.rows(), body);
     }
 
     @Override
-    public DeleteOffsets read(long timeMillis, BodyReader body) throws DamagedCommandException {
+    public DeleteOffsets read(long timeMillis, EntryReader body) throws DamagedCommandException {
         return new DeleteOffsets(timeMillis, RowSelectionCodec.read(body));
     }
 }

@@ -9,12 +9,12 @@ final class NoOpCodec implements BodyCodec<NoOp> {
     }
 
     @Override
-    public void write(NoOp command, BodyWriter body) {
+    public void write(NoOp command, EntryWriter body) {
         // The frame says it all.
     }
 
     @Override
-    public NoOp read(long timeMillis, BodyReader body) {
+    public NoOp read(long timeMillis, EntryReader body) {
         return new NoOp(timeMillis);
     }
 }

@@ -11,12 +11,12 @@ final class RaiseFormatLevelCodec implements BodyCodec<RaiseFormatLevel> {
     }
 
     @Override
-    public void write(RaiseFormatLevel command, BodyWriter body) {
+    public void write(RaiseFormatLevel command, EntryWriter body) {
         body.writeVarint(command.formatLevel());
     }
 
     @Override
-    public RaiseFormatLevel read(long timeMillis, BodyReader body) throws CommandFormatException {
+    public RaiseFormatLevel read(long timeMillis, EntryReader body) throws CommandFormatException {
         int level = body.readVarint("formatLevel", FormatLevel.OLDEST, Integer.MAX_VALUE);
         if (level > FormatLevel.NEWEST) {
             throw new UnknownCommandException(

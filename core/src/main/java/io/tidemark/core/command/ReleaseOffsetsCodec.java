@@ -33,7 +33,7 @@ final class ReleaseOffsetsCodec implements BodyCodec<ReleaseOffsets> {
     }
 
     @Override
-    public void write(ReleaseOffsets command, BodyWriter body) {
+    public void write(ReleaseOffsets command, EntryWriter body) {
         List<PositionKey> keys = command.keys();
         body.writeVarint(keys.size());
         for (int from = 0, to; from < keys.size(); from = to) {
@@ -56,7 +56,7 @@ final class ReleaseOffsetsCodec implements BodyCodec<ReleaseOffsets> {
 
     /** The counts are held against the bytes that are there before anything is allocated for them. */
     @Override
-    public ReleaseOffsets read(long timeMillis, BodyReader body) throws DamagedCommandException {
+    public ReleaseOffsets read(long timeMillis, EntryReader body) throws DamagedCommandException {
         int positions = body.readVarint("positions", 1, body.remaining());
         List<PositionKey> keys = new ArrayList<>(positions);
         String before = "";

@@ -11,12 +11,12 @@ final class ResetOffsetsCodec implements BodyCodec<ResetOffsets> {
     }
 
     @Override
-    public void write(ResetOffsets command, BodyWriter body) {
+    public void write(ResetOffsets command, EntryWriter body) {
         positions.write(command.positions(), body);
     }
 
     @Override
-    public ResetOffsets read(long timeMillis, BodyReader body) throws DamagedCommandException {
+    public ResetOffsets read(long timeMillis, EntryReader body) throws DamagedCommandException {
         return new ResetOffsets(positions.read(timeMillis, body));
     }
 }

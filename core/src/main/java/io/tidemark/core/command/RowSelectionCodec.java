@@ -22,13 +22,13 @@ final class RowSelectionCodec {
         return textBytes(rows.topic()) + textBytes(rows.group()) + textBytes(rows.broker());
     }
 
-    static void write(RowSelection rows, BodyWriter body) {
+    static void write(RowSelection rows, EntryWriter body) {
         body.writeAscii(rows.topic());
         body.writeAscii(rows.group());
         body.writeAscii(rows.broker());
     }
 
-    static RowSelection read(BodyReader body) throws DamagedCommandException {
+    static RowSelection read(EntryReader body) throws DamagedCommandException {
         String topic = body.readAscii("topicLength", 0, RowKey.LENGTH_MAX);
         String group = body.readAscii("groupLength", 0, RowKey.LENGTH_MAX);
         String broker = body.readAscii("brokerLength", 0, RowKey.LENGTH_MAX);

@@ -44,7 +44,7 @@ public final class OffsetSnapshotWriter {
      * @throws IOException the file may be there in part; without its trailer it is refused by the loader
      */
     public SnapshotFile write(FrozenOffsets offsets, SnapshotOrigin origin, Path path) throws IOException {
-        try (ChecksummedFile file = ChecksummedFile.create(path);
+        try (ChecksummedOutput file = ChecksummedOutput.create(path);
                 OffsetJsonWriter json = new OffsetJsonWriter(file)) {
             writeMembers(offsets, origin, json);
             json.flush();

@@ -27,7 +27,7 @@ final class ClusterEnquiry {
      * What the leader says.
      *
      * @param leaderId its node id
-     * @param replaced the clusters that its own took the place of, see {@link Identity}
+     * @param replaced the clusters that its own took the place of, see {@link StoredIdentity}
      * @param standing what the committed configuration makes of this node
      */
     record Answer(
@@ -39,8 +39,8 @@ final class ClusterEnquiry {
             Standing standing) {
 
         /** The identity of a node that joins the cluster. */
-        Identity identity(String nodeId, String incarnation) {
-            return new Identity(clusterId, nodeId, incarnation, founders, replaced, initialFormatLevel);
+        StoredIdentity identity(String nodeId, String incarnation) {
+            return new StoredIdentity(clusterId, nodeId, incarnation, founders, replaced, initialFormatLevel);
         }
 
         /** Whether the cluster counts on this node's vote. */

@@ -42,7 +42,7 @@ final class ClusterForming {
      * @return this node's identity in the new cluster, yet to be recorded; empty when there is a cluster already that
      *     this directory did not found
      */
-    Optional<Identity> form() throws StartCancelledException {
+    Optional<StoredIdentity> form() throws StartCancelledException {
         while (true) {
             SortedMap<String, HelloReply> replies = peers.askAll(incarnation);
             List<HelloReply> formed = replies.values().stream()
@@ -58,11 +58,11 @@ final class ClusterForming {
         }
     }
 
-    private Optional<Identity> adopt(List<HelloReply> formed) {
+    private Optional<StoredIdentity> adopt(List<HelloReply> formed) {
         for (HelloReply reply : formed) {
             SortedMap<String, Founder> founders = Founder.parse(reply.founders());
             if (founders != null && Founder.isListed(founders, settings.nodeId(), incarnation)) {
-                return Optional.of(new Identity(
+                return Optional.of(new StoredIdentity(
                         reply.clusterId(),
                         settings.nodeId(),
                         incarnation,
@@ -77,7 +77,7 @@ final class ClusterForming {
         return Optional.empty();
     }
 
-    private Identity found(Map<String, HelloReply> replies) {
+    private StoredIdentity found(Map<String, HelloReply> replies) {
         TreeMap<String, Founder> founders = new TreeMap<>();
         settings.members().forEach((nodeId, address) -> {
             HelloReply reply = replies.get(nodeId);
@@ -85,7 +85,7 @@ final class ClusterForming {
         });
         int formatLevel =
                 replies.values().stream().mapToInt(HelloReply::formatLevel).reduce(FormatLevel.NEWEST, Math::min);
-        return new Identity(UUID.randomUUID().toString(), settings.nodeId(), incarnation, founders, "", formatLevel);
+        return new StoredIdentity(UUID.randomUUID().toString(), settings.nodeId(), incarnation, founders, "", formatLevel);
     }
 
     private boolean allReady(Map<String, HelloReply> replies) {

@@ -26,12 +26,12 @@ final class ForeignCheck {
         this.patience = patience;
     }
 
-    void requireSameCluster(Identity own) throws ForeignClusterException, StartCancelledException {
+    void requireSameCluster(StoredIdentity own) throws ForeignClusterException, StartCancelledException {
         long deadline = System.nanoTime() + patience.toNanos();
         while (true) {
             SortedMap<String, HelloReply> replies = peers.askAll(own.incarnation());
             Optional<HelloReply> successor = replies.values().stream()
-                    .filter(reply -> Identity.isReplaced(own.clusterId(), reply.replaced()))
+                    .filter(reply -> StoredIdentity.isReplaced(own.clusterId(), reply.replaced()))
                     .findFirst();
             if (successor.isPresent()) {
                 // One word is enough: others of this old cluster that start at the same time would agree with this
@@ -47,7 +47,7 @@ final class ForeignCheck {
                 return;
             }
             if (System.nanoTime() - deadline >= 0) {
-                boolean replaced = Identity.isReplaced(stranger.get().clusterId(), own.replaced());
+                boolean replaced = StoredIdentity.isReplaced(stranger.get().clusterId(), own.replaced());
                 throw foreign(own, stranger.get(), replaced ? Relation.LIVING_PREDECESSOR : Relation.STRANGER);
             }
             peers.pause("peer=" + stranger.get().nodeId() + " belongs to another cluster, clusterId="
@@ -56,13 +56,13 @@ final class ForeignCheck {
     }
 
     /** What is left of a cluster whose place this one took is none, unless it has a leader: then it was not lost. */
-    private static boolean isStranger(HelloReply reply, Identity own) {
+    private static boolean isStranger(HelloReply reply, StoredIdentity own) {
         return reply.kind() == HelloReply.FORMED
                 && !reply.clusterId().equals(own.clusterId())
-                && (reply.leading() || !Identity.isReplaced(reply.clusterId(), own.replaced()));
+                && (reply.leading() || !StoredIdentity.isReplaced(reply.clusterId(), own.replaced()));
     }
 
-    private ForeignClusterException foreign(Identity own, HelloReply peer, Relation relation) {
+    private ForeignClusterException foreign(StoredIdentity own, HelloReply peer, Relation relation) {
         return new ForeignClusterException(
                 directory.identityFile(), own.clusterId(), peer.nodeId(), peer.clusterId(), relation);
     }

@@ -36,7 +36,7 @@ final class HelloResponder {
     }
 
     /** From now on: a member of a cluster, though its data may yet prove lost. The identity must be on the disk. */
-    void formed(Identity identity) {
+    void formed(StoredIdentity identity) {
         standing = HelloReply.formed(
                 settings.nodeId(),
                 identity.incarnation(),

@@ -27,14 +27,14 @@ final class IdentityFile {
     }
 
     /** The identity; empty when there is no file. */
-    Optional<Identity> read() throws IOException {
+    Optional<StoredIdentity> read() throws IOException {
         try {
             Map<String, String> fields = file.read();
             SortedMap<String, Founder> founders = Founder.parse(fields.getOrDefault("founders", "?"));
             if (founders == null) {
                 throw new IOException("file=" + file.path() + " has founders that cannot be read");
             }
-            return Optional.of(new Identity(
+            return Optional.of(new StoredIdentity(
                     fields.getOrDefault("clusterId", ""),
                     fields.getOrDefault("nodeId", ""),
                     fields.getOrDefault("incarnation", ""),
@@ -51,7 +51,7 @@ final class IdentityFile {
         }
     }
 
-    void write(Identity identity) throws DirectoryFailedException {
+    void write(StoredIdentity identity) throws DirectoryFailedException {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("clusterId", identity.clusterId());
         fields.put("nodeId", identity.nodeId());

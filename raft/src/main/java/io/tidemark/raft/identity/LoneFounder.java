@@ -43,16 +43,16 @@ public final class LoneFounder {
 
     /** The cluster that the directory belongs to; empty when it belongs to none. */
     public Optional<String> presentCluster() throws StoreStartException {
-        return present().map(Identity::clusterId);
+        return present().map(StoredIdentity::clusterId);
     }
 
     /** Returns the format level at which the directory's cluster started; the oldest level if there is no cluster. */
     public int initialFormatLevel() throws StoreStartException {
-        return present().map(Identity::initialFormatLevel).orElse(FormatLevel.OLDEST);
+        return present().map(StoredIdentity::initialFormatLevel).orElse(FormatLevel.OLDEST);
     }
 
-    private Optional<Identity> present() throws StoreStartException {
-        Optional<Identity> present;
+    private Optional<StoredIdentity> present() throws StoreStartException {
+        Optional<StoredIdentity> present;
         try {
             present = new IdentityFile(directory).read();
         } catch (IOException e) {
@@ -101,7 +101,7 @@ public final class LoneFounder {
                     Instant.now(), System.getProperty("user.name", ""), command, index, clusterId, replaced);
             new FoundingFile(next).write(founding);
             new IdentityFile(next)
-                    .write(new Identity(
+                    .write(new StoredIdentity(
                             clusterId, settings.nodeId(), incarnation, founders, replaced, expected.formatLevel()));
         } catch (Throwable e) {
             dropUnfinished(e);

@@ -101,7 +101,7 @@ public final class NodeIdentity implements AutoCloseable {
      * @throws StoreStartException when the node must not start; nothing was changed then
      */
     public EstablishedIdentity establish() throws StoreStartException {
-        Identity identity;
+        StoredIdentity identity;
         try {
             identity = settle();
         } finally {
@@ -159,9 +159,9 @@ public final class NodeIdentity implements AutoCloseable {
         hellos.shutdown();
     }
 
-    private Identity settle() throws StoreStartException {
+    private StoredIdentity settle() throws StoreStartException {
         directory.adoptSuccessor();
-        Optional<Identity> known;
+        Optional<StoredIdentity> known;
         try {
             known = identityFile.read();
         } catch (IOException e) {
@@ -189,17 +189,17 @@ public final class NodeIdentity implements AutoCloseable {
         return found.used() ? rejoin(known, "nothing is left of " + directory.identityFile()) : firstStart();
     }
 
-    private Identity restart(Identity own) throws StoreStartException {
+    private StoredIdentity restart(StoredIdentity own) throws StoreStartException {
         incarnationFile.delete();
         new ForeignCheck(directory, peers, FOREIGN_PATIENCE).requireSameCluster(own);
         return own;
     }
 
-    private Identity firstStart() throws StoreStartException {
+    private StoredIdentity firstStart() throws StoreStartException {
         String incarnation = incarnationFile.readOrCreate();
         if (settings.form()) {
             responder.free(incarnation);
-            Optional<Identity> founded = new ClusterForming(settings, incarnation, peers).form();
+            Optional<StoredIdentity> founded = new ClusterForming(settings, incarnation, peers).form();
             if (founded.isPresent()) {
                 return record(founded.get());
             }
@@ -215,7 +215,7 @@ public final class NodeIdentity implements AutoCloseable {
     }
 
     /** The directory was in use, but what a vote rests on is gone. */
-    private Identity rejoin(Optional<Identity> known, String loss) throws StoreStartException {
+    private StoredIdentity rejoin(Optional<StoredIdentity> known, String loss) throws StoreStartException {
         responder.waiting();
         LOG.error("nodeId={} was wiped: {}; asking the others whether it is a voter", settings.nodeId(), loss);
         ClusterEnquiry.Answer answer = enquiry().askLeader("it was wiped (" + loss + ")");
@@ -225,7 +225,7 @@ public final class NodeIdentity implements AutoCloseable {
     }
 
     /** Something is there but damaged. That is for a person to know, whether or not a leader answers. */
-    private Identity replaceDamaged(Optional<Identity> known, DamagedStorageException damage)
+    private StoredIdentity replaceDamaged(Optional<StoredIdentity> known, DamagedStorageException damage)
             throws StoreStartException {
         responder.waiting();
         LOG.error("{}", damage.getMessage());
@@ -241,7 +241,7 @@ public final class NodeIdentity implements AutoCloseable {
         return beginAnew(answer.get());
     }
 
-    private Identity beginAnew(ClusterEnquiry.Answer answer) throws StoreStartException {
+    private StoredIdentity beginAnew(ClusterEnquiry.Answer answer) throws StoreStartException {
         LOG.warn(
                 "nodeId={} is no voter of clusterId={}: it begins anew, the remains are kept as {}.lost-N",
                 settings.nodeId(),
@@ -252,7 +252,7 @@ public final class NodeIdentity implements AutoCloseable {
         return record(answer.identity(settings.nodeId(), incarnation));
     }
 
-    private Identity record(Identity identity) throws StoreStartException {
+    private StoredIdentity record(StoredIdentity identity) throws StoreStartException {
         requireSupported(identity);
         NewStorage.create(directory);
         identityFile.write(identity);
@@ -260,13 +260,13 @@ public final class NodeIdentity implements AutoCloseable {
         return identity;
     }
 
-    private void requireSupported(Identity identity) throws BuildTooOldException {
+    private void requireSupported(StoredIdentity identity) throws BuildTooOldException {
         if (identity.initialFormatLevel() > FormatLevel.NEWEST) {
             throw new BuildTooOldException(identity.clusterId(), identity.initialFormatLevel());
         }
     }
 
-    private void requireSameCluster(Optional<Identity> known, ClusterEnquiry.Answer answer)
+    private void requireSameCluster(Optional<StoredIdentity> known, ClusterEnquiry.Answer answer)
             throws ForeignClusterException {
         if (known.isPresent() && !known.get().clusterId().equals(answer.clusterId())) {
             throw new ForeignClusterException(
@@ -274,7 +274,7 @@ public final class NodeIdentity implements AutoCloseable {
                     known.get().clusterId(),
                     answer.leaderId(),
                     answer.clusterId(),
-                    Identity.isReplaced(known.get().clusterId(), answer.replaced())
+                    StoredIdentity.isReplaced(known.get().clusterId(), answer.replaced())
                             ? Relation.SUCCESSOR
                             : Relation.STRANGER);
         }

@@ -40,7 +40,7 @@ public final class RollCall {
 
         /** Whether its cluster goes on with the offsets of this one. */
         public boolean tookThePlaceOf(String cluster) {
-            return Identity.isReplaced(cluster, replaced);
+            return StoredIdentity.isReplaced(cluster, replaced);
         }
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class PeerServer extends RpcServer {
 
     private final Admission admission;
-    private final PeerConnections connections = new PeerConnections();
+    private final PeerConnectionLimit connections = new PeerConnectionLimit();
 
     /** Decides who may ask what. Any thread. */
     @FunctionalInterface

@@ -161,7 +161,7 @@ class ClusterFormingTest {
         for (boolean form : new boolean[] {true, false}) {
             cluster.formAnew();
             // As if n2 had stopped after it answered hellos, and before it recorded the identity.
-            Identity recorded = cluster.identity("n2");
+            StoredIdentity recorded = cluster.identity("n2");
             cluster.wipe("n2");
             Files.createDirectories(cluster.directory("n2").root());
             new ChecksummedFile(cluster.directory("n2").incarnationFile(), "incarnation")

@@ -92,7 +92,7 @@ final class TestCluster implements AutoCloseable {
         return new IdentitySettings(nodeId, members, false).address();
     }
 
-    Identity identity(String nodeId) throws IOException {
+    StoredIdentity identity(String nodeId) throws IOException {
         return new IdentityFile(directory(nodeId)).read().orElseThrow();
     }
 

@@ -26,7 +26,7 @@ final class RequestMeters implements RequestObserver {
         this.requests = Counter.builder("tidemark.requests")
                 .description("Requests of clients that were dealt with, of any kind")
                 .register(registry);
-        this.answers = Latencies.commitStage("answer", registry);
+        this.answers = LatencyTimers.commitStage("answer", registry);
         for (ErrorKind kind : ErrorKind.values()) {
             errors.put(
                     kind,

@@ -26,7 +26,7 @@ final class StoreMeters implements StoreObserver {
         this.commits = Counter.builder("tidemark.commits")
                 .description("Commits of this node's clients that were applied, and changes by operators")
                 .register(registry);
-        this.commit = Latencies.timer(
+        this.commit = LatencyTimers.timer(
                         "tidemark.commit",
                         "How long commits took from their arrival until they were answered: the longest of each batch")
                 .register(registry);
@@ -34,16 +34,16 @@ final class StoreMeters implements StoreObserver {
                 .description("Positions in each batch that this node proposed, which at the leader is a log entry")
                 .serviceLevelObjectives(1, 4, 16, 64, 256, 1_024, 4_096)
                 .register(registry);
-        this.queued = Latencies.commitStage("queue", registry);
-        this.logged = Latencies.commitStage("log", registry);
+        this.queued = LatencyTimers.commitStage("queue", registry);
+        this.logged = LatencyTimers.commitStage("log", registry);
         this.reads = Counter.builder("tidemark.reads")
                 .description("Linearizable reads that were answered, with the one a second by which the node finds out"
                         + " whether it is ready")
                 .register(registry);
-        this.read = Latencies.timer(
+        this.read = LatencyTimers.timer(
                         "tidemark.read", "The longest of the linearizable reads that were answered together")
                 .register(registry);
-        this.logWrites = Latencies.timer(
+        this.logWrites = LatencyTimers.timer(
                         "tidemark.log.write", "Each write of entries to the log, with its fsync unless that is off")
                 .register(registry);
         this.leaderChanges = Counter.builder("tidemark.leader.changes")

@@ -5,7 +5,7 @@ import io.tidemark.server.request.ReadBarrier;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.ErrorDelivery;
 import io.tidemark.server.routing.RequestRouter;
-import io.tidemark.server.request.AnswerTaker;
+import io.tidemark.server.request.ResponseSink;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * <p>Answers come from any thread, most of them many at a time from the one that applies log entries. They are queued,
  * and one task on the event loop encodes and writes all that are there with one flush.
  */
-final class Connection extends ChannelInboundHandlerAdapter implements AnswerTaker {
+final class Connection extends ChannelInboundHandlerAdapter implements ResponseSink {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 

@@ -143,7 +143,7 @@ public final class RemotingListener implements AutoCloseable {
 
     /** Runs tasks when the calling thread has read what clients have sent by now; on threads that read nothing at once. */
     public Executor afterReading() {
-        return new AfterReading(loops.workers());
+        return new AfterReadExecutor(loops.workers());
     }
 
     /** How many connections are open. */

@@ -24,7 +24,7 @@ public final class RequestExchange {
     private static final AtomicIntegerFieldUpdater<RequestExchange> ANSWERED =
             AtomicIntegerFieldUpdater.newUpdater(RequestExchange.class, "answered");
 
-    private final AnswerTaker taker;
+    private final ResponseSink taker;
     private final @Nullable RequestQuota quota;
 
     /** Invariant: without content. */
@@ -54,7 +54,7 @@ public final class RequestExchange {
      * @param quota what its sender may take of the node; null for the node itself
      * @param frameBytes the size of the request's frame with the length word
      */
-    public RequestExchange(AnswerTaker taker, @Nullable RequestQuota quota, RemotingCommand request, int frameBytes) {
+    public RequestExchange(ResponseSink taker, @Nullable RequestQuota quota, RemotingCommand request, int frameBytes) {
         this.taker = taker;
         this.quota = quota;
         this.request = request.withoutContent();

@@ -27,14 +27,14 @@ public final class TableScans implements AutoCloseable {
     private final Semaphore largePlaces = new Semaphore(LARGE_MAX);
     private final Semaphore places = new Semaphore(SCANS_MAX);
     private final ExecutorService thread = Threads.pool("tidemark-table", 1);
-    private final ScanLane linearizable;
-    private final ScanLane stale;
+    private final ScanQueue linearizable;
+    private final ScanQueue stale;
     private final int bodyBytesMax;
 
     public TableScans(OffsetStore store, int frameBytesMax) {
         this.bodyBytesMax = frameBytesMax - HEADER_BYTES_MAX;
-        this.linearizable = new ScanLane(store, Consistency.LINEARIZABLE, bodyBytesMax, thread);
-        this.stale = new ScanLane(store, Consistency.STALE, bodyBytesMax, thread);
+        this.linearizable = new ScanQueue(store, Consistency.LINEARIZABLE, bodyBytesMax, thread);
+        this.stale = new ScanQueue(store, Consistency.STALE, bodyBytesMax, thread);
     }
 
     /** The greatest body that fits a frame. */
@@ -47,7 +47,7 @@ public final class TableScans implements AutoCloseable {
         if (!admit(exchange, scan)) {
             return;
         }
-        ScanLane lane = switch (consistency) {
+        ScanQueue lane = switch (consistency) {
             case LINEARIZABLE -> linearizable;
             case STALE -> stale;
         };

@@ -47,6 +47,6 @@ public final class CloneGroupHandler implements RequestHandler {
         } catch (InvalidPositionException e) {
             throw WireNames.invalid(e, FieldName.DESTINATION_GROUP);
         }
-        store.change(clone, new ChangeAnswer(exchange));
+        store.change(clone, new ChangeResponder(exchange));
     }
 }

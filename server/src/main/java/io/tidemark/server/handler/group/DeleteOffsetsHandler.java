@@ -89,6 +89,6 @@ public final class DeleteOffsetsHandler implements RequestHandler {
             String broker,
             boolean allBrokers,
             RequestExchange exchange) {
-        store.change(TableChange.delete(rows.of(topic, group, broker, allBrokers)), new ChangeAnswer(exchange));
+        store.change(TableChange.delete(rows.of(topic, group, broker, allBrokers)), new ChangeResponder(exchange));
     }
 }

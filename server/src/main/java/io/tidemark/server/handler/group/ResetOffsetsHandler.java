@@ -29,7 +29,7 @@ public final class ResetOffsetsHandler implements RequestHandler {
         CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
         TableChange reset = TableChange.reset(new BatchRows(body.positions(), brokers).positions(body));
         if (!exchange.refuseBeyondRate(body.positions().size())) {
-            store.change(reset, new ChangeAnswer(exchange));
+            store.change(reset, new ChangeResponder(exchange));
         }
     }
 }

@@ -29,7 +29,7 @@ public final class CommitOffsetsHandler implements RequestHandler {
         CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
         OffsetCommit commit = new OffsetCommit(new BatchRows(body.positions(), brokers).positions(body));
         if (!exchange.refuseBeyondQuota(commit)) {
-            store.commit(commit, new CommitAnswer(exchange));
+            store.commit(commit, new CommitResponder(exchange));
         }
     }
 }

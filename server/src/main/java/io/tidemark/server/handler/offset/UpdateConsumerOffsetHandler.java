@@ -29,7 +29,7 @@ public final class UpdateConsumerOffsetHandler implements RequestHandler {
         UpdateConsumerOffsetRequestHeader header = UpdateConsumerOffsetRequestHeader.from(request.extFields());
         OffsetCommit commit = new OffsetCommit(List.of(position(header)));
         if (!exchange.refuseBeyondQuota(commit)) {
-            store.commit(commit, new UpdateConsumerOffsetAnswer(exchange));
+            store.commit(commit, new UpdateConsumerOffsetResponder(exchange));
         }
     }
 

@@ -7,7 +7,7 @@ import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.StoreFailure;
 
 /** Answers a commit, of one position or of a batch, when the store has decided it. */
-record CommitAnswer(RequestExchange exchange) implements CommitListener {
+record CommitResponder(RequestExchange exchange) implements CommitListener {
 
     @Override
     public void committed(long revision) {

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
  * Runs a task once, however often it is handed over meanwhile, when the calling worker has read what has come on all of its
  * connections; on any other thread at once.
  */
-final class AfterReading implements Executor {
+final class AfterReadExecutor implements Executor {
 
     private final EventLoopGroup workers;
 
@@ -23,7 +23,7 @@ final class AfterReading implements Executor {
         }
     };
 
-    AfterReading(EventLoopGroup workers) {
+    AfterReadExecutor(EventLoopGroup workers) {
         this.workers = workers;
     }
 

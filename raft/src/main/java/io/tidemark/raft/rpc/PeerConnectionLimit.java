@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * connections never displace proven ones. The address with the most unproven connections loses its oldest, so a flood
  * from one host does not interrupt the TLS handshake of a member on another.
  */
-final class PeerConnections {
+final class PeerConnectionLimit {
 
-    private static final Logger LOG = LoggerFactory.getLogger(PeerConnections.class);
+    private static final Logger LOG = LoggerFactory.getLogger(PeerConnectionLimit.class);
 
     static final int UNPROVEN_MAX = 32;
 
@@ -36,7 +36,7 @@ final class PeerConnections {
     static final int PROVEN_MAX = 64;
 
     private static final AttributeKey<Connection> CONNECTION =
-            AttributeKey.valueOf(PeerConnections.class, "connection");
+            AttributeKey.valueOf(PeerConnectionLimit.class, "connection");
 
     /** Oldest first. Guarded by this. */
     private final List<Connection> unproven = new ArrayList<>();

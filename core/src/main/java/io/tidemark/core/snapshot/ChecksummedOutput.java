@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /** A new file that is written from begin to end and knows the CRC32C of what it was given. One thread owns it. */
-final class ChecksummedFile extends OutputStream {
+final class ChecksummedOutput extends OutputStream {
 
     private static final int BUFFER_BYTES = 256 * 1024;
 
@@ -20,13 +20,13 @@ final class ChecksummedFile extends OutputStream {
     // Invariant: bytes = what is in the channel + what waits in the buffer; crc covers what is in the channel.
     private long bytes;
 
-    private ChecksummedFile(FileChannel channel) {
+    private ChecksummedOutput(FileChannel channel) {
         this.channel = channel;
     }
 
     /** Creates the file; one that is there already is overwritten. */
-    static ChecksummedFile create(Path path) throws IOException {
-        return new ChecksummedFile(FileChannel.open(
+    static ChecksummedOutput create(Path path) throws IOException {
+        return new ChecksummedOutput(FileChannel.open(
                 path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE));
     }
 

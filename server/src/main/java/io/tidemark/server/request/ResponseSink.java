@@ -2,7 +2,7 @@ package io.tidemark.server.request;
 
 /** Who waits for the answer of an exchange. */
 @FunctionalInterface
-public interface AnswerTaker {
+public interface ResponseSink {
 
     /** Takes an exchange whose answer is ready. Any thread, once for each exchange. */
     void answered(RequestExchange exchange);

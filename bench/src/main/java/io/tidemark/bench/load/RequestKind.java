@@ -3,7 +3,7 @@ package io.tidemark.bench.load;
 import java.util.Locale;
 
 /** What a request asks for. */
-enum OperationKind {
+enum RequestKind {
     /** One position, by RocketMQ's request 15. */
     COMMIT,
     /** One position, by RocketMQ's request 14. */

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 
 /** Makes timers whose histograms have the same bounds, from a fast disk to the 3 s in which a node answers everything. */
-final class Latencies {
+final class LatencyTimers {
 
     private static final Duration[] BOUNDS = {
         Duration.ofNanos(250_000),
@@ -24,7 +24,7 @@ final class Latencies {
         Duration.ofSeconds(3)
     };
 
-    private Latencies() {}
+    private LatencyTimers() {}
 
     static Timer.Builder timer(String name, String description) {
         return Timer.builder(name).description(description).serviceLevelObjectives(BOUNDS);

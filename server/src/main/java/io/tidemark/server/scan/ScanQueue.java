@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * they collect takes several times the heap of their answers. A scan never sees a table that was read before its request
  * came.
  */
-final class ScanLane {
+final class ScanQueue {
 
-    private static final Logger LOG = LoggerFactory.getLogger(ScanLane.class);
+    private static final Logger LOG = LoggerFactory.getLogger(ScanQueue.class);
 
     private static final StoreFailure STOPPING = new StoreFailure(FailureKind.UNAVAILABLE, "the node stops");
 
@@ -38,7 +38,7 @@ final class ScanLane {
     private boolean busy;
 
     /** @param thread where rows are looked at, one task after the other */
-    ScanLane(OffsetStore store, Consistency consistency, int bodyBytesMax, Executor thread) {
+    ScanQueue(OffsetStore store, Consistency consistency, int bodyBytesMax, Executor thread) {
         this.store = store;
         this.consistency = consistency;
         this.bodyBytesMax = bodyBytesMax;
@@ -151,7 +151,7 @@ final class ScanLane {
                 // Who waited behind them would wait for a leader as long again, and longer than clients do.
                 takeWaiting().forEach(scan -> scan.failed(failure));
             }
-            run(List.of(), ScanLane.this::beginNext);
+            run(List.of(), ScanQueue.this::beginNext);
         }
     }
 }

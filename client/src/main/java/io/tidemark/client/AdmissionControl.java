@@ -7,12 +7,12 @@ import java.util.concurrent.ExecutionException;
  * Lets requests in, each within its deadline and only while there is room, and hands their answers out: to threads that
  * wait, or as futures. Any thread.
  */
-final class Door {
+final class AdmissionControl {
 
     private final WaitingPositions waiting;
     private final AnswerThread answers;
 
-    Door(WaitingPositions waiting, AnswerThread answers) {
+    AdmissionControl(WaitingPositions waiting, AnswerThread answers) {
         this.waiting = waiting;
         this.answers = answers;
     }

@@ -13,7 +13,7 @@ import io.tidemark.raft.StoreFailure;
  * does: its {@code resetOffsetByQueueId} commits before it resets, and would break off at an error. Who knows of
  * {@code errorKind} sees that it is no success.
  */
-record UpdateConsumerOffsetAnswer(RequestExchange exchange) implements CommitListener {
+record UpdateConsumerOffsetResponder(RequestExchange exchange) implements CommitListener {
 
     /** RocketMQ's words ({@code ConsumerManageProcessor}). */
     private static final String RESET_BEFORE = "Offset has been previously reset";

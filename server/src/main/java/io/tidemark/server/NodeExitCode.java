@@ -1,7 +1,7 @@
 package io.tidemark.server;
 
 /** How a node's process ends, for whoever supervises it. The JVM itself exits with 3 when memory is out. */
-enum ExitCode {
+enum NodeExitCode {
     /** It was told to stop (SIGTERM, SIGINT) and did so in order. */
     ORDERED_STOP(0),
     /** Something that nobody foresaw; the log has it. */
@@ -25,7 +25,7 @@ enum ExitCode {
 
     private final int code;
 
-    ExitCode(int code) {
+    NodeExitCode(int code) {
         this.code = code;
     }
 

@@ -7,12 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-class ExitCodeTest {
+class NodeExitCodeTest {
 
     @Test
     void systemdDoesNotRestartANodeThatWantsAPerson() throws IOException {
         assertThat(Files.readAllLines(Path.of("..", "conf", "systemd", "tidemark@.service")))
                 .contains("RestartPreventExitStatus=%d %d %d"
-                        .formatted(ExitCode.BAD_SETTINGS.code(), ExitCode.DATA_REFUSED.code(), ExitCode.WIPED.code()));
+                        .formatted(NodeExitCode.BAD_SETTINGS.code(), NodeExitCode.DATA_REFUSED.code(), NodeExitCode.WIPED.code()));
     }
 }

@@ -3,12 +3,12 @@ package io.tidemark.core.command;
 import java.nio.charset.StandardCharsets;
 
 /** Writes a command's fields one after another into an array that was made to measure. Used by one thread. */
-final class BodyWriter {
+final class EntryWriter {
 
     private final byte[] bytes;
     private int at;
 
-    BodyWriter(byte[] bytes) {
+    EntryWriter(byte[] bytes) {
         this.bytes = bytes;
     }
 

@@ -15,7 +15,7 @@ import java.util.SortedMap;
  *     offsets, and what is left of them must not serve any more
  * @param initialFormatLevel the format level of the cluster's table before its first log entry
  */
-record Identity(
+record StoredIdentity(
         String clusterId,
         String nodeId,
         String incarnation,

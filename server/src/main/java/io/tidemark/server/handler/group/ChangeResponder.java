@@ -7,7 +7,7 @@ import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.StoreFailure;
 
 /** Answers a change of the table when the store has decided it. */
-record ChangeAnswer(RequestExchange exchange) implements ChangeListener {
+record ChangeResponder(RequestExchange exchange) implements ChangeListener {
 
     @Override
     public void changed(long revision, int positions) {

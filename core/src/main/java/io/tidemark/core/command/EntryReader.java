@@ -5,13 +5,13 @@ import io.tidemark.core.offset.RowKey;
 import java.nio.charset.StandardCharsets;
 
 /** Reads a command's fields one after another, never past {@code end}. Used by one thread. */
-final class BodyReader {
+final class EntryReader {
 
     private final byte[] bytes;
     private final int end;
     private int at;
 
-    BodyReader(byte[] bytes, int from, int end) {
+    EntryReader(byte[] bytes, int from, int end) {
         this.bytes = bytes;
         this.at = from;
         this.end = end;

@@ -8,10 +8,10 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class AfterReadingTest {
+class AfterReadExecutorTest {
 
     private final EventLoops loops = EventLoops.start(1);
-    private final Executor afterReading = new AfterReading(loops.workers());
+    private final Executor afterReading = new AfterReadExecutor(loops.workers());
     private final List<String> events = new CopyOnWriteArrayList<>();
 
     @AfterEach

@@ -1,7 +1,7 @@
 package io.tidemark.raft.rpc;
 
-import static io.tidemark.raft.rpc.PeerConnections.PROVEN_MAX;
-import static io.tidemark.raft.rpc.PeerConnections.UNPROVEN_MAX;
+import static io.tidemark.raft.rpc.PeerConnectionLimit.PROVEN_MAX;
+import static io.tidemark.raft.rpc.PeerConnectionLimit.UNPROVEN_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -19,11 +19,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class PeerConnectionsTest {
+class PeerConnectionLimitTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private final PeerConnections connections = new PeerConnections();
+    private final PeerConnectionLimit connections = new PeerConnectionLimit();
 
     @Test
     void floodClosesOnlyItsOwnOldestConnections() {
