@@ -1,0 +1,83 @@
+package io.tidemark.server.cluster;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.FreePorts;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs {@code scripts/cluster} against a stand-in for a node. */
+class ClusterScriptTest {
+
+    private static final String LOOPBACK = "127.0.0.1";
+
+    @TempDir
+    Path directory;
+
+    /**
+     * Listens on a port and holds so much memory that its exit takes a while. The kernel clears a process's command line,
+     * then frees its memory, and only then closes its sockets.
+     */
+    static final class SlowToExit {
+
+        private SlowToExit() {}
+
+        public static void main(String[] arguments) throws IOException {
+            try (ServerSocket socket =
+                    new ServerSocket(Integer.parseInt(arguments[0]), 1, InetAddress.getLoopbackAddress())) {
+                System.out.println("listening on " + socket.getLocalPort());
+                System.exit(System.in.read());
+            }
+        }
+    }
+
+    @Test
+    void killReturnsOnlyWhenThePortIsFree() throws Exception {
+        Path node = Files.createDirectories(directory.toRealPath().resolve("n1"));
+        Files.writeString(directory.resolve("cluster.conf"), "nodes=1\nbasePort=10911\n");
+        int port = new FreePorts().next(LOOPBACK);
+        Process process = startStandIn(port, node);
+        try {
+            await("the stand-in listens")
+                    .atMost(ClusterNode.PATIENCE)
+                    .until(() -> process.getInputStream().available() > 0);
+            Files.writeString(node.resolve("server.pid"), process.pid() + "\n");
+
+            Process kill = new ProcessBuilder("../scripts/cluster", "kill", "--dir", directory.toString())
+                    .redirectErrorStream(true)
+                    .start();
+            String output = new String(kill.getInputStream().readAllBytes(), UTF_8);
+
+            assertThat(FreePorts.isFree(LOOPBACK, port)).as("the port is free").isTrue();
+            assertThat(output).isEqualTo("n1 killed\n");
+            assertThat(kill.waitFor()).isZero();
+        } finally {
+            process.destroyForcibly().waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+
+    /** The script recognizes a node by the path of its settings file in its command line. */
+    private static Process startStandIn(int port, Path node) throws IOException {
+        return new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xms1g",
+                        "-XX:+AlwaysPreTouch",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        Path.of("target", "test-classes").toString(),
+                        SlowToExit.class.getName(),
+                        Integer.toString(port),
+                        node.resolve("tidemark.conf").toString())
+                .redirectErrorStream(true)
+                .start();
+    }
+}
