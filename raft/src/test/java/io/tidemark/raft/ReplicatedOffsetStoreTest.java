@@ -74,16 +74,25 @@ class ReplicatedOffsetStoreTest {
         return Objects.requireNonNull(stores.get(nodeId), nodeId);
     }
 
+    /** Waits until every open store knows the same leader, and returns its id. */
     private String leader() {
-        return await().atMost(30, TimeUnit.SECONDS)
+        return await("all stores know the same leader")
+                .atMost(30, TimeUnit.SECONDS)
                 .until(
                         () -> stores.values().stream()
-                                .map(OffsetStore::status)
-                                .filter(status -> status.role() == Role.LEADER)
-                                .map(StoreStatus::nodeId)
-                                .findFirst()
-                                .orElse(""),
-                        name -> !name.isEmpty());
+                                .map(store -> store.status().leaderId())
+                                .distinct()
+                                .toList(),
+                        known -> known.size() == 1 && stores.containsKey(known.get(0)))
+                .get(0);
+    }
+
+    private static void awaitCaughtUp(ReplicatedOffsetStore follower, ReplicatedOffsetStore leader) {
+        long applied = leader.figures().appliedIndex();
+        await("the follower has applied index " + applied)
+                .atMost(30, TimeUnit.SECONDS)
+                .until(() -> follower.status().role() == Role.FOLLOWER
+                        && follower.figures().appliedIndex() >= applied);
     }
 
     private static String commit(OffsetStore store, long offset) throws Exception {
@@ -206,6 +215,8 @@ class ReplicatedOffsetStoreTest {
         assertThat(commit(store(second), 11)).startsWith("committed@");
 
         stores.put(first, open(first, false));
+        // A read waits for requestParkMillis only, and the node may first have to install the leader's snapshot.
+        awaitCaughtUp(store(first), store(second));
         assertThat(query(store(first))).isEqualTo(11);
     }
 
