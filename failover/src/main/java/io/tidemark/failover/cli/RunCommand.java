@@ -74,10 +74,14 @@ final class RunCommand implements Callable<Integer> {
 
     @Option(
             names = "--quick",
-            description = "One short round of each under a light load, and no limit of time is judged.")
+            description =
+                    "Short rounds under a light load, just enough for the main variants of each fault. Gaps are not checked.")
     private boolean quick;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Rounds of each fault (default: 20; quick: 1).")
+    @Option(
+            names = "--rounds",
+            paramLabel = "N",
+            description = "Rounds of each fault (default: 20; quick: 1 to 6, by fault).")
     private Optional<Integer> rounds = Optional.empty();
 
     @Option(names = "--seconds", paramLabel = "T", description = "A round's length at least (default: 20; quick: 4).")
@@ -171,9 +175,15 @@ final class RunCommand implements Callable<Integer> {
     /** A fault's result, with its place among the others. */
     private record Ended(int number, FaultResult result) {}
 
-    private FaultResult run(Fault fault, RunPlan plan, ScriptLauncher launcher) throws InterruptedException {
+    private FaultResult run(Fault fault, RunPlan common, ScriptLauncher launcher) throws InterruptedException {
+        RunPlan plan = quick ? quickPlan(fault, common) : common;
         Path own = directory.path().resolve(fault.id());
         return new FaultRun(fault, plan, own, launcher, round -> progress(fault, plan, round)).run();
+    }
+
+    private RunPlan quickPlan(Fault fault, RunPlan common) {
+        RunPlan plan = common.withRounds(rounds.orElse(fault.quickRounds()));
+        return fault.quickElectionTimeout().map(plan::withElectionTimeout).orElse(plan);
     }
 
     private void progress(Fault fault, RunPlan plan, RoundResult round) {
@@ -217,7 +227,8 @@ final class RunCommand implements Callable<Integer> {
                     Duration.ofSeconds(length),
                     shape(),
                     settings(),
-                    !quick && !crowded && jobs == 1);
+                    !quick && !crowded && jobs == 1,
+                    !crowded && jobs == 1);
         } catch (IllegalArgumentException e) {
             throw wrong(e.getMessage());
         }
@@ -253,13 +264,13 @@ final class RunCommand implements Callable<Integer> {
     }
 
     private String command(RunPlan plan) {
-        return "scripts/failover run %s%s%s%s --rounds %d --seconds %d --seed %d --heap %s"
+        return "scripts/failover run %s%s%s%s%s --seconds %d --seed %d --heap %s"
                 .formatted(
                         String.join(" ", names),
                         quick ? " --quick" : "",
                         crowded ? " --crowded" : "",
                         jobs > 1 ? " --jobs " + jobs : "",
-                        plan.rounds(),
+                        quick && rounds.isEmpty() ? "" : " --rounds " + plan.rounds(),
                         plan.length().toSeconds(),
                         plan.seed(),
                         heap);

@@ -57,31 +57,6 @@ public final class MemberChanges {
         carryOut("remove " + node, leader -> leader.removeMember(node.name()));
     }
 
-    /**
-     * Puts a voter back that lost its disk, and starts it when it may come; returns when it votes again.
-     *
-     * @throws IllegalStateException also when it ended while it came back
-     */
-    public void replace(ClusterNode lost) {
-        boolean[] started = new boolean[1];
-        carryOut("replace " + lost, leader -> leader.replaceMember(lost.name()), remark -> {
-            if (lost.isRunning()) {
-                if (isOutside(remark)) {
-                    add(lost);
-                }
-                return;
-            }
-            if (started[0]) {
-                throw new IllegalStateException(
-                        lost + " ended with exit code " + lost.awaitExit() + " while it came back");
-            }
-            if (remark.contains("is a learner") || isOutside(remark)) {
-                lost.start();
-                started[0] = true;
-            }
-        });
-    }
-
     private static boolean isOutside(String remark) {
         return remark.contains("add it first");
     }

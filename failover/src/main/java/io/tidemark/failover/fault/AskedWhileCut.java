@@ -10,9 +10,6 @@ import java.util.List;
 /** What the clients of one node asked of it in a time in which it was cut off, and what they were told. */
 final class AskedWhileCut {
 
-    /** Within which a node answers everything, whatever it can or cannot do. */
-    private static final Duration ANSWERED_WITHIN = Duration.ofSeconds(3);
-
     private final Round round;
     private final LoyalClients clients;
     private final long fromNanos;
@@ -43,7 +40,7 @@ final class AskedWhileCut {
 
     /** Every answer must have come as soon as is promised, that of an error too. */
     void requireAnsweredInTime() {
-        round.requireWithin(ANSWERED_WITHIN, slowest(), "the slowest answer of " + clients.node());
+        round.requireResponseInTime(slowest(), "the slowest answer of " + clients.node());
     }
 
     /** For people: how many were answered before the cut was healed, how many of them as was asked, and the slowest. */

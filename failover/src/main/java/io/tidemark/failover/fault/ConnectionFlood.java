@@ -7,6 +7,7 @@ import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import io.tidemark.failover.wire.Flood;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * F30: connections that are opened and closed as fast as can be, to all nodes, and then more of them at once to the leader
@@ -27,6 +28,11 @@ final class ConnectionFlood implements Fault {
     @Override
     public String title() {
         return "connections in a loop, then 5,000 at once";
+    }
+
+    @Override
+    public Optional<Duration> quickElectionTimeout() {
+        return Optional.of(Duration.ofSeconds(5));
     }
 
     @Override

@@ -35,7 +35,7 @@ final class ElectionWatch {
     }
 
     private void requireAtMost(int terms, long begun) {
-        round.requireUnlessBusy(begun <= terms, begun + " terms began, expected at most " + terms);
+        round.requireStableLeadership(begun <= terms, begun + " terms began, expected at most " + terms);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.tidemark.failover.fault;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
+import java.util.List;
 
 /** F1: a follower dies. Clients of other nodes do not notice. */
 final class FollowerKill implements Fault {
@@ -30,10 +31,13 @@ final class FollowerKill implements Fault {
         round.injuring();
         follower.kill();
         round.prove(follower + " died, leader was " + leader);
+        Witness missed = Witness.commit(round, leader);
+        missed.requireReadThrough(round, round.cluster().others(follower));
         round.goOn(round.hold());
         round.healed(); // what a JVM's start takes from the others' processors is no part of the injury
         follower.start();
         round.cluster().awaitFollows(follower);
+        missed.requireReadThrough(round, List.of(follower));
         elections.requireNoErrors(0, follower);
     }
 }

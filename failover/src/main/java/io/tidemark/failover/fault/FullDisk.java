@@ -3,6 +3,7 @@ package io.tidemark.failover.fault;
 import static io.tidemark.failover.cluster.ClusterNode.REPLICATION_FAULT;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.client.InvalidRequestException;
 import io.tidemark.client.NoSpaceException;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
@@ -25,7 +26,7 @@ import java.util.stream.IntStream;
 /**
  * F12: the disk of the log, or of all the rest, or both are full, in a follower, the leader or all nodes. Where the log's
  * has a reserve left, commits are refused or leadership moves; where it has none, a node may end. The published table stays
- * whole, and with space again all is well, without anything having been deleted by hand.
+ * whole, and with space again all is well, without anything having been deleted by hand. The first round is {@link LogReserve}.
  */
 final class FullDisk implements Fault {
 
@@ -33,12 +34,14 @@ final class FullDisk implements Fault {
     private static final int DATA_MEGABYTES = 24;
 
     /** Half of logFreeBytesMin, below which nothing is proposed. */
-    private static final long LOG_BYTES_LEFT = 8 << 20;
+    static final long LOG_BYTES_LEFT = 8 << 20;
 
     /** RocksDB has reserved space for what it writes next; so many entries of a megabyte use that up. */
     private static final int LARGE_COMMITS = 24;
 
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
+
+    private boolean first = true;
 
     @Override
     public String id() {
@@ -67,7 +70,21 @@ final class FullDisk implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return 2;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
+        if (first) {
+            first = false;
+            LogReserve.strike(round);
+        } else {
+            strikeAtRandom(round);
+        }
+    }
+
+    private void strikeAtRandom(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
         List<ClusterNode> full = switch (round.random().nextInt(3)) {
             case 0 -> List.of(leader);
@@ -125,7 +142,7 @@ final class FullDisk implements Fault {
         }
     }
 
-    private static void fill(Round round, String name, Path disk, long bytesLeft) throws IOException {
+    static void fill(Round round, String name, Path disk, long bytesLeft) throws IOException {
         SmallDisks.fill(disk, bytesLeft);
         round.prove("%,d bytes are left on the disk of %s".formatted(SmallDisks.freeBytes(disk), name));
     }
@@ -141,13 +158,13 @@ final class FullDisk implements Fault {
         round.prove("%d commits were refused with NO_SPACE".formatted(refused(round)));
     }
 
-    private static long refused(Round round) {
+    static long refused(Round round) {
         return round.observations().errors().stream()
                 .filter(error -> error.failure() instanceof NoSpaceException)
                 .count();
     }
 
-    /** Its log cannot take this; the others' can. */
+    /** Commits more than the full log can take, and less than the other nodes' logs can. */
     private static void commitMuch(Round round, ClusterNode full) {
         List<Position> positions = IntStream.range(0, 60_000)
                 .mapToObj(queueId -> new Position(PositionKey.of("", "many", "positions", queueId), Long.MAX_VALUE))
@@ -157,7 +174,7 @@ final class FullDisk implements Fault {
                     round.cluster().others(full).get(0).connect()) {
                 long unused = connection.commit(positions);
             } catch (TidemarkException e) {
-                // The next one may be taken; what becomes of them is nobody's concern.
+                round.require(!(e instanceof InvalidRequestException), "a large commit was rejected as invalid: " + e);
             }
         }
         round.tell(full + (full.isRunning() ? " ran on" : " ended") + " under large commits");
@@ -176,7 +193,7 @@ final class FullDisk implements Fault {
         round.prove(node + (node.isRunning() ? " has trouble: " + told.get(0) : " has ended"));
     }
 
-    private static void awaitNoTrouble(ClusterNode node) {
+    static void awaitNoTrouble(ClusterNode node) {
         await(node + " has no trouble any more")
                 .atMost(ClusterNode.PATIENCE)
                 .failFast(node + " has ended", () -> !node.isRunning())
@@ -214,7 +231,7 @@ final class FullDisk implements Fault {
         }
     }
 
-    private static Path logDisk(ClusterNode node) {
+    static Path logDisk(ClusterNode node) {
         return node.directory().resolve("log");
     }
 }

@@ -25,6 +25,16 @@ final class LastWords {
                 .toList());
     }
 
+    /** Kills all nodes while such clients commit. */
+    static void killAll(Round round) {
+        LastWords lastWords = begin(round);
+        try {
+            round.cluster().killAll();
+        } finally {
+            lastWords.end();
+        }
+    }
+
     /** Ends them; to be called before any node is back. */
     void end() {
         clients.forEach(LoyalClients::close);

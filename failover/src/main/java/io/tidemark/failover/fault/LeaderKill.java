@@ -4,9 +4,10 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;
+import java.util.List;
 import java.util.Optional;
 
-/** F2: the leader dies, and comes back under load. */
+/** F2: the leader is killed right after it has acknowledged a commit, and restarts under load. */
 final class LeaderKill implements Fault {
 
     @Override
@@ -25,12 +26,22 @@ final class LeaderKill implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return 3;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
+        List<ClusterNode> survivors = round.cluster().others(leader);
+        Witness last = Witness.commit(round, round.anyOf(round.cluster().nodes()));
         round.injuring();
         leader.kill();
+        last.requireReadThrough(round, survivors);
         round.prove("%s died, and %s came to lead".formatted(leader, round.goOnWithout(leader)));
+        Witness missed = Witness.commit(round, round.anyOf(survivors));
         leader.start();
         round.cluster().awaitFollows(leader);
+        missed.requireReadThrough(round, round.cluster().nodes());
     }
 }

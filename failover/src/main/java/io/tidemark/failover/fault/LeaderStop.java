@@ -4,6 +4,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;
+import java.time.Duration;
 import java.util.Optional;
 
 /** F22b: the leader is restarted in order, as in an upgrade of one node after the other. Clients of the others do not notice, nor does the shipped one. */
@@ -22,6 +23,11 @@ final class LeaderStop implements Fault {
     @Override
     public Optional<GapLimit> gapLimit() {
         return Optional.of(GapLimit.LEADER_MOVES);
+    }
+
+    @Override
+    public Optional<Duration> quickElectionTimeout() {
+        return Optional.of(Duration.ofSeconds(1));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.GapLimit;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** F22a: leadership is handed over by command. No client of any node has an error. */
@@ -13,6 +14,9 @@ final class LeaderTransfer implements Fault {
 
     /** In which clients would be told of what the move has cost them. */
     private static final Duration AFTERMATH = Duration.ofSeconds(1);
+
+    /** Whether the command names the next leader. */
+    private final VariantDeck<Boolean> named = VariantDeck.hardestFirst(List.of(true, false));
 
     @Override
     public String id() {
@@ -30,17 +34,30 @@ final class LeaderTransfer implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return 2;
+    }
+
+    @Override
+    public Optional<Duration> quickElectionTimeout() {
+        return Optional.of(Duration.ofSeconds(1));
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
-        ClusterNode next = round.anyOf(round.cluster().others(leader));
+        List<ClusterNode> followers = round.cluster().others(leader);
+        Optional<ClusterNode> next =
+                named.deal(round.random()) ? Optional.of(round.anyOf(followers)) : Optional.empty();
         ElectionWatch elections = ElectionWatch.begin(round);
         round.injuring();
         try (TidemarkConnection connection = leader.connect()) {
-            connection.transferLeadership(Optional.of(next.name()));
+            connection.transferLeadership(next.map(ClusterNode::name));
         }
         ClusterNode leads = round.cluster().awaitAllFollow();
         round.healed();
-        round.require(leads == next, "%s leads, expected %s, which was named".formatted(leads, next));
+        List<ClusterNode> expected = next.map(List::of).orElse(followers);
+        round.require(expected.contains(leads), "%s leads, expected one of %s".formatted(leads, expected));
         round.prove("%s handed over to %s".formatted(leader, leads));
         round.load().awaitAcknowledged(1);
         round.goOn(AFTERMATH);

@@ -4,6 +4,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * F4c: all nodes stand still at once, for about as long as an election takes, as when the machine under them does. Each
@@ -25,9 +26,17 @@ final class MachinePause implements Fault {
     }
 
     @Override
+    public Optional<Duration> quickElectionTimeout() {
+        return Optional.of(Duration.ofSeconds(1));
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
-        Duration length = Duration.ofMillis(round.random().nextInt(STAND_MILLIS_MIN, STAND_MILLIS_MAX));
+        // With a longer election timeout than the default, the pause must still exceed it.
+        Duration length = round.electionTimeout()
+                .map(timeout -> timeout.multipliedBy(3).dividedBy(2))
+                .orElse(Duration.ofMillis(round.random().nextInt(STAND_MILLIS_MIN, STAND_MILLIS_MAX)));
         ElectionWatch elections = ElectionWatch.begin(round);
         round.injuring();
         long paused = System.nanoTime();
@@ -40,7 +49,7 @@ final class MachinePause implements Fault {
         Duration stood = Duration.ofNanos(System.nanoTime() - paused);
         round.prove("%s led, and all nodes stood for %d ms".formatted(leader, stood.toMillis()));
         round.healed();
-        round.goOn(round.hold());
+        round.goOn(round.holdAtLeast(length));
         elections.requireNoErrors(0);
     }
 }

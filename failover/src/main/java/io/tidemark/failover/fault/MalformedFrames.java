@@ -15,6 +15,7 @@ import io.tidemark.failover.wire.WireRequests;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * F27: bytes that are no frames. Every byte of a good frame is changed once on every node, in both serializations; wrong
@@ -55,6 +56,11 @@ final class MalformedFrames implements Fault {
     }
 
     @Override
+    public Optional<Duration> quickElectionTimeout() {
+        return Optional.of(Duration.ofSeconds(5));
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         round.cluster().awaitAllFollow();
         List<ClusterNode> nodes = round.cluster().nodes();
@@ -64,6 +70,7 @@ final class MalformedFrames implements Fault {
         long began = System.nanoTime();
         try (SlowConnections trickle = new SlowConnections(requests.commit(target))) {
             trickle.open(nodes, TRICKLES);
+            requireOpenBeforeIdleLimit(round, trickle, began);
             int mutated = 0;
             int malformed = 0;
             for (ClusterNode node : nodes) {
@@ -95,6 +102,16 @@ final class MalformedFrames implements Fault {
             List<String> errors = log.lines(line -> line.contains(" ERROR ") && line.contains(".remoting."));
             round.require(errors.isEmpty(), "%s: errors: %s".formatted(log.node(), errors));
         }
+    }
+
+    /** A slow frame is no reason to close a connection until the idle limit has passed. */
+    private static void requireOpenBeforeIdleLimit(Round round, SlowConnections trickle, long beganNanos)
+            throws InterruptedException {
+        Duration limit = Duration.ofSeconds(IDLE_SECONDS);
+        round.goOnUntil(beganNanos, limit.dividedBy(2));
+        int closed = trickle.cutOff();
+        boolean early = System.nanoTime() - beganNanos < limit.toNanos();
+        round.require(closed == 0 || !early, closed + " slow connections were closed before the idle limit");
     }
 
     private int sendMutations(Round round, ClusterNode node, SerializeType type) throws IOException {

@@ -2,6 +2,10 @@ package io.tidemark.failover.fault;
 
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.UnavailableException;
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.Cut;
@@ -11,14 +15,16 @@ import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Requirement;
 import io.tidemark.failover.run.Round;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
  * F23 and F23b: a new node takes the place of a voter, which may be the leader. During one of the changes the leader dies
  * (in most rounds of F23) or a node is cut off, and the same command goes on with what was half done. The node that was
- * removed disturbs nobody.
+ * removed disturbs nobody, also after a restart. The first three rounds replace the nodes that bootstrapped the cluster.
  */
 final class MemberExchange implements Fault {
 
@@ -32,6 +38,8 @@ final class MemberExchange implements Fault {
     private static final int CHANGE_MILLIS = 40;
 
     private static final int COMMITS_BETWEEN = 50;
+
+    private static final List<String> FIRST_NODES = List.of("n1", "n2", "n3");
 
     private final Mishap mishap;
     private final VariantDeck<Marred> variants;
@@ -76,18 +84,30 @@ final class MemberExchange implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return mishap == Mishap.LEADER_DIES ? FIRST_NODES.size() : 1;
+    }
+
+    @Override
+    public Optional<Duration> quickElectionTimeout() {
+        return mishap == Mishap.LEADER_DIES ? Optional.of(Duration.ofSeconds(1)) : Optional.empty();
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         LocalCluster cluster = round.cluster();
         MemberChanges changes = new MemberChanges(cluster);
         ClusterNode leader = cluster.awaitAllFollow();
-        boolean ofLeader = round.random().nextBoolean();
-        ClusterNode old = ofLeader ? leader : round.anyOf(cluster.others(leader));
+        InvalidChanges.requireRejected(round, leader);
+        ClusterNode old = chooseOld(round, leader);
+        boolean ofLeader = old == leader;
         Marred marred = variants.deal(round.random());
         ClusterNode fresh = cluster.newcomer(round.anyOf(cluster.others(old)), old);
         // The two that share a host would be cut off together, and leave no majority.
         ClusterNode alone = round.anyOf(cluster.others(old, fresh));
         round.injuring();
         fresh.start();
+        awaitNoMember(fresh);
         change(round, marred == Marred.ADD, alone, () -> changes.add(fresh));
         change(round, marred == Marred.PROMOTE, alone, () -> changes.promote(fresh));
         change(round, marred == Marred.REMOVE, alone, () -> changes.remove(old));
@@ -131,29 +151,60 @@ final class MemberExchange implements Fault {
         }
     }
 
+    /** Chooses the leader first, then the other first nodes, then any node. */
+    private static ClusterNode chooseOld(Round round, ClusterNode leader) {
+        List<ClusterNode> nodes = round.cluster().nodes();
+        List<ClusterNode> first =
+                nodes.stream().filter(node -> FIRST_NODES.contains(node.name())).toList();
+        if (first.isEmpty()) {
+            return round.random().nextBoolean()
+                    ? leader
+                    : round.anyOf(round.cluster().others(leader));
+        }
+        return first.equals(nodes) ? leader : round.anyOf(first);
+    }
+
     private static void requireThatItDisturbsNobody(Round round, ClusterNode removed) throws Exception {
         ElectionWatch elections = ElectionWatch.begin(round);
-        await(removed + " says that it is no member")
-                .atMost(ClusterNode.PATIENCE)
-                .until(() -> removed.awaitStatus().trouble().stream()
-                        .anyMatch(line -> line.contains("this node is no member of its cluster")));
+        awaitNoMember(removed);
         round.goOn(REMOVED);
+        stop(round, removed);
+
+        removed.start();
+        awaitNoMember(removed);
+        try (TidemarkConnection connection = removed.connect()) {
+            long revision = connection.commit(new Position(PositionKey.of("", "removed", "group", 0), 1));
+            round.require(false, "the removed %s acknowledged a commit at revision %d".formatted(removed, revision));
+        } catch (UnavailableException e) {
+            round.prove("the removed %s rejected a commit after a restart".formatted(removed));
+        }
         elections.requireAtMost(0);
-        int code = removed.stop();
-        round.require(code == 0, removed + " ended with exit code " + code + ", expected 0");
+        stop(round, removed);
         ClusterNode.deleteTree(removed.data());
+    }
+
+    private static void awaitNoMember(ClusterNode node) {
+        await(node + " reports that it is not a member")
+                .atMost(ClusterNode.PATIENCE)
+                .until(() -> node.awaitStatus().trouble().stream()
+                        .anyMatch(line -> line.contains("this node is no member of its cluster")));
+    }
+
+    private static void stop(Round round, ClusterNode node) {
+        int code = node.stop();
+        round.require(code == 0, node + " ended with exit code " + code + ", expected 0");
     }
 
     private static void requireMembers(LocalCluster cluster) {
         List<NodeStatusBody.Member> expected = cluster.nodes().stream()
                 .map(node -> new NodeStatusBody.Member(
                         node.name(), node.raftAddress(), node.address().toString(), true))
+                .sorted(Comparator.comparing(NodeStatusBody.Member::name))
                 .toList();
         for (ClusterNode node : cluster.nodes()) {
             await("all members by name, at " + node)
                     .atMost(ClusterNode.PATIENCE)
-                    .until(() -> List.copyOf(node.awaitStatus().members()).containsAll(expected)
-                            && node.awaitStatus().members().size() == expected.size());
+                    .until(() -> node.awaitStatus().members().equals(expected));
         }
     }
 }

@@ -1,126 +1,141 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.client.OffsetAnswer;
-import io.tidemark.client.OutcomeUnknownException;
-import io.tidemark.client.TidemarkConnection;
-import io.tidemark.client.TidemarkException;
-import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.MalformedFrameException;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.ResponseCode;
+import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Round;
+import io.tidemark.failover.wire.RawClient;
+import io.tidemark.failover.wire.WireRequests;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
-/** Asks a node that is no part of a majority, and requires the answers that docs/consistency.md promises of it. */
+/** Sends requests to a node that has no majority, and requires the responses that docs/consistency.md promises. */
 final class MinorityProbe implements AutoCloseable {
 
-    /** The longest that a refusal takes. */
-    private static final Duration ANSWER = Duration.ofSeconds(3);
+    /** Commits per burst. Each is followed by three linearizable reads. */
+    private static final int COMMITS = 20;
 
-    /** How often each kind of request is tried: the first time the node may still think that it leads. */
-    private static final int TRIES = 2;
-
-    private static final PositionKey KNOWN = PositionKey.of("", "minority", "known", 0);
-    private static final PositionKey REFUSED = PositionKey.of("", "minority", "refused", 0);
     private static final PositionKey NEVER_COMMITTED = PositionKey.of("", "minority", "never-committed", 0);
 
-    private final TidemarkConnection connection;
     private final Round round;
-    private final long offset;
-    private final ExecutorService clients = Executors.newCachedThreadPool();
+    private final ClusterNode node;
+    private final RawClient client;
+    private final WireRequests requests = new WireRequests();
 
-    MinorityProbe(TidemarkConnection connection, Round round) {
-        this.connection = connection;
+    /** What the node has applied, and so what its stale reads return. */
+    private final Witness applied;
+
+    /** The positions of commits that were definitely rejected. */
+    private final List<PositionKey> rejected = new ArrayList<>();
+
+    private Witness newest;
+
+    /** Commits a position and connects to the node, which still has a majority. */
+    MinorityProbe(Round round, ClusterNode node) throws IOException {
         this.round = round;
-        this.offset = round.random().nextInt(Integer.MAX_VALUE);
+        this.node = node;
+        this.applied = Witness.commit(round, node);
+        this.newest = applied;
+        applied.requireReadThrough(round, List.of(node));
+        this.client = WireRequests.connect(node);
     }
 
-    /** A request that is expected to be refused. */
-    @FunctionalInterface
-    private interface Asking {
-        Object ask() throws TidemarkException;
+    /** Overwrites the position on the majority, so that the node's copy is out of date. */
+    void advanceOn(List<ClusterNode> majority) {
+        newest = applied.advance(majority.get(0));
+        newest.requireReadThrough(round, majority);
     }
 
-    /** How a request was turned away; with the answer when it was not. */
-    private record Refusal(boolean outcomeUnknown, Duration after, Optional<Object> answer) {}
-
-    /** Commits what stale reads have to find; to be called while there is a majority. */
-    void commitKnown() throws TidemarkException {
-        connection.commit(new Position(KNOWN, offset));
-        connection.query(KNOWN, Consistency.LINEARIZABLE); // so that this node has it as well
+    /** Requires that the node rejects commits and linearizable reads in time and serves stale reads; returns a summary. */
+    String requireRefusals() throws IOException, MalformedFrameException {
+        // During the first burst the node may not have noticed yet that it is alone.
+        Duration first = requireRejected(true);
+        requireStaleReads();
+        Duration second = requireRejected(false);
+        requireStaleReads();
+        return "rejected two bursts of requests in %d and %d ms (%d of %d commits definitely), and served stale reads"
+                .formatted(first.toMillis(), second.toMillis(), rejected.size(), 2 * COMMITS);
     }
 
-    /** Asks for commits and reads while there is no majority; returns what came of it, in words. */
-    String requireRefusals() throws InterruptedException, ExecutionException {
-        List<Refusal> all = new ArrayList<>();
-        for (int i = 0; i < TRIES; i++) {
-            List<Future<Refusal>> asked = List.of(
-                    refused(() -> connection.commit(new Position(REFUSED, offset))),
-                    refused(() -> connection.query(KNOWN, Consistency.LINEARIZABLE)),
-                    refused(() -> connection.query(NEVER_COMMITTED, Consistency.LINEARIZABLE)),
-                    refused(() -> connection.query(List.of(KNOWN, NEVER_COMMITTED), Consistency.LINEARIZABLE)));
-            requireStaleReads();
-            for (Future<Refusal> refusal : asked) {
-                all.add(refusal.get());
-            }
+    /** Requires that every node has the acknowledged commit and none of the rejected ones. Needs a majority. */
+    void requireKept() {
+        newest.requireReadThrough(round, round.cluster().nodes());
+        if (rejected.isEmpty()) {
+            return;
         }
-        for (Refusal refusal : all) {
-            round.require(refusal.answer().isEmpty(), "answered without a majority: " + refusal);
+        for (ClusterNode reader : round.cluster().nodes()) {
+            List<Optional<Long>> offsets = Patiently.untilAnswered(
+                            reader, connection -> connection.query(rejected, Consistency.LINEARIZABLE))
+                    .offsets();
+            round.require(
+                    offsets.stream().allMatch(Optional::isEmpty),
+                    "%s has applied rejected commits: %s".formatted(reader, offsets));
         }
-        Duration longest =
-                all.stream().map(Refusal::after).max(Duration::compareTo).orElse(Duration.ZERO);
-        round.requireWithin(ANSWER, longest, "the refusal of a request");
-        long unknown = all.stream().filter(Refusal::outcomeUnknown).count();
-        return "turned %d requests away within %d ms (%d outcomes unknown), and served stale reads"
-                .formatted(all.size(), longest.toMillis(), unknown);
-    }
-
-    /** Reads what was committed before, now that there is a majority again. */
-    void requireKept() throws TidemarkException {
-        OffsetAnswer kept = connection.query(KNOWN, Consistency.LINEARIZABLE);
-        round.require(kept.offset().equals(Optional.of(offset)), "read %s, expected %d".formatted(kept, offset));
     }
 
     @Override
-    public void close() {
-        clients.shutdownNow();
+    public void close() throws IOException {
+        client.close();
     }
 
-    private Future<Refusal> refused(Asking asking) {
-        return clients.submit(() -> {
-            long asked = System.nanoTime();
-            boolean unknown = false;
-            Optional<Object> answer = Optional.empty();
-            try {
-                answer = Optional.of(asking.ask());
-            } catch (UnavailableException e) {
-                // As promised: a definite refusal.
-            } catch (OutcomeUnknownException e) {
-                unknown = true;
-            }
-            return new Refusal(unknown, Duration.ofNanos(System.nanoTime() - asked), answer);
-        });
-    }
-
-    private void requireStaleReads() {
-        try {
-            OffsetAnswer known = connection.query(KNOWN, Consistency.STALE);
-            round.require(
-                    known.stale() && known.offset().equals(Optional.of(offset)),
-                    "a stale read was answered with %s, expected %d and stale".formatted(known, offset));
-            OffsetAnswer nothing = connection.query(NEVER_COMMITTED, Consistency.STALE);
-            round.require(
-                    nothing.stale() && nothing.offset().isEmpty(),
-                    "a stale read of nothing was answered with %s, expected stale".formatted(nothing));
-        } catch (TidemarkException e) {
-            round.require(false, "a stale read was refused: " + e);
+    /** Sends one pipelined burst and checks its responses; returns how long the last one took. */
+    private Duration requireRejected(boolean outcomeMayBeUnknown) throws IOException, MalformedFrameException {
+        String group = "rejected-" + Long.toHexString(round.random().nextLong());
+        Map<Integer, PositionKey> commits = new HashMap<>();
+        List<RemotingCommand> burst = new ArrayList<>();
+        for (int i = 0; i < COMMITS; i++) {
+            Position position = new Position(PositionKey.of("", "minority", group, i), i);
+            RemotingCommand commit = i % 2 == 0 ? requests.commit(position) : requests.commitBatch(position);
+            commits.put(commit.opaque(), position.key());
+            burst.add(commit);
+            burst.add(requests.query(applied.key()));
+            burst.add(requests.query(NEVER_COMMITTED));
+            burst.add(requests.queryBatch(applied.key(), NEVER_COMMITTED));
         }
+        long began = System.nanoTime();
+        for (RemotingCommand request : burst) {
+            client.send(request);
+        }
+        List<RemotingCommand> wrong = new ArrayList<>();
+        for (int i = 0; i < burst.size(); i++) {
+            RemotingCommand response = client.receive();
+            PositionKey committed = commits.get(response.opaque());
+            if (response.code() == ResponseCode.SERVICE_NOT_AVAILABLE) {
+                Optional.ofNullable(committed).ifPresent(rejected::add);
+            } else if (committed == null || !outcomeMayBeUnknown || response.code() != ResponseCode.OUTCOME_UNKNOWN) {
+                wrong.add(response);
+            }
+        }
+        Duration took = Duration.ofNanos(System.nanoTime() - began);
+        round.require(
+                wrong.isEmpty(),
+                "%s did not reject %d requests without a majority; the first response: %s"
+                        .formatted(node, wrong.size(), wrong.stream().findFirst()));
+        round.requireResponseInTime(took, "the rejection of a request");
+        return took;
+    }
+
+    private void requireStaleReads() throws IOException, MalformedFrameException {
+        RemotingCommand known = client.call(requests.query(applied.key(), Consistency.STALE));
+        round.require(
+                applied.isIn(known) && isStale(known),
+                "a stale read returned %s, expected %s labelled as stale".formatted(known, applied.position()));
+        RemotingCommand missing = client.call(requests.query(NEVER_COMMITTED, Consistency.STALE));
+        round.require(
+                missing.code() == ResponseCode.STALE_NOT_FOUND && isStale(missing),
+                "a stale read of a missing position returned %s, expected STALE_NOT_FOUND".formatted(missing));
+    }
+
+    private static boolean isStale(RemotingCommand response) {
+        return "true".equals(response.extFields().get("stale"));
     }
 }

@@ -21,7 +21,7 @@ final class Partition implements Fault {
 
     private static final int CLIENTS_OF_NODE = 3;
 
-    private final VariantDeck<Parts> variants = new VariantDeck<>(List.of(Parts.values()));
+    private final VariantDeck<Parts> variants = VariantDeck.hardestFirst(List.of(Parts.values()));
 
     private enum Parts {
         LEADER_ALONE,
@@ -45,6 +45,11 @@ final class Partition implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return Parts.values().length;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
         List<ClusterNode> followers = round.cluster().others(leader);
@@ -61,7 +66,7 @@ final class Partition implements Fault {
         List<LoyalClients> clients = new ArrayList<>();
         long from;
         long to;
-        try {
+        try (MinorityProbe probe = new MinorityProbe(round, alone.get(0))) {
             alone.forEach(node -> clients.add(round.load().loyalTo(node, CLIENTS_OF_NODE)));
             round.injuring();
             try (Cut cut = alone.size() == 1
@@ -71,18 +76,25 @@ final class Partition implements Fault {
                 if (!majority.isEmpty()) {
                     round.cluster().awaitLeaderAmong(majority);
                     round.load().awaitAcknowledged(1);
+                    probe.advanceOn(majority);
                 }
-                round.goOn(round.holdAtLeast(HOLD_MIN));
+                long probed = System.nanoTime();
+                round.prove(alone.get(0) + " " + probe.requireRefusals());
+                round.goOnUntil(probed, round.holdAtLeast(HOLD_MIN));
                 clients.forEach(ofNode -> ofNode.awaitTold(from));
                 to = round.observations().elapsedNanos();
                 round.require(cut.dropped() > 0, "no packet was dropped");
                 round.prove(cut.toString());
             }
+            clients.forEach(LoyalClients::close);
+            round.cluster().awaitAllFollow();
+            round.healed();
+            probe.requireKept();
+            Witness.commit(round, alone.get(0))
+                    .requireReadThrough(round, round.cluster().nodes());
         } finally {
             clients.forEach(LoyalClients::close);
         }
-        round.cluster().awaitAllFollow();
-        round.healed();
         for (LoyalClients ofNode : clients) {
             AskedWhileCut asked = new AskedWhileCut(round, ofNode, from, to);
             asked.requireNothingServed();

@@ -30,12 +30,16 @@ final class Pause implements Fault {
     @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
-        round.injuring();
-        leader.pause();
-        try {
-            round.prove("%s stood, and %s came to lead".formatted(leader, round.goOnWithout(leader)));
-        } finally {
-            leader.resume();
+        try (QueuedReads reads = new QueuedReads(round, leader)) {
+            round.injuring();
+            leader.pause();
+            try {
+                round.prove("%s stood, and %s came to lead".formatted(leader, round.goOnWithout(leader)));
+                reads.send();
+            } finally {
+                leader.resume();
+            }
+            reads.requireNothingStale();
         }
         round.cluster().awaitFollows(leader);
     }

@@ -15,8 +15,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
@@ -41,6 +43,12 @@ final class PublishedDamage implements Fault {
     /** The text {@code "crc32c":"xxxxxxxx"}} and a line's end, as docs/snapshot-format.md has it. */
     private static final int TRAILER_BYTES = 21;
 
+    /** The first rounds kill all nodes and apply one of these to both files. */
+    private static final List<FileDamage> AFTER_ALL_KILLED =
+            List.of(FileDamage.MISSING, FileDamage.TRUNCATED, FileDamage.ONE_DIGIT_CHANGED);
+
+    private final Deque<FileDamage> afterAllKilled = new ArrayDeque<>(AFTER_ALL_KILLED);
+
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
 
     @Override
@@ -59,6 +67,11 @@ final class PublishedDamage implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return AFTER_ALL_KILLED.size() + 1;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode node = round.anyOf(round.cluster().nodes());
         ClusterNode other = round.anyOf(round.cluster().others(node));
@@ -68,7 +81,27 @@ final class PublishedDamage implements Fault {
                         .allMatch(present -> Files.exists(present.consumerOffsets())
                                 && Files.exists(present.consumerOffsetsBackup())));
         round.injuring();
-        node.kill();
+        if (afterAllKilled.isEmpty()) {
+            node.kill();
+            damageAtRandom(round, node, other);
+        } else {
+            damageBoth(round, node, afterAllKilled.remove());
+        }
+        round.cluster().start();
+        await(node + " has put whole files in their place")
+                .atMost(ClusterNode.PATIENCE)
+                .until(() -> isWhole(node.consumerOffsets()) && isWhole(node.consumerOffsetsBackup()));
+    }
+
+    private static void damageBoth(Round round, ClusterNode node, FileDamage damage) throws IOException {
+        LastWords.killAll(round);
+        for (Path file : List.of(node.consumerOffsets(), node.consumerOffsetsBackup())) {
+            damage.corrupt(file, round.random());
+        }
+        round.prove("all nodes were killed; both published files of %s: %s".formatted(node, damage));
+    }
+
+    private void damageAtRandom(Round round, ClusterNode node, ClusterNode other) throws IOException {
         int which = 1 + round.random().nextInt(3);
         if ((which & 1) != 0) {
             damage(round, node, node.consumerOffsets(), other);
@@ -77,11 +110,6 @@ final class PublishedDamage implements Fault {
             damage(round, node, node.consumerOffsetsBackup(), other);
         }
         leaveBehind(round, node);
-        node.start();
-        round.cluster().awaitFollows(node);
-        await(node + " has put whole files in their place")
-                .atMost(ClusterNode.PATIENCE)
-                .until(() -> isWhole(node.consumerOffsets()) && isWhole(node.consumerOffsetsBackup()));
     }
 
     private void damage(Round round, ClusterNode node, Path file, ClusterNode other) throws IOException {

@@ -6,8 +6,10 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.ForgedOffsets;
-import io.tidemark.failover.cluster.MemberChanges;
+import io.tidemark.failover.cluster.ReplaceCommand;
+import io.tidemark.failover.report.Machine;
 import io.tidemark.failover.run.Round;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /** A voter that must not start with what it has, from its refusal until it votes again. */
@@ -49,8 +51,8 @@ final class RefusingVoter {
     }
 
     /** Has the leader put it back, under load, and requires that every node counts it among the voters. */
-    void bringBack() throws TidemarkException {
-        new MemberChanges(round.cluster()).replace(node);
+    void bringBack() throws TidemarkException, IOException, InterruptedException {
+        new ReplaceCommand(Machine.tree(), round.cluster(), node).run();
         round.cluster().awaitAllFollow();
         round.prove("%s was replaced by itself through %s"
                 .formatted(node, round.cluster().awaitLeader()));

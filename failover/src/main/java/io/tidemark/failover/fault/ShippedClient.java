@@ -55,7 +55,7 @@ final class ShippedClient implements AutoCloseable {
     /** It is still served, and has had no error unless the machine may be busy. */
     void requireNoErrors() {
         awaitAcknowledged(1);
-        round.requireUnlessBusy(errors.isEmpty(), "errors of the shipped client, expected none: " + errors);
+        round.requireStableLeadership(errors.isEmpty(), "errors of the shipped client, expected none: " + errors);
     }
 
     @Override

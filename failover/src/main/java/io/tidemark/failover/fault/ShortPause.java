@@ -3,6 +3,7 @@ package io.tidemark.failover.fault;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
@@ -15,6 +16,9 @@ final class ShortPause implements Fault {
     private static final List<Duration> LENGTHS =
             List.of(Duration.ofMillis(200), Duration.ofSeconds(1), Duration.ofSeconds(5));
 
+    /** Whether the leader is the node that is paused. */
+    private final VariantDeck<Boolean> targets = VariantDeck.hardestFirst(List.of(false, true));
+
     @Override
     public String id() {
         return "F4b";
@@ -26,21 +30,18 @@ final class ShortPause implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return 2;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
-        boolean ofLeader = round.random().nextBoolean();
+        boolean ofLeader = targets.deal(round.random());
         ClusterNode node = ofLeader ? leader : round.anyOf(round.cluster().others(leader));
         Duration length = round.anyOf(LENGTHS);
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
-        long paused = System.nanoTime();
-        node.pause();
-        try {
-            round.goOn(length);
-        } finally {
-            node.resume();
-        }
-        Duration stood = Duration.ofNanos(System.nanoTime() - paused);
+        Duration stood = ofLeader ? pauseLeader(round, node, length) : pauseFollower(round, node, length);
         ClusterNode leads = round.cluster().awaitAllFollow();
         round.prove("%s, %s, stood for %d ms, and then %s led"
                 .formatted(node, ofLeader ? "the leader" : "a follower", stood.toMillis(), leads));
@@ -48,5 +49,37 @@ final class ShortPause implements Fault {
         if (!ofLeader) {
             elections.requireNoErrors(0, node);
         }
+    }
+
+    private static Duration pauseLeader(Round round, ClusterNode leader, Duration length) throws Exception {
+        return pause(round, leader, length, () -> {});
+    }
+
+    /** The other two nodes keep committing, so the follower has reads waiting for offsets that it lacks. */
+    private static Duration pauseFollower(Round round, ClusterNode follower, Duration length) throws Exception {
+        try (QueuedReads reads = new QueuedReads(round, follower)) {
+            Duration paused = pause(round, follower, length, reads::send);
+            reads.requireNothingStale();
+            return paused;
+        }
+    }
+
+    /** Returns how long the node was paused. */
+    private static Duration pause(Round round, ClusterNode node, Duration length, Step beforeResume) throws Exception {
+        round.injuring();
+        long began = System.nanoTime();
+        node.pause();
+        try {
+            round.goOn(length);
+            beforeResume.run();
+        } finally {
+            node.resume();
+        }
+        return Duration.ofNanos(System.nanoTime() - began);
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws IOException;
     }
 }

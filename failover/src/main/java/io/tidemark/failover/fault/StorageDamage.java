@@ -10,16 +10,18 @@ import io.tidemark.failover.run.Stage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * F16: a follower that was stopped or killed finds one file of its log, its vote or its snapshot damaged. It says so and
  * refuses to start, of which clients of the others see nothing, and it is replaced; or the damage is none, or is mended
- * from the leader, and it is made to lead. Never is there a hole.
+ * from the leader, and it is made to lead. Never is there a hole. The first rounds are those of {@link FatalDamage}.
  */
 final class StorageDamage implements Fault {
 
@@ -34,6 +36,8 @@ final class StorageDamage implements Fault {
             FileDamage.BLOCK_ZEROED,
             FileDamage.GARBAGE,
             FileDamage.MISSING);
+
+    private final FatalDamage fatal = new FatalDamage();
 
     /** What a node keeps for Raft, by the names of its files. */
     private enum Part {
@@ -69,9 +73,27 @@ final class StorageDamage implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return FatalDamage.ROUNDS + 1;
+    }
+
+    @Override
+    public Optional<Duration> quickElectionTimeout() {
+        return Optional.of(Duration.ofSeconds(2));
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
         ClusterNode node = round.anyOf(round.cluster().others(leader));
+        if (fatal.hasNext()) {
+            fatal.strikeNext(round, node);
+        } else {
+            strikeAnyFile(round, node);
+        }
+    }
+
+    private static void strikeAnyFile(Round round, ClusterNode node) throws Exception {
         await(node + " has a snapshot").atMost(ClusterNode.PATIENCE).until(() -> Files.exists(node.consumerOffsets()));
         boolean inOrder = round.random().nextBoolean();
         LastWords.begin(round).end(); // the end of its log holds what nobody commits over

@@ -1,10 +1,8 @@
 package io.tidemark.failover.fault;
 
-import io.tidemark.client.TidemarkConnection;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Fault;
 import io.tidemark.failover.run.Round;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -12,6 +10,11 @@ import java.util.List;
  * stale reads that say what they are.
  */
 final class TwoDown implements Fault {
+
+    private record Variant(boolean leaderIsLeft, boolean dead) {}
+
+    private final VariantDeck<Variant> variants = VariantDeck.hardestFirst(List.of(
+            new Variant(true, true), new Variant(false, false), new Variant(true, false), new Variant(false, true)));
 
     @Override
     public String id() {
@@ -24,15 +27,19 @@ final class TwoDown implements Fault {
     }
 
     @Override
+    public int quickRounds() {
+        return 2;
+    }
+
+    @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
-        boolean leaderIsLeft = round.random().nextBoolean();
-        boolean dead = round.random().nextBoolean();
+        Variant variant = variants.deal(round.random());
+        boolean leaderIsLeft = variant.leaderIsLeft();
+        boolean dead = variant.dead();
         ClusterNode left = leaderIsLeft ? leader : round.anyOf(round.cluster().others(leader));
         List<ClusterNode> down = round.cluster().others(left);
-        try (TidemarkConnection connection = left.connect();
-                MinorityProbe probe = new MinorityProbe(connection, round)) {
-            probe.commitKnown();
+        try (MinorityProbe probe = new MinorityProbe(round, left)) {
             round.injuring();
             long began = System.nanoTime();
             takeDown(down, dead);
@@ -45,10 +52,7 @@ final class TwoDown implements Fault {
                                 left,
                                 leaderIsLeft ? "the leader" : "a follower",
                                 told));
-                Duration took = Duration.ofNanos(System.nanoTime() - began);
-                if (took.compareTo(round.hold()) < 0) {
-                    round.goOn(round.hold().minus(took));
-                }
+                round.goOnUntil(began, round.hold());
             } finally {
                 down.forEach(dead ? ClusterNode::start : ClusterNode::resume);
             }

@@ -1,6 +1,7 @@
 package io.tidemark.failover.run;
 
 import io.tidemark.failover.cluster.LocalCluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,19 @@ public interface Fault {
     /** What this machine must have for it; without it the fault is skipped. */
     default List<Requirement> requirements() {
         return List.of();
+    }
+
+    /** Returns how many rounds a quick run needs to reach the variants that every such run must cover. */
+    default int quickRounds() {
+        return 1;
+    }
+
+    /**
+     * Returns an election timeout for quick runs that is too long for a busy machine to cause an election. With one, a
+     * quick run fails on an unexpected election instead of only reporting it.
+     */
+    default Optional<Duration> quickElectionTimeout() {
+        return Optional.empty();
     }
 
     /** Sets up what its cluster stands on, before any node was started. */

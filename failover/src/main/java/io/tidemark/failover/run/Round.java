@@ -8,7 +8,9 @@ import io.tidemark.failover.load.Observations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One round of a fault, as the fault sees it: the cluster under load, and what it has to tell of its injury. The run's
@@ -17,6 +19,8 @@ import java.util.Random;
 public final class Round {
 
     private static final long NOT_YET = -1;
+
+    private static final Duration RESPONSE_MAX = Duration.ofSeconds(3);
 
     private final Stage stage;
     private final ClientLoad load;
@@ -123,9 +127,26 @@ public final class Round {
 
     /** As {@link #requireUnlessBusy}, of how long something takes. */
     public void requireWithin(Duration limit, Duration took, String what) {
-        requireUnlessBusy(
-                took.compareTo(limit) <= 0,
-                "%s took %d ms, expected at most %d ms".formatted(what, took.toMillis(), limit.toMillis()));
+        requireUnlessBusy(took.compareTo(limit) <= 0, tooLong(limit, took, what));
+    }
+
+    /** Requires the bound within which a node responds to every request. Quick runs check it too. */
+    public void requireResponseInTime(Duration took, String what) {
+        requireIf(plan.exclusive(), took.compareTo(RESPONSE_MAX) <= 0, tooLong(RESPONSE_MAX, took, what));
+    }
+
+    private static String tooLong(Duration limit, Duration took, String what) {
+        return "%s took %d ms, expected at most %d ms".formatted(what, took.toMillis(), limit.toMillis());
+    }
+
+    /** Requires something that an unexpected election would break; see {@link Fault#quickElectionTimeout}. */
+    public void requireStableLeadership(boolean holds, String otherwise) {
+        requireIf(plan.judgesElections(), holds, otherwise);
+    }
+
+    /** Returns the nodes' election timeout, or nothing if they use the default. */
+    public Optional<Duration> electionTimeout() {
+        return plan.electionTimeout();
     }
 
     /** As {@link #requireUnlessBusy}, of what happens when something takes too long, such as an election. */
@@ -138,7 +159,11 @@ public final class Round {
      * time, it is told of and fails nothing.
      */
     public void requireUnlessBusy(boolean holds, String otherwise) {
-        if (plan.judgesTime()) {
+        requireIf(plan.judgesTime(), holds, otherwise);
+    }
+
+    private void requireIf(boolean judged, boolean holds, String otherwise) {
+        if (judged) {
             require(holds, otherwise);
         } else if (!holds) {
             excuse(otherwise);
@@ -159,6 +184,11 @@ public final class Round {
     /** Lets the clients go on for so long, the cluster being as it is. */
     public void goOn(Duration time) throws InterruptedException {
         Thread.sleep(time.toMillis());
+    }
+
+    /** Lets the clients go on until the time has passed since the given {@link System#nanoTime}. */
+    public void goOnUntil(long sinceNanos, Duration time) throws InterruptedException {
+        TimeUnit.NANOSECONDS.sleep(time.toNanos() - (System.nanoTime() - sinceNanos));
     }
 
     /** What was proven so far. */

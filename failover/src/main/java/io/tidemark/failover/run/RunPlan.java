@@ -2,7 +2,9 @@ package io.tidemark.failover.run;
 
 import io.tidemark.failover.load.LoadShape;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
@@ -13,9 +15,24 @@ import java.util.SplittableRandom;
  * @param load what clients do all the time
  * @param settings of all nodes that differ from the default ones
  * @param judgesTime whether limits of time are judged, which says nothing on a machine that does other things as well
+ * @param exclusive whether this cluster is the only one running and its load leaves CPU time to spare
  */
 public record RunPlan(
-        int rounds, long seed, Duration length, LoadShape load, Map<String, String> settings, boolean judgesTime) {
+        int rounds,
+        long seed,
+        Duration length,
+        LoadShape load,
+        Map<String, String> settings,
+        boolean judgesTime,
+        boolean exclusive) {
+
+    private static final String ELECTION_TIMEOUT = "electionTimeoutMillis";
+
+    /** A plan that is exclusive if it checks time limits. */
+    public RunPlan(
+            int rounds, long seed, Duration length, LoadShape load, Map<String, String> settings, boolean judgesTime) {
+        this(rounds, seed, length, load, settings, judgesTime, judgesTime);
+    }
 
     public RunPlan {
         settings = Map.copyOf(settings);
@@ -23,6 +40,30 @@ public record RunPlan(
             throw new IllegalArgumentException(
                     "rounds=%d length=%s, expected at least one, of at least a second".formatted(rounds, length));
         }
+    }
+
+    /** Returns this plan with another number of rounds. */
+    public RunPlan withRounds(int count) {
+        return new RunPlan(count, seed, length, load, settings, judgesTime, exclusive);
+    }
+
+    /** Returns this plan with the given election timeout on all nodes. */
+    public RunPlan withElectionTimeout(Duration timeout) {
+        Map<String, String> changed = new HashMap<>(settings);
+        changed.put(ELECTION_TIMEOUT, Long.toString(timeout.toMillis()));
+        return new RunPlan(rounds, seed, length, load, changed, judgesTime, exclusive);
+    }
+
+    /** Returns the nodes' election timeout, or nothing if they use the default. */
+    Optional<Duration> electionTimeout() {
+        return Optional.ofNullable(settings.get(ELECTION_TIMEOUT))
+                .map(Long::parseLong)
+                .map(Duration::ofMillis);
+    }
+
+    /** Whether an unexpected election fails a round: it does unless a lack of CPU time could explain it. */
+    boolean judgesElections() {
+        return judgesTime || (exclusive && electionTimeout().isPresent());
     }
 
     /** The seed of one round of one fault, whatever else is run. */

@@ -68,11 +68,45 @@ class RoundTest {
         assertThat(round.holdAtLeast(Duration.ofSeconds(4))).isEqualTo(Duration.ofSeconds(4));
     }
 
+    @Test
+    void aQuickRunFailsOnAnElectionOnlyWithALongTimeoutAndTheMachineToItself() {
+        Duration timeout = Duration.ofSeconds(1);
+
+        assertThat(failuresOfAnElection(quickPlan(true).withElectionTimeout(timeout)))
+                .containsExactly("a new term");
+        assertThat(failuresOfAnElection(quickPlan(false).withElectionTimeout(timeout)))
+                .isEmpty();
+        assertThat(failuresOfAnElection(quickPlan(true))).isEmpty();
+    }
+
+    @Test
+    void aQuickRunFailsOnAResponseAfterMoreThanThreeSeconds() {
+        Round round = round(quickPlan(true));
+
+        round.requireResponseInTime(Duration.ofSeconds(3), "a read");
+        round.requireResponseInTime(Duration.ofMillis(3_001), "a commit");
+
+        assertThat(round.failures()).containsExactly("a commit took 3001 ms, expected at most 3000 ms");
+    }
+
+    private List<String> failuresOfAnElection(RunPlan plan) {
+        Round round = round(plan);
+        round.requireStableLeadership(false, "a new term");
+        return round.failures();
+    }
+
+    private static RunPlan quickPlan(boolean exclusive) {
+        return new RunPlan(1, 1, Duration.ofSeconds(6), NOBODY, Map.of(), false, exclusive);
+    }
+
     private Round round(boolean judgesTime) {
+        return round(new RunPlan(1, 1, Duration.ofSeconds(6), NOBODY, Map.of(), judgesTime));
+    }
+
+    private Round round(RunPlan plan) {
         Observations observations = new Observations(1);
         Random random = new Random(1);
         ClientLoad load = ClientLoad.start(stage.cluster(), "nothing", NOBODY, observations, random);
-        RunPlan plan = new RunPlan(1, 1, Duration.ofSeconds(6), NOBODY, Map.of(), judgesTime);
         return new Round(stage, load, observations, random, plan);
     }
 }

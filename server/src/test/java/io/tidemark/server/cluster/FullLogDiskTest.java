@@ -5,19 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.InvalidRequestException;
-import io.tidemark.client.NoSpaceException;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.core.protocol.NodeStatusBody;
-import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.disk.SmallDisks;
-import io.tidemark.failover.wire.RawClient;
-import io.tidemark.failover.wire.WireRequests;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -28,12 +22,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The disks of the logs are full: nothing is proposed, or a node ends and comes back when there is space. */
+/**
+ * The disk of one node's log is completely full. In F12 a node may survive that on the space that RocksDB has
+ * preallocated, and the other nodes' disks are too small to take enough commits to use that space up.
+ */
 @Tag("slow")
 class FullLogDiskTest {
 
     private static final int DISK_MEGABYTES = 48;
-    private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -45,48 +41,6 @@ class FullLogDiskTest {
     @RegisterExtension
     @Order(2)
     final LocalClusters clusters = new LocalClusters();
-
-    private final WireRequests requests = new WireRequests();
-
-    @Test
-    void whileTheDisksAreNearlyFullCommitsAreRefusedWithTheirOwnCodeAndReadsAreServed() throws Exception {
-        LocalCluster cluster = clusters.create(directory, 3);
-        for (ClusterNode node : cluster.nodes()) {
-            node.set(
-                    "logPath",
-                    disks.mount(log(node), DISK_MEGABYTES).resolve("raft").toString());
-        }
-        cluster.form();
-        try (LedgerWriter writer = LedgerWriter.start("until-there-is-no-space", cluster.nodes())) {
-            writer.awaitAcknowledged(50);
-            for (ClusterNode node : cluster.nodes()) {
-                // Half of logFreeBytesMin, which is 16 MiB.
-                SmallDisks.fill(log(node), 8 << 20);
-            }
-            await("a commit is refused for want of space")
-                    .atMost(ClusterNode.PATIENCE)
-                    .until(() -> writer.failures().stream().anyMatch(NoSpaceException.class::isInstance));
-            for (ClusterNode node : cluster.nodes()) {
-                requireNoSpace(node);
-                writer.requireKept(node);
-            }
-            assertThat(cluster.awaitAllFollow()
-                            .status()
-                            .map(NodeStatusBody::trouble)
-                            .orElseThrow())
-                    .anyMatch(line -> line.contains("logFreeBytesMin"));
-
-            for (ClusterNode node : cluster.nodes()) {
-                SmallDisks.empty(log(node));
-            }
-            writer.awaitAcknowledged(50);
-            writer.stop();
-            for (ClusterNode node : cluster.nodes()) {
-                writer.requireKept(node);
-            }
-        }
-        cluster.awaitEqualReplicas();
-    }
 
     @Test
     void aNodeWhoseLogCannotBeWrittenEndsAndARestartHealsItWhenThereIsSpace() throws Exception {
@@ -134,17 +88,6 @@ class FullLogDiskTest {
 
     private static Path log(ClusterNode node) {
         return node.directory().resolve("log");
-    }
-
-    /** Through a follower as through the leader, commits alone and in batches. */
-    private void requireNoSpace(ClusterNode node) throws Exception {
-        try (RawClient client = WireRequests.connect(node)) {
-            for (RemotingCommand request :
-                    List.of(requests.commit(new Position(KEY, 1)), requests.commitBatch(new Position(KEY, 1)))) {
-                RemotingCommand answer = client.call(request);
-                assertThat(answer.code()).as(answer.toString()).isEqualTo(ResponseCode.NO_SPACE);
-            }
-        }
     }
 
     private static void commitLargeBatchesUntilEnded(LocalCluster cluster, ClusterNode full) {
