@@ -3,8 +3,8 @@ package io.tidemark.cli;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.client.ScriptedNode;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.client.ScriptedNode;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;

@@ -3,9 +3,9 @@ package io.tidemark.cli;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.client.ScriptedNode;
 import io.tidemark.client.ScriptedNode.Behaviour;
-import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.AddMemberRequestHeader;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;

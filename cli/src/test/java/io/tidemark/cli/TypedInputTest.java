@@ -4,8 +4,8 @@ import static io.tidemark.cli.CommandRun.run;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.client.TidemarkClient;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.client.TidemarkClient;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

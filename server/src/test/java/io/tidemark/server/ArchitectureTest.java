@@ -1,33 +1,34 @@
 package io.tidemark.server;
 
-import io.tidemark.server.remoting.RequestObserver;
-import io.tidemark.server.remoting.RateLimitedLog;
-import io.tidemark.server.remoting.ClientLimit;
-import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.base.DescribedPredicate;
-import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import io.tidemark.server.remoting.ClientLimit;
+import io.tidemark.server.remoting.RateLimitedLog;
+import io.tidemark.server.remoting.RequestObserver;
 
 /** The direction of the arrows in ARCHITECTURE.md, which Maven's transitive scopes would not hold. */
 @AnalyzeClasses(packages = "io.tidemark", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
     /** Published types that must stay in {@code server.remoting}, although lower layers use them. */
-    private static final DescribedPredicate<JavaClass> SHARED_BY_REMOTING = belongToAnyOf(ClientLimit.class, RateLimitedLog.class, RequestObserver.class);
+    private static final DescribedPredicate<JavaClass> SHARED_BY_REMOTING =
+            belongToAnyOf(ClientLimit.class, RateLimitedLog.class, RequestObserver.class);
 
     private static final String RAFT_ENTRY_POINTS =
             "io\\.tidemark\\.raft\\.(ReplicatedOffsetStore|StoreAssembly|BackupFounding|SurvivorFounding)(\\$.*)?";
@@ -146,7 +147,12 @@ class ArchitectureTest {
             .resideInAPackage("io.tidemark.client..")
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.tidemark.server..", "io.tidemark.raft..", "io.tidemark.cli..", "picocli..", "com.fasterxml.jackson.dataformat..");
+            .resideInAnyPackage(
+                    "io.tidemark.server..",
+                    "io.tidemark.raft..",
+                    "io.tidemark.cli..",
+                    "picocli..",
+                    "com.fasterxml.jackson.dataformat..");
 
     @ArchTest
     static final ArchRule cliKnowsNoNode = noClasses()
@@ -157,7 +163,8 @@ class ArchitectureTest {
             .resideInAnyPackage("io.tidemark.server..", "io.tidemark.raft..");
 
     @ArchTest
-    static final ArchRule packagesOfCliHaveNoCycles = slices().matching("io.tidemark.cli.(*)..").should().beFreeOfCycles();
+    static final ArchRule packagesOfCliHaveNoCycles =
+            slices().matching("io.tidemark.cli.(*)..").should().beFreeOfCycles();
 
     @ArchTest
     static final ArchRule raftApiDoesNotKnowItsImplementation = noClasses()
@@ -202,23 +209,38 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule requestsPassThroughTheLayersInOneDirection = layeredArchitecture()
             .consideringOnlyDependenciesInLayers()
-            .layer("remoting").definedBy(resideInAPackage("io.tidemark.server.remoting").and(not(SHARED_BY_REMOTING)))
-            .layer("routing").definedBy("io.tidemark.server.routing")
-            .layer("handler").definedBy("io.tidemark.server.handler..")
-            .layer("scan").definedBy("io.tidemark.server.scan")
-            .layer("limit").definedBy("io.tidemark.server.limit")
-            .layer("request").definedBy("io.tidemark.server.request")
-            .whereLayer("routing").mayOnlyAccessLayers("handler", "scan", "request")
-            .whereLayer("handler").mayOnlyAccessLayers("scan", "request")
-            .whereLayer("scan").mayOnlyAccessLayers("request")
-            .whereLayer("limit").mayOnlyAccessLayers("request")
-            .whereLayer("request").mayNotAccessAnyLayer();
+            .layer("remoting")
+            .definedBy(resideInAPackage("io.tidemark.server.remoting").and(not(SHARED_BY_REMOTING)))
+            .layer("routing")
+            .definedBy("io.tidemark.server.routing")
+            .layer("handler")
+            .definedBy("io.tidemark.server.handler..")
+            .layer("scan")
+            .definedBy("io.tidemark.server.scan")
+            .layer("limit")
+            .definedBy("io.tidemark.server.limit")
+            .layer("request")
+            .definedBy("io.tidemark.server.request")
+            .whereLayer("routing")
+            .mayOnlyAccessLayers("handler", "scan", "request")
+            .whereLayer("handler")
+            .mayOnlyAccessLayers("scan", "request")
+            .whereLayer("scan")
+            .mayOnlyAccessLayers("request")
+            .whereLayer("limit")
+            .mayOnlyAccessLayers("request")
+            .whereLayer("request")
+            .mayNotAccessAnyLayer();
 
     @ArchTest
-    static final ArchRule handlersDoNotKnowEachOther = slices().matching("io.tidemark.server.handler.(*)").should().notDependOnEachOther();
+    static final ArchRule handlersDoNotKnowEachOther =
+            slices().matching("io.tidemark.server.handler.(*)").should().notDependOnEachOther();
 
     @ArchTest
-    static final ArchRule packagesOfServerHaveNoCycles = slices().matching("io.tidemark.server.(*)..").should().beFreeOfCycles().ignoreDependency(alwaysTrue(), SHARED_BY_REMOTING);
+    static final ArchRule packagesOfServerHaveNoCycles = slices().matching("io.tidemark.server.(*)..")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(alwaysTrue(), SHARED_BY_REMOTING);
 
     @ArchTest
     static final ArchRule packagesOfCoreHaveNoCycles =

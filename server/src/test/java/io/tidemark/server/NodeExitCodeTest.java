@@ -13,6 +13,9 @@ class NodeExitCodeTest {
     void systemdDoesNotRestartANodeThatWantsAPerson() throws IOException {
         assertThat(Files.readAllLines(Path.of("..", "conf", "systemd", "tidemark@.service")))
                 .contains("RestartPreventExitStatus=%d %d %d"
-                        .formatted(NodeExitCode.BAD_SETTINGS.code(), NodeExitCode.DATA_REFUSED.code(), NodeExitCode.WIPED.code()));
+                        .formatted(
+                                NodeExitCode.BAD_SETTINGS.code(),
+                                NodeExitCode.DATA_REFUSED.code(),
+                                NodeExitCode.WIPED.code()));
     }
 }

@@ -1,14 +1,14 @@
 package io.tidemark.cli.cluster;
 
-import io.tidemark.client.ClusterStatus;
-import io.tidemark.client.NodeReport;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.EnvironmentDefaults;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.connect.EnvironmentDefaults;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.ClusterStatus;
+import io.tidemark.client.NodeReport;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.tidemark.cli.cluster;
 
-import io.tidemark.client.StepAnswer;
-import io.tidemark.client.TidemarkConnection;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PlanOptions;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.StepAnswer;
+import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.FormatLevelsBody;
 import io.tidemark.core.protocol.FormatLevelsBody.Member;
 import java.io.IOException;

@@ -1,18 +1,18 @@
 package io.tidemark.cli.cluster;
 
-import io.tidemark.client.ClusterStatus;
-import io.tidemark.client.NodeReport;
-import io.tidemark.client.ServerAddress;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.SecondsConverter;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FailureReport;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.connect.SecondsConverter;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.ClusterStatus;
+import io.tidemark.client.NodeReport;
+import io.tidemark.client.ServerAddress;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

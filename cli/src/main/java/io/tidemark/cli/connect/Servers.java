@@ -1,5 +1,8 @@
 package io.tidemark.cli.connect;
 
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.exit.FileFailure;
 import io.tidemark.client.ClusterStatus;
 import io.tidemark.client.Credentials;
 import io.tidemark.client.NodeReport;
@@ -10,9 +13,6 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.cli.exit.CommandFailedException;
-import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.exit.FileFailure;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.tls.PemException;
 import java.io.IOException;

@@ -1,9 +1,7 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.client.NodeReport;
-import io.tidemark.client.SnapshotPart;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.SecondsConverter;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FailureReport;
@@ -12,8 +10,10 @@ import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.cli.connect.SecondsConverter;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.NodeReport;
+import io.tidemark.client.SnapshotPart;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.snapshot.LoadedSnapshot;
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
 import io.tidemark.core.snapshot.SnapshotFormatException;

@@ -1,7 +1,5 @@
 package io.tidemark.cli.file;
 
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputFormat;
@@ -9,6 +7,8 @@ import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetRow;

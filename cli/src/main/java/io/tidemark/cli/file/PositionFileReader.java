@@ -1,8 +1,8 @@
 package io.tidemark.cli.file;
 
+import io.tidemark.cli.connect.DefaultBroker;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.connect.DefaultBroker;
 import io.tidemark.core.file.NotTextException;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;

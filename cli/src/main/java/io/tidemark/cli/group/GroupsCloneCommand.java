@@ -1,9 +1,6 @@
 package io.tidemark.cli.group;
 
-import io.tidemark.client.ChangeAnswer;
-import io.tidemark.client.GroupClone;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
@@ -11,7 +8,10 @@ import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.ChangeAnswer;
+import io.tidemark.client.GroupClone;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

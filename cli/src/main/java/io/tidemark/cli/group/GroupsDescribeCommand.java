@@ -1,14 +1,14 @@
 package io.tidemark.cli.group;
 
-import io.tidemark.client.GroupDescription;
-import io.tidemark.client.GroupPosition;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.PositionRows;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.GroupDescription;
+import io.tidemark.client.GroupPosition;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

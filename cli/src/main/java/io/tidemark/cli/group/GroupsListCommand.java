@@ -1,13 +1,13 @@
 package io.tidemark.cli.group;
 
-import io.tidemark.client.GroupSummary;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.GroupSummary;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.member;
 
-import io.tidemark.client.StepAnswer;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PlanOptions;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.StepAnswer;
+import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;

@@ -1,9 +1,9 @@
 package io.tidemark.cli.member;
 
-import io.tidemark.client.ServerAddress;
-import io.tidemark.client.TidemarkException;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.ServerAddress;
+import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

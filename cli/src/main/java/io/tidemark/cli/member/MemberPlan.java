@@ -1,12 +1,12 @@
 package io.tidemark.cli.member;
 
-import io.tidemark.client.TidemarkConnection;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PlanOptions;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.TidemarkConnection;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import java.io.IOException;

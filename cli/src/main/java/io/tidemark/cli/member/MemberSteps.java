@@ -1,5 +1,11 @@
 package io.tidemark.cli.member;
 
+import io.tidemark.cli.connect.SecondsConverter;
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.client.BusyException;
 import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.OutcomeUnknownException;
@@ -7,12 +13,6 @@ import io.tidemark.client.RefusedException;
 import io.tidemark.client.StepAnswer;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.cli.exit.CommandFailedException;
-import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.plan.PlanOptions;
-import io.tidemark.cli.connect.SecondsConverter;
-import io.tidemark.cli.connect.Servers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.TidemarkException;
-import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.client.TidemarkException;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;

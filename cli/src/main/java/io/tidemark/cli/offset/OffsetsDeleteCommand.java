@@ -1,8 +1,6 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.OffsetSelection;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
@@ -10,7 +8,9 @@ import io.tidemark.cli.plan.Deletion;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.OffsetSelection;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,6 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.ExportTarget;
@@ -10,7 +9,8 @@ import io.tidemark.cli.file.FileFormat;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PositionChoice;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.snapshot.RocketMqOffsetMerger;
 import io.tidemark.core.snapshot.RocketMqOffsetMerger.Precedence;
 import java.io.IOException;

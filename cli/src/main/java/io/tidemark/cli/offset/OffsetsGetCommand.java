@@ -1,17 +1,17 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.GroupDescription;
-import io.tidemark.client.GroupPosition;
-import io.tidemark.client.ReadOptions;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.PositionRows;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PositionChoice;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.GroupDescription;
+import io.tidemark.client.GroupPosition;
+import io.tidemark.client.ReadOptions;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
 import java.util.List;

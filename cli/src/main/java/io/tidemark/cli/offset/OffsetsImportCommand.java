@@ -1,7 +1,6 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.PositionFile;
@@ -12,7 +11,8 @@ import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;

@@ -1,8 +1,6 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.ChangeAnswer;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.PositionFile;
@@ -13,7 +11,9 @@ import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.ChangeAnswer;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.CommitOffsetsBody;

@@ -1,12 +1,12 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.GroupPosition;
-import io.tidemark.client.NoPermissionException;
-import io.tidemark.client.TidemarkException;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
+import io.tidemark.client.GroupPosition;
+import io.tidemark.client.NoPermissionException;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.RowKey;
 import java.util.Optional;
 import java.util.SortedMap;

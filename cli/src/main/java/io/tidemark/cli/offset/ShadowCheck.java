@@ -1,13 +1,13 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.client.NoPermissionException;
-import io.tidemark.client.TidemarkException;
+import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
-import io.tidemark.cli.connect.Servers;
+import io.tidemark.client.NoPermissionException;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.util.HashMap;

@@ -1,13 +1,13 @@
 package io.tidemark.cli.plan;
 
-import io.tidemark.client.HeldException;
-import io.tidemark.client.OutcomeUnknownException;
-import io.tidemark.client.TidemarkClient;
-import io.tidemark.client.TidemarkException;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.HeldException;
+import io.tidemark.client.OutcomeUnknownException;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.OffsetSelection;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.offset.Position;
 import java.io.IOException;
 import java.util.List;

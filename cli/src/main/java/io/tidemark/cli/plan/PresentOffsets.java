@@ -1,11 +1,11 @@
 package io.tidemark.cli.plan;
 
+import io.tidemark.cli.output.Progress;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.GroupDescription;
 import io.tidemark.client.GroupPosition;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
-import io.tidemark.cli.output.Progress;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.NodeStatusBody;

@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.connect.DefaultBroker;
+import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;

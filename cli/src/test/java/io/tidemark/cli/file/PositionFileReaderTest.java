@@ -3,8 +3,8 @@ package io.tidemark.cli.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.connect.DefaultBroker;
+import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;

@@ -85,7 +85,8 @@ final class ClusterForming {
         });
         int formatLevel =
                 replies.values().stream().mapToInt(HelloReply::formatLevel).reduce(FormatLevel.NEWEST, Math::min);
-        return new StoredIdentity(UUID.randomUUID().toString(), settings.nodeId(), incarnation, founders, "", formatLevel);
+        return new StoredIdentity(
+                UUID.randomUUID().toString(), settings.nodeId(), incarnation, founders, "", formatLevel);
     }
 
     private boolean allReady(Map<String, HelloReply> replies) {

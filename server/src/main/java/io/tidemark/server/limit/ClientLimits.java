@@ -1,10 +1,5 @@
 package io.tidemark.server.limit;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestQuota;
-import io.tidemark.server.remoting.ClientLimit;
-import io.tidemark.server.remoting.RateLimitedLog;
-import io.tidemark.server.remoting.RequestObserver;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.AttributeKey;
@@ -15,6 +10,11 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.limit.ClientShares.Share;
+import io.tidemark.server.remoting.ClientLimit;
+import io.tidemark.server.remoting.RateLimitedLog;
+import io.tidemark.server.remoting.RequestObserver;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestQuota;
 import io.tidemark.server.settings.LimitSettings;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +60,7 @@ public final class ClientLimits implements AutoCloseable {
      * Counts a connection for its address until it is closed; null when there are too many, and it has to be closed at
      * once.
      */
-    public @Nullable
-    Quota connect(Channel connection) {
+    public @Nullable Quota connect(Channel connection) {
         int connectionsMax = settings.connectionsPerAddressMax();
         Share address = addresses.connect(Caller.at(connection.remoteAddress()).address(), orAny(connectionsMax));
         if (address == null) {

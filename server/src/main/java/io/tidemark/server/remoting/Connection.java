@@ -1,11 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.limit.ClientLimits;
-import io.tidemark.server.request.ReadBarrier;
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.ErrorDelivery;
-import io.tidemark.server.routing.RequestRouter;
-import io.tidemark.server.request.ResponseSink;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -20,6 +14,12 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.server.access.Caller;
+import io.tidemark.server.limit.ClientLimits;
+import io.tidemark.server.request.ErrorDelivery;
+import io.tidemark.server.request.ReadBarrier;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.ResponseSink;
+import io.tidemark.server.routing.RequestRouter;
 import io.tidemark.server.settings.ListenSettings;
 import java.io.IOException;
 import java.util.ArrayDeque;

@@ -1,10 +1,10 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.limit.ClientLimits;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler.Sharable;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.tidemark.server.limit.ClientLimits;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**

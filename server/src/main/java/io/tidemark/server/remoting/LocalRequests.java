@@ -1,9 +1,9 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.routing.RequestRouter;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.access.Caller;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.routing.RequestRouter;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;

@@ -1,10 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.limit.ClientLimits;
-import io.tidemark.server.routing.RequestAudit;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.routing.RequestRouter;
-import io.tidemark.server.request.BrokerNames;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -18,6 +13,11 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.limit.ClientLimits;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.routing.RequestAudit;
+import io.tidemark.server.routing.RequestRouter;
+import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.settings.ListenSettings;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -97,14 +97,12 @@ public final class RequestExchange {
     }
 
     /** What is to be written, or null when nothing is. */
-    public @Nullable
-    RemotingCommand response() {
+    public @Nullable RemotingCommand response() {
         return response;
     }
 
     /** Why it was refused or failed, or null when it was not. */
-    public @Nullable
-    ErrorKind error() {
+    public @Nullable ErrorKind error() {
         return error;
     }
 
@@ -158,8 +156,7 @@ public final class RequestExchange {
         afterwards = action;
     }
 
-    public @Nullable
-    Runnable afterwards() {
+    public @Nullable Runnable afterwards() {
         return afterwards;
     }
 

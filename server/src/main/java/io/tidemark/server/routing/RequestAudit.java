@@ -1,7 +1,5 @@
 package io.tidemark.server.routing;
 
-import io.tidemark.server.request.BatchBounds;
-import io.tidemark.server.request.RequestExchange;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
@@ -14,6 +12,8 @@ import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.NoPermissionException;
 import io.tidemark.server.audit.AuditEvent;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.request.BatchBounds;
+import io.tidemark.server.request.RequestExchange;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;

@@ -1,34 +1,5 @@
 package io.tidemark.server.routing;
 
-import io.tidemark.server.handler.admin.FormatLevelsHandler;
-import io.tidemark.server.handler.rocketmq.BrokerConsumeStatsHandler;
-import io.tidemark.server.request.ReadBarrier;
-import io.tidemark.server.handler.group.CloneGroupHandler;
-import io.tidemark.server.handler.group.DeleteOffsetsHandler;
-import io.tidemark.server.handler.rocketmq.ConsumeStatsHandler;
-import io.tidemark.server.handler.admin.WriteSnapshotHandler;
-import io.tidemark.server.handler.rocketmq.NameHandlers;
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.handler.offset.UpdateConsumerOffsetHandler;
-import io.tidemark.server.handler.group.ListOffsetsHandler;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.handler.group.ResetOffsetsHandler;
-import io.tidemark.server.handler.offset.QueryOffsetsHandler;
-import io.tidemark.server.handler.rocketmq.CorrectionOffsetHandler;
-import io.tidemark.server.handler.group.DescribeGroupHandler;
-import io.tidemark.server.handler.group.ListGroupsHandler;
-import io.tidemark.server.handler.admin.ReadSnapshotHandler;
-import io.tidemark.server.handler.rocketmq.RocketMqResetHandler;
-import io.tidemark.server.handler.admin.AdminRequestHandler;
-import io.tidemark.server.handler.offset.QueryConsumerOffsetHandler;
-import io.tidemark.server.handler.admin.NodeStatusHandler;
-import io.tidemark.server.handler.rocketmq.ClientHandlers;
-import io.tidemark.server.request.BrokerNames;
-import io.tidemark.server.handler.rocketmq.GetAllConsumerOffsetHandler;
-import io.tidemark.server.handler.rocketmq.TopicHandlers;
-import io.tidemark.server.handler.offset.CommitOffsetsHandler;
-import io.tidemark.server.handler.rocketmq.ClusterInfoHandler;
 import static java.util.Map.entry;
 
 import io.tidemark.core.protocol.ErrorKind;
@@ -39,6 +10,35 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.NoPermissionException;
+import io.tidemark.server.handler.admin.AdminRequestHandler;
+import io.tidemark.server.handler.admin.FormatLevelsHandler;
+import io.tidemark.server.handler.admin.NodeStatusHandler;
+import io.tidemark.server.handler.admin.ReadSnapshotHandler;
+import io.tidemark.server.handler.admin.WriteSnapshotHandler;
+import io.tidemark.server.handler.group.CloneGroupHandler;
+import io.tidemark.server.handler.group.DeleteOffsetsHandler;
+import io.tidemark.server.handler.group.DescribeGroupHandler;
+import io.tidemark.server.handler.group.ListGroupsHandler;
+import io.tidemark.server.handler.group.ListOffsetsHandler;
+import io.tidemark.server.handler.group.ResetOffsetsHandler;
+import io.tidemark.server.handler.offset.CommitOffsetsHandler;
+import io.tidemark.server.handler.offset.QueryConsumerOffsetHandler;
+import io.tidemark.server.handler.offset.QueryOffsetsHandler;
+import io.tidemark.server.handler.offset.UpdateConsumerOffsetHandler;
+import io.tidemark.server.handler.rocketmq.BrokerConsumeStatsHandler;
+import io.tidemark.server.handler.rocketmq.ClientHandlers;
+import io.tidemark.server.handler.rocketmq.ClusterInfoHandler;
+import io.tidemark.server.handler.rocketmq.ConsumeStatsHandler;
+import io.tidemark.server.handler.rocketmq.CorrectionOffsetHandler;
+import io.tidemark.server.handler.rocketmq.GetAllConsumerOffsetHandler;
+import io.tidemark.server.handler.rocketmq.NameHandlers;
+import io.tidemark.server.handler.rocketmq.RocketMqResetHandler;
+import io.tidemark.server.handler.rocketmq.TopicHandlers;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.ReadBarrier;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.scan.TableScans;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -188,7 +188,8 @@ public final class RequestRouter {
      * @param connection who is at the other end of the connection that it came from
      * @param barrier orders the reads of that connection behind its writes
      */
-    public void route(RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier) {
+    public void route(
+            RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier) {
         int code = request.code();
         Route route = routes.get(code);
         if (route == null) {

@@ -1,7 +1,5 @@
 package io.tidemark.server.routing;
 
-import io.tidemark.server.request.BatchBounds;
-import io.tidemark.server.handler.rocketmq.ConsumeStatsHandler;
 import static io.tidemark.core.access.Permission.ADMIN;
 import static io.tidemark.core.access.Permission.COMMIT;
 import static io.tidemark.core.access.Permission.GET;
@@ -19,6 +17,8 @@ import io.tidemark.core.protocol.QueryOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.server.access.Need;
+import io.tidemark.server.handler.rocketmq.ConsumeStatsHandler;
+import io.tidemark.server.request.BatchBounds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A list is answered whole or refused, never shortened to what an account may see: whoever copies a table, or plans
  * a change by it, would not notice the gaps.
  */
-@SuppressWarnings("ImmutableEnumChecker") public // the functions hold nothing
+@SuppressWarnings("ImmutableEnumChecker")
+public // the functions hold nothing
 enum ServedRequest {
     QUERY_CONSUMER_OFFSET(RequestCode.QUERY_CONSUMER_OFFSET, GET, ServedRequest::query),
     UPDATE_CONSUMER_OFFSET(

@@ -1,12 +1,12 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.AnswerTooLargeException;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.AnswerTooLargeException;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.StoreFailures;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.server.request.RequestExchange;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.server.request.RequestExchange;
 
 /**
  * The answer to a request that had the table looked through; it carries the revision at which the table was read.

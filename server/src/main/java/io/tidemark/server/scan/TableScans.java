@@ -1,10 +1,10 @@
 package io.tidemark.server.scan;
 
-import io.tidemark.server.request.RequestExchange;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.thread.Threads;
+import io.tidemark.server.request.RequestExchange;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 

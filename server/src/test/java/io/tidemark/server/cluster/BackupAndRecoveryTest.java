@@ -4,12 +4,12 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.cli.TidemarkMain;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.cli.TidemarkMain;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.NodeStatusBody;

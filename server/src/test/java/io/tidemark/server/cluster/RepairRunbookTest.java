@@ -3,11 +3,11 @@ package io.tidemark.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.cli.TidemarkMain;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.HeldException;
 import io.tidemark.client.ReadOptions;
 import io.tidemark.client.TidemarkClient;
-import io.tidemark.cli.TidemarkMain;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;

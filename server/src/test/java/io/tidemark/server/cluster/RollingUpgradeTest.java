@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.cli.TidemarkMain;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.cli.TidemarkMain;
-import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;

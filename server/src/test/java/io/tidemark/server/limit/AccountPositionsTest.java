@@ -1,6 +1,5 @@
 package io.tidemark.server.limit;
 
-import io.tidemark.server.remoting.FakeOffsetStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +11,7 @@ import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
+import io.tidemark.server.remoting.FakeOffsetStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

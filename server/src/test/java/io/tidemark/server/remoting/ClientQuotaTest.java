@@ -1,7 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.limit.ClientLimits;
-import io.tidemark.server.request.RequestExchange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -16,6 +14,8 @@ import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
+import io.tidemark.server.limit.ClientLimits;
+import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.settings.LimitSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;

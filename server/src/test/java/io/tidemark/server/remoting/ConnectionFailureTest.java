@@ -6,15 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.netty.handler.ssl.ClientAuth;
+import io.tidemark.cli.TidemarkMain;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkClientBuilder;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.cli.TidemarkMain;
-import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.failover.cluster.FreePorts;

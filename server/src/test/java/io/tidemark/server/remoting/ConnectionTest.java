@@ -1,8 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.routing.RequestAudit;
-import io.tidemark.server.routing.RequestRouter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.buffer.AbstractByteBufAllocator;
@@ -18,6 +15,9 @@ import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.routing.RequestAudit;
+import io.tidemark.server.routing.RequestRouter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

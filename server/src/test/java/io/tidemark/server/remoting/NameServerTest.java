@@ -1,6 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.request.BrokerNames;
 import static io.tidemark.core.protocol.RequestCode.CHECK_CLIENT_CONFIG;
 import static io.tidemark.core.protocol.RequestCode.DELETE_TOPIC_IN_NAMESRV;
 import static io.tidemark.core.protocol.RequestCode.GET_ALL_TOPIC_LIST_FROM_NAMESERVER;
@@ -22,6 +21,7 @@ import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreStatus;
+import io.tidemark.server.request.BrokerNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -1,11 +1,5 @@
 package io.tidemark.server.remoting;
 
-import io.tidemark.server.request.ReadBarrier;
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.routing.RequestAudit;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.routing.RequestRouter;
-import io.tidemark.server.routing.ServedRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -16,6 +10,12 @@ import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.request.ReadBarrier;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.routing.RequestAudit;
+import io.tidemark.server.routing.RequestRouter;
+import io.tidemark.server.routing.ServedRequest;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import io.netty.handler.ssl.ClientAuth;
+import io.tidemark.cli.TidemarkMain;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
-import io.tidemark.cli.TidemarkMain;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.tls.IdentityFiles;

@@ -1,6 +1,5 @@
 package io.tidemark.server.routing;
 
-import io.tidemark.server.remoting.FakeOffsetStore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +11,7 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Need;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.remoting.FakeOffsetStore;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,5 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.core.protocol.AddMemberRequestHeader;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.MemberRequestHeader;
@@ -19,6 +16,9 @@ import io.tidemark.raft.AdminRequest.UpgradeCluster;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.StoreFailures;
 import java.util.function.Function;
 
 /** Serves the requests that change the members, the leader or the format level. */

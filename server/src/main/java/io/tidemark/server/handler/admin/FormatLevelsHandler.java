@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FormatLevelsBody;
@@ -9,6 +7,8 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreStatus;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreStatus;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
 
 /** Our request for what a node knows of itself and its cluster; answered from cached values, with or without a leader. */
 public final class NodeStatusHandler implements RequestHandler {

@@ -1,8 +1,5 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -10,6 +7,9 @@ import io.tidemark.core.protocol.SnapshotPartHeader;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.SnapshotPartListener;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.StoreFailures;
 import java.util.concurrent.Semaphore;
 
 /**

@@ -1,8 +1,5 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
@@ -10,6 +7,9 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.SnapshotListener;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.StoreFailures;
 import java.util.List;
 
 /**

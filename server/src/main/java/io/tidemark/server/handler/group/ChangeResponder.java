@@ -1,10 +1,10 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.core.protocol.ChangedResponseHeader;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.StoreFailures;
 
 /** Answers a change of the table when the store has decided it. */
 record ChangeResponder(RequestExchange exchange) implements ChangeListener {

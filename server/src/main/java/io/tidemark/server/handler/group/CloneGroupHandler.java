@@ -1,11 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.SelectedRows;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.request.WireNames;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.RowSelection;
 import io.tidemark.core.protocol.CloneGroupRequestHeader;
@@ -15,6 +9,12 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.TableChange;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.SelectedRows;
+import io.tidemark.server.request.WireNames;
 
 /**
  * Sets a group's positions to those of another one, in one log entry: our request, and RocketMQ's (314), whose fields

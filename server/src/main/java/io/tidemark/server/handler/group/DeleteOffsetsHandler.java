@@ -1,10 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.SelectedRows;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
@@ -12,6 +7,11 @@ import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.TableChange;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.SelectedRows;
 import java.util.Set;
 
 /**

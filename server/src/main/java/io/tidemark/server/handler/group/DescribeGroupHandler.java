@@ -1,11 +1,5 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.NameFields;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
-import io.tidemark.server.scan.TableScan;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.CommitOffsetsBody;
@@ -15,6 +9,12 @@ import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

@@ -1,16 +1,16 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
-import io.tidemark.server.scan.TableScan;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.GroupListBody;
 import io.tidemark.core.protocol.ListGroupsRequestHeader;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

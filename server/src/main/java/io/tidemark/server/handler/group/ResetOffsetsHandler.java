@@ -1,14 +1,14 @@
 package io.tidemark.server.handler.group;
 
-import io.tidemark.server.request.BatchBounds;
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.BatchRows;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.TableChange;
+import io.tidemark.server.request.BatchBounds;
+import io.tidemark.server.request.BatchRows;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
 
 /** Our request that sets positions on behalf of an operator, in one log entry, and has them held. */
 public final class ResetOffsetsHandler implements RequestHandler {

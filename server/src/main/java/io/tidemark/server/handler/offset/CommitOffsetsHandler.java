@@ -1,14 +1,14 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.server.request.BatchBounds;
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.BatchRows;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.server.request.BatchBounds;
+import io.tidemark.server.request.BatchRows;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
 
 /** Our request for several positions of any groups and brokers: all of them are committed in one log entry, or none. */
 public final class CommitOffsetsHandler implements RequestHandler {

@@ -1,10 +1,10 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.StoreFailures;
 
 /** Answers a commit, of one position or of a batch, when the store has decided it. */
 record CommitResponder(RequestExchange exchange) implements CommitListener {

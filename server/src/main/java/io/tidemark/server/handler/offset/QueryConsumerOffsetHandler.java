@@ -1,11 +1,5 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.server.request.ReadConsistencies;
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.StoreFailures;
-import io.tidemark.server.request.WireNames;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.PositionKey;
@@ -21,6 +15,12 @@ import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.ReadConsistencies;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.StoreFailures;
+import io.tidemark.server.request.WireNames;
 import java.util.List;
 
 /**

@@ -1,9 +1,5 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.WireNames;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -11,6 +7,10 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.UpdateConsumerOffsetRequestHeader;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.WireNames;
 import java.util.List;
 
 /** Request 15: commits one offset. RocketMQ's clients send it oneway every 5 s for every queue, or wait for it. */

@@ -1,12 +1,12 @@
 package io.tidemark.server.handler.offset;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.StoreFailures;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.StoreFailures;
 
 /**
  * Answers request 15. A commit to a position that a reset holds is answered with code 0, as RocketMQ's broker

@@ -1,8 +1,8 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.StoreStatus;
+import io.tidemark.server.request.RequestExchange;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

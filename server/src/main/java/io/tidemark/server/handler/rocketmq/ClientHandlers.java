@@ -1,11 +1,11 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.NameFields;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
 
 /**
  * What RocketMQ's clients tell a broker of themselves, and tools ask it about them. Nodes keep no account of clients:

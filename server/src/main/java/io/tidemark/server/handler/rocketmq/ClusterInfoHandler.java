@@ -1,11 +1,11 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
 import java.util.List;
 import java.util.SortedMap;
 

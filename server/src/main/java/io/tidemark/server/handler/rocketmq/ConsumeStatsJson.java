@@ -1,8 +1,8 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.server.request.BrokerNames;
 import java.util.Map;
 
 /**

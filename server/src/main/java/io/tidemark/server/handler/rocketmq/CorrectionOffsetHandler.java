@@ -1,18 +1,18 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.NameFields;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
-import io.tidemark.server.scan.TableScan;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;

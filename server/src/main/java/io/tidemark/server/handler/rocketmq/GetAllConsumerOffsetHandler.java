@@ -1,16 +1,16 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
-import io.tidemark.server.scan.TableScan;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.OffsetTableTooLargeException;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 

@@ -1,15 +1,15 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.NameFields;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.scan.TableScans;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 

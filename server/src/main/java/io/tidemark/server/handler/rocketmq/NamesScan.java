@@ -1,9 +1,9 @@
 package io.tidemark.server.handler.rocketmq;
 
+import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.scan.TableAnswer;
 import io.tidemark.server.scan.TableScan;
-import io.tidemark.core.offset.OffsetRow;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;

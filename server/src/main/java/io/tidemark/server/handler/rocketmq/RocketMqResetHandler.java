@@ -1,13 +1,5 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.StoreFailures;
-import io.tidemark.server.request.WireNames;
-import io.tidemark.server.scan.TableAnswer;
-import io.tidemark.server.scan.TableScan;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.Position;
@@ -24,6 +16,14 @@ import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.StoreFailures;
+import io.tidemark.server.request.WireNames;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
 import java.util.List;
 

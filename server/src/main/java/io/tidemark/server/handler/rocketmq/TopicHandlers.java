@@ -1,11 +1,5 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.request.NameFields;
-import io.tidemark.server.scan.TableScans;
-import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.scan.TableAnswer;
-import io.tidemark.server.request.BrokerNames;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
@@ -13,6 +7,12 @@ import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScans;
 import java.util.SortedMap;
 
 /**

@@ -2,6 +2,7 @@ package io.tidemark.server.handler.rocketmq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 
 class RocketMqJsonTest {

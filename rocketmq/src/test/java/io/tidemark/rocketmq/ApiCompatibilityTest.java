@@ -1,0 +1,32 @@
+package io.tidemark.rocketmq;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedSet;
+import org.junit.jupiter.api.Test;
+
+/** Compares the offered Java API with its committed signatures. A line in that file may be added, but never changed or removed. */
+class ApiCompatibilityTest {
+
+    private static final Path COMMITTED = Path.of("src/test/resources/api-signatures.txt");
+    private static final Path CURRENT = Path.of("target/api-signatures.txt");
+
+    @Test
+    void apiMatchesTheCommittedSignatures() throws Exception {
+        SortedSet<String> current = ApiSignatures.current();
+        Files.write(CURRENT, current);
+        List<String> committed = Files.readAllLines(COMMITTED);
+
+        assertThat(committed.stream().filter(line -> !current.contains(line)))
+                .as("signatures that were removed or changed, which breaks applications; restore them")
+                .isEmpty();
+        assertThat(current.stream().filter(line -> !committed.contains(line)))
+                .as(
+                        "new signatures; unless one adds an abstract method to an existing type, copy %s to %s",
+                        CURRENT, COMMITTED)
+                .isEmpty();
+    }
+}
