@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Commits that arrive again, or behind a newer one of their position: docs/consistency.md promises that the one that
- * arrived last counts, be it smaller and older, under a revision of its own. On positions that no history has.
+ * Sends commits that arrive twice, or after a newer commit of their position. The last to arrive must win and get its
+ * own revision, even if it is older and smaller (docs/reference/consistency.md). Uses positions that are in no history.
  */
 final class LateCopies implements Closeable {
 

@@ -40,7 +40,7 @@ final class PublishedDamage implements Fault {
 
     private static final List<String> LEFT_BEHIND = List.of(".tmp", ".bak.tmp", ".source.tmp");
 
-    /** The text {@code "crc32c":"xxxxxxxx"}} and a line's end, as docs/snapshot-format.md has it. */
+    /** The text {@code "crc32c":"xxxxxxxx"}} and a line feed; see docs/reference/snapshot-format.md. */
     private static final int TRAILER_BYTES = 21;
 
     /** The first rounds kill all nodes and apply one of these to both files. */

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * F20b: somebody puts an old copy of a node's whole data directory back. Nothing in it tells that it is old: the node
- * takes part and catches up. As docs/consistency.md says, it has forgotten what it acknowledged since; while the others
- * keep theirs, nothing is lost.
+ * F20b: an old copy of a node's whole data directory is restored. The node cannot detect that the copy is old, so it
+ * rejoins and catches up. It has forgotten the entries that it acknowledged since the copy was made, but nothing is
+ * lost while the other nodes keep their data (docs/reference/consistency.md).
  */
 final class RestoredDirectory implements Fault {
 

@@ -2,7 +2,7 @@ package io.tidemark.failover.run;
 
 import java.time.Duration;
 
-/** How long no commit at all may be acknowledged, over many rounds: the promise of docs/failover.md. */
+/** Limits on the time without any acknowledged commit, over many rounds. See docs/internals/faults.md. */
 public record GapLimit(Duration p50, Duration p99, Duration max) {
 
     /** When the leader dies, stands or falls silent. */
