@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Sends requests to a node that has no majority, and requires the responses that docs/reference/consistency.md promises. */
+/** Checks that a node without a majority responds as docs/reference/consistency.md promises. */
 final class MinorityProbe implements AutoCloseable {
 
     /** Commits per burst. Each is followed by three linearizable reads. */
