@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A page of {@code docs}, for a test that does what it says. */
+/** A page under {@code docs}, for tests that follow its instructions. */
 public final class Guide {
 
     private static final Pattern COMMANDS = Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL);
@@ -21,7 +21,7 @@ public final class Guide {
         this.page = Path.of("..", "docs", name);
     }
 
-    /** What the pattern's first group finds on the page, one behind the other. */
+    /** Returns the first group of every match on the page, concatenated. */
     public String blocks(Pattern pattern) throws IOException {
         return pattern.matcher(Files.readString(page))
                 .results()
@@ -29,14 +29,14 @@ public final class Guide {
                 .collect(Collectors.joining());
     }
 
-    /** Runs the page's commands in a directory, and returns what they said. */
+    /** Runs the page's {@code sh} code blocks in a directory and returns their output. */
     public String runCommands(Path directory) throws IOException, InterruptedException {
         Process shell = new ProcessBuilder("bash", "-e", "-c", blocks(COMMANDS))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .start();
-        String said = new String(shell.getInputStream().readAllBytes(), UTF_8);
-        assertThat(shell.waitFor()).as(said).isZero();
-        return said;
+        String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
+        assertThat(shell.waitFor()).as(output).isZero();
+        return output;
     }
 }

@@ -14,12 +14,12 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Makes the files and the settings of a cluster with TLS and accounts as {@code docs/operations.md} has them. */
+/** Follows {@code docs/operating/install.md} to create the files and settings of a cluster with TLS and accounts. */
 class OperationsGuideTest {
 
-    private static final Guide GUIDE = new Guide("operations.md");
+    private static final Guide GUIDE = new Guide("operating/install.md");
 
-    /** What is written to a node's settings when it is installed, and what TLS and accounts add. */
+    /** Matches the settings that the page writes at installation, and those that it adds for TLS and accounts. */
     private static final Pattern SETTINGS =
             Pattern.compile("/etc/tidemark/\\$NODE\\.conf <<END\n(.*?)END\n", Pattern.DOTALL);
 
@@ -27,7 +27,7 @@ class OperationsGuideTest {
     Path directory;
 
     @Test
-    void whoFollowsItHasNodesThatServeNoStrangers() throws Exception {
+    void installedNodesRejectUnauthenticatedClients() throws Exception {
         String unused = GUIDE.runCommands(directory);
         String files = directory.resolve("tidemark-tls").toString();
         for (String number : List.of("1", "2", "3")) {

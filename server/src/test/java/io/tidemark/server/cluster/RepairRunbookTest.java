@@ -26,7 +26,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands under "Undo a mistake" in docs/operations.md against a cluster whose clients keep committing. */
+/**
+ * Runs the commands under "Undo a mistake" in docs/operating/backup-and-restore.md against a cluster whose clients keep
+ * committing.
+ */
 @Tag("slow")
 class RepairRunbookTest {
 
@@ -89,8 +92,8 @@ class RepairRunbookTest {
     }
 
     private static List<String> runbook() throws IOException {
-        List<String> commands = Files.readAllLines(Path.of("../docs/operations.md")).stream()
-                .dropWhile(line -> !line.equals("### Undo a mistake"))
+        List<String> commands = Files.readAllLines(Path.of("../docs/operating/backup-and-restore.md")).stream()
+                .dropWhile(line -> !line.equals("## Undo a mistake"))
                 .skip(1)
                 .takeWhile(line -> !line.startsWith("#"))
                 .filter(line -> line.startsWith("tidemark "))

@@ -21,21 +21,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Holds what a node exports, docs/metrics.md, and the alerts and the board of conf/monitoring together. */
+/** Checks that the exported metrics, their documentation, the alerts and the dashboard agree. */
 class MonitoringFilesTest {
 
     private static final Path MONITORING = Path.of("..", "conf", "monitoring");
-    private static final Path DOCUMENT = Path.of("..", "docs", "metrics.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
 
-    private static final Path OPERATIONS = Path.of("..", "docs", "operations.md");
+    private static final Path RUNBOOKS = Path.of("..", "docs", "operating", "alerts.md");
 
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
-    private static final Pattern ALERT_SECTION = Pattern.compile("^### (Tidemark\\w+)$", Pattern.MULTILINE);
+    private static final Pattern ALERT_SECTION = Pattern.compile("^## (Tidemark\\w+)$", Pattern.MULTILINE);
     private static final Pattern ROW = Pattern.compile("^\\| `([a-z0-9_]+)`", Pattern.MULTILINE);
     private static final Pattern TYPE = Pattern.compile("^# TYPE ([a-z0-9_]+) ", Pattern.MULTILINE);
     private static final Pattern USED = Pattern.compile("\\b((?:tidemark|jvm|process|system)_[a-z0-9_]+)\\b");
 
-    /** What Prometheus makes of a histogram, and Micrometer adds to it. */
+    /** The suffixes that Prometheus and Micrometer add to a histogram's name. */
     private static final Pattern PART = Pattern.compile("_(bucket|sum|count|max)$");
 
     private static Set<String> documented() throws IOException {
@@ -64,7 +64,7 @@ class MonitoringFilesTest {
         Set<String> documented = documented();
 
         assertThat(exported).allMatch(name -> documented.contains(name) || documented.contains(whole(name)));
-        // Some of the JVM's are there only after a garbage collection, and one only at a leader with followers.
+        // Some JVM metrics appear only after a garbage collection, and the lag only on a leader with followers.
         assertThat(documented.stream().filter(name -> name.startsWith("tidemark_")))
                 .allMatch(name -> exported.contains(name) || name.equals("tidemark_follower_lag_entries"));
     }
@@ -83,7 +83,7 @@ class MonitoringFilesTest {
     void everyAlertHasASectionThatTellsWhatToDoAndTheOtherWayRound() throws IOException {
         Set<String> alerts = found(ALERT, Files.readString(MONITORING.resolve("alerts.yml")));
 
-        assertThat(alerts).isNotEmpty().isEqualTo(found(ALERT_SECTION, Files.readString(OPERATIONS)));
+        assertThat(alerts).isNotEmpty().isEqualTo(found(ALERT_SECTION, Files.readString(RUNBOOKS)));
     }
 
     @Test

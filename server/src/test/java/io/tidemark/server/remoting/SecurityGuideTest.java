@@ -20,17 +20,18 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Does what {@code docs/security.md} says, as it is written there. */
+/** Follows {@code docs/operating/tls.md} and {@code docs/operating/accounts.md} exactly as written. */
 class SecurityGuideTest {
 
-    private static final Guide GUIDE = new Guide("security.md");
+    private static final Guide TLS_GUIDE = new Guide("operating/tls.md");
+    private static final Guide ACCOUNTS_GUIDE = new Guide("operating/accounts.md");
     private static final Pattern SETTINGS =
             Pattern.compile("```properties\n(tls\\.(?:server|http).*?)```", Pattern.DOTALL);
 
     private static final Pattern ACCOUNTS =
             Pattern.compile("```\n(# /etc/tidemark/accounts.conf\n.*?)```", Pattern.DOTALL);
 
-    /** The id of this use of a key (RFC 5280). */
+    /** The OID of the extended key usage clientAuth (RFC 5280). */
     private static final String CLIENT_AUTHENTICATION = "1.3.6.1.5.5.7.3.2";
 
     @TempDir
@@ -38,8 +39,8 @@ class SecurityGuideTest {
 
     @Test
     void itsCommandsMakeFilesWithWhichItsSettingsServeAClient() throws Exception {
-        assertThat(GUIDE.runCommands(directory)).contains("n1.crt: OK", "billing.crt: OK");
-        // Else an application could pose as a node to RocketMQ's clients, which do not verify hosts.
+        assertThat(TLS_GUIDE.runCommands(directory)).contains("n1.crt: OK", "billing.crt: OK");
+        // Otherwise an application could impersonate a node to RocketMQ clients, which do not verify host names.
         assertThat(PemFile.read(directory.resolve("billing.crt"))
                         .certificates()
                         .get(0)
@@ -52,7 +53,7 @@ class SecurityGuideTest {
                 members=n1=127.0.0.1:10912
                 storePathRootDir=data
                 listenPort=0
-                """ + GUIDE.blocks(SETTINGS).replace("/etc/tidemark/tls", directory.toString()));
+                """ + TLS_GUIDE.blocks(SETTINGS).replace("/etc/tidemark/tls", directory.toString()));
         ServerSettings settings = ServerSettings.load(conf, Map.of(), false);
         assertThat(settings.http().tls().orElseThrow().clientAuth()).isEqualTo(ClientAuth.REQUIRE);
 
@@ -68,7 +69,7 @@ class SecurityGuideTest {
 
     @Test
     void itsAccountsAndThoseOfTheDistributionCanBeUsed() throws Exception {
-        assertThat(accounts(GUIDE.blocks(ACCOUNTS))).containsExactly("billing", "audit", "monitor", "ops");
+        assertThat(accounts(ACCOUNTS_GUIDE.blocks(ACCOUNTS))).containsExactly("billing", "audit", "monitor", "ops");
 
         String commented = Files.readString(Path.of("..", "conf", "accounts.conf"));
         String used = commented

@@ -123,7 +123,7 @@ class ServedRequestTest {
         return needs.stream().map(Need::toString).collect(Collectors.joining(", "));
     }
 
-    /** The table "What each request takes" of docs/security.md. */
+    /** Checks the table "Requests" in docs/reference/permissions.md. */
     @ParameterizedTest
     @EnumSource
     void operatorsCanReadWhatItTakes(ServedRequest served) throws Exception {
@@ -131,7 +131,7 @@ class ServedRequestTest {
                 ? "any account"
                 : served.permission().name();
 
-        assertThat(Files.readAllLines(Path.of("..", "docs", "security.md")))
+        assertThat(Files.readAllLines(Path.of("..", "docs", "reference", "permissions.md")))
                 .filteredOn(line -> line.startsWith("| ") && line.contains("`" + served.name() + "`"))
                 .singleElement()
                 .asString()

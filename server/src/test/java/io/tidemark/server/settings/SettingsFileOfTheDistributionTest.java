@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Holds {@code conf/tidemark.conf} and the code together. */
+/** Checks that {@code conf/tidemark.conf} and the code agree. */
 class SettingsFileOfTheDistributionTest {
 
     private static final Path FILE = Path.of("..", "conf", "tidemark.conf");
