@@ -1,7 +1,6 @@
-# Prometheus's alerts for a Tidemark cluster whose nodes are the targets of one job that is called tidemark or
-# tidemark-something; docs/metrics.md tells what each metric is,
-# and docs/operations.md has a section on each alert: what it means and what to do.
-# critical: clients are, or will soon be, refused. warning: one more fault and they will be.
+# Prometheus alerts for a Tidemark cluster. Its nodes must be the targets of one job whose name starts with "tidemark".
+# docs/operating/alerts.md has a runbook for each alert, and docs/reference/metrics.md describes the metrics.
+# critical: requests are being rejected, or soon will be. warning: one more fault may cause that.
 groups:
   - name: tidemark
     rules:
@@ -11,11 +10,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} does not answer'
-          description: 'The cluster goes on as long as a majority of its nodes does. Start the node again; its log says why it ended.'
+          summary: '{{ $labels.instance }} cannot be scraped'
+          description: 'The cluster stays available while a majority of its nodes is running. Check the log of this node for why it exited, then start it.'
+          runbook: docs/operating/alerts.md#tidemarknodedown
 
       - alert: TidemarkNoLeader
-        # A node that tells nothing counts as one that does not lead. It may do so all the same: then others are ready.
+        # A node that cannot be scraped counts as a non-leader. If it does lead, other nodes are ready and nothing fires.
         expr: >-
           sum by (job) (tidemark_leader or 0 * up{job=~"tidemark.*"}) == 0
           unless on (job) max by (job) (tidemark_ready) == 1
@@ -23,8 +23,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'No node of {{ $labels.job }} leads'
-          description: 'Nothing can be committed or read. See that a majority of the nodes runs, and that they reach each other on their raft ports.'
+          summary: '{{ $labels.job }} has no leader'
+          description: 'Commits and linearizable reads fail. Check that a majority of the nodes is running and that they can reach each other on their Raft ports.'
+          runbook: docs/operating/alerts.md#tidemarknoleader
 
       - alert: TidemarkNodeNotReady
         expr: tidemark_ready == 0
@@ -32,8 +33,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} runs and cannot answer reads'
-          description: 'Its /health/ready says why: it still starts, is cut off from the others, or is no member of its cluster.'
+          summary: '{{ $labels.instance }} is running but not ready'
+          description: 'The node cannot serve linearizable reads. /health/ready gives the reason: the node is starting, partitioned or not a member.'
+          runbook: docs/operating/alerts.md#tidemarknodenotready
 
       - alert: TidemarkTrouble
         expr: tidemark_troubles > 0
@@ -41,11 +43,12 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} has something to say'
-          description: 'Its /api/v1/cluster and "tidemark cluster status" tell what needs a person''s eye.'
+          summary: '{{ $labels.instance }} has active warnings'
+          description: 'Run "tidemark cluster status" or open /api/v1/cluster to see them.'
+          runbook: docs/operating/alerts.md#tidemarktrouble
 
       - alert: TidemarkRefusesRequests
-        # Without what a client is refused for a limit of its own. Those of positions are no_space, and the others busy.
+        # Subtracts rejections for per-client limits. Position limits count as no_space, and the others as busy.
         expr: >-
           sum by (instance, reason) (rate(tidemark_errors_total{reason=~"unavailable|outcome_unknown|internal"}[2m])) > 0
           or sum by (instance, reason) (rate(tidemark_errors_total{reason="no_space"}[2m]))
@@ -56,8 +59,9 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.instance }} goes on refusing requests: {{ $labels.reason }}'
-          description: 'busy: more comes than the log takes. unavailable: there is no leader or no majority. no_space: a disk or the table is full. internal: see the node''s log.'
+          summary: '{{ $labels.instance }} keeps rejecting requests: {{ $labels.reason }}'
+          description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
+          runbook: docs/operating/alerts.md#tidemarkrefusesrequests
 
       - alert: TidemarkCommitsSlow
         expr: histogram_quantile(0.99, sum by (instance, le) (rate(tidemark_commit_seconds_bucket[5m]))) > 0.25
@@ -65,8 +69,9 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'Commits through {{ $labels.instance }} take {{ $value | humanizeDuration }}'
-          description: 'Compare tidemark_log_write_seconds of the nodes: a slow disk of the leader or of a majority is the usual reason.'
+          summary: 'p99 commit latency on {{ $labels.instance }} is {{ $value | humanizeDuration }}'
+          description: 'Compare tidemark_log_write_seconds across the nodes. The usual cause is a slow disk on the leader or on a majority.'
+          runbook: docs/operating/alerts.md#tidemarkcommitsslow
 
       - alert: TidemarkFollowerBehind
         expr: tidemark_follower_lag_entries > 10000
@@ -75,7 +80,8 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.follower }} is {{ $value | humanize }} log entries behind'
-          description: 'It is down, cut off, or slower than the others. Until it has caught up the cluster bears one fault less.'
+          description: 'The follower is down, partitioned or too slow. Until it catches up, the cluster tolerates one failure fewer.'
+          runbook: docs/operating/alerts.md#tidemarkfollowerbehind
 
       - alert: TidemarkTableFull
         expr: tidemark_table_filled_ratio > 0.8
@@ -84,10 +90,11 @@ groups:
           severity: warning
         annotations:
           summary: 'The table of {{ $labels.instance }} is {{ $value | humanizePercentage }} full'
-          description: 'At 100 % commits create no position any more. Delete groups that are gone, or give all nodes more memory or a greater positionsMax.'
+          description: 'At 100%, commits cannot create positions. Delete unused groups, or raise the heap or positionsMax on all nodes.'
+          runbook: docs/operating/alerts.md#tidemarktablefull
 
       - alert: TidemarkTablesDiffer
-        # Nodes can be compared while they have applied the same entries: when nothing is committed for a while.
+        # Hashes are comparable only at the same applied index, so this can fire only while the cluster is idle.
         expr: >-
           max by (job) (tidemark_table_hash) != min by (job) (tidemark_table_hash)
           and max by (job) (tidemark_applied_index) == min by (job) (tidemark_applied_index)
@@ -95,16 +102,18 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The nodes of {{ $labels.job }} hold different offsets'
-          description: 'They have applied the same entries, and the hashes of their tables differ. "tidemark cluster status" shows which node is alone.'
+          summary: 'The nodes of {{ $labels.job }} have different offsets'
+          description: 'The nodes have applied the same log entries, but their table hashes differ. "tidemark cluster status" shows which node differs.'
+          runbook: docs/operating/alerts.md#tidemarktablesdiffer
 
       - alert: TidemarkLeaderChangesOften
         expr: increase(tidemark_leader_changes_total[15m]) > 5
         labels:
           severity: warning
         annotations:
-          summary: '{{ $labels.instance }} has seen {{ $value | humanize }} leaders in a quarter of an hour'
-          description: 'Pauses or a bad network. On slow or overbooked machines raise electionTimeoutMillis and electionJitterMillis.'
+          summary: '{{ $labels.instance }} saw {{ $value | humanize }} leader changes in 15 minutes'
+          description: 'Look for host pauses or packet loss. On slow or overcommitted machines, raise electionTimeoutMillis and electionJitterMillis.'
+          runbook: docs/operating/alerts.md#tidemarkleaderchangesoften
 
       - alert: TidemarkSnapshotsOld
         expr: tidemark_snapshot_age_seconds > 300
@@ -113,10 +122,12 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.instance }} has written no snapshot for {{ $value | humanizeDuration }}'
-          description: 'Its log grows, and consumerOffset.json is old. The node''s trouble says why; mostly its disk is full.'
+          description: 'The Raft log is growing and consumerOffset.json is out of date. "tidemark cluster status" gives the reason, usually a full disk.'
+          runbook: docs/operating/alerts.md#tidemarksnapshotsold
 
       - alert: TidemarkLogDiskFull
-        # Two half hours in a row, since one large file is no trend; or it goes fast. A node that starts does not know yet what is free (NaN).
+        # The 4-hour forecast must hold for two consecutive half hours, so that one large file does not trigger it. The
+        # last clause catches fast growth. ">= 0" drops the NaN that a starting node reports.
         expr: >-
           tidemark_log_disk_free_bytes < 1073741824
           or (predict_linear((tidemark_log_disk_free_bytes >= 0)[30m:1m], 4 * 3600) < 0
@@ -126,5 +137,6 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The log''s disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B left, or will have in 4 hours'
-          description: 'At logFreeBytesMin the leader refuses all commits. Free some space.'
+          summary: 'The Raft log disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B free, now or projected within 4 hours'
+          description: 'Below logFreeBytesMin, the leader rejects all commits. Free some disk space.'
+          runbook: docs/operating/alerts.md#tidemarklogdiskfull

@@ -1,7 +1,7 @@
-# Reads the metrics of a local cluster (scripts/cluster start) and watches the alerts. Run it from this folder:
+# Scrapes a local cluster (scripts/cluster start) and evaluates the alerts. Run it from this directory:
 #   prometheus --config.file=prometheus.yml --web.listen-address=127.0.0.1:9090
-# A node shows its metrics on httpAddress:httpPort, which is loopback unless told otherwise; see docs/metrics.md, and
-# docs/security.md for nodes that speak TLS there.
+# Nodes serve metrics on httpAddress:httpPort, which is on loopback by default. See docs/operating/monitoring.md for
+# remote nodes and TLS.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

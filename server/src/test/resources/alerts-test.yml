@@ -1,4 +1,4 @@
-# What the alerts make of series that tell a story; read by promtool (MonitoringFilesTest).
+# Unit tests of the alert rules. MonitoringFilesTest runs them with promtool.
 rule_files:
   - ../../../../conf/monitoring/alerts.yml
 
@@ -25,8 +25,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: tidemark, instance: n1}
             exp_annotations:
-              summary: 'n1 does not answer'
-              description: 'The cluster goes on as long as a majority of its nodes does. Start the node again; its log says why it ended.'
+              summary: 'n1 cannot be scraped'
+              description: 'The cluster stays available while a majority of its nodes is running. Check the log of this node for why it exited, then start it.'
+              runbook: docs/operating/alerts.md#tidemarknodedown
       - alertname: TidemarkNoLeader
         eval_time: 90s
         exp_alerts: []
@@ -44,8 +45,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: tidemark}
             exp_annotations:
-              summary: 'No node of tidemark leads'
-              description: 'Nothing can be committed or read. See that a majority of the nodes runs, and that they reach each other on their raft ports.'
+              summary: 'tidemark has no leader'
+              description: 'Commits and linearizable reads fail. Check that a majority of the nodes is running and that they can reach each other on their Raft ports.'
+              runbook: docs/operating/alerts.md#tidemarknoleader
       - alertname: TidemarkNodeNotReady
         eval_time: 60s
         exp_alerts: []
@@ -79,8 +81,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: tidemark, instance: n2}
             exp_annotations:
-              summary: 'The log''s disk of n2 has -6.519GiB left, or will have in 4 hours'
-              description: 'At logFreeBytesMin the leader refuses all commits. Free some space.'
+              summary: 'The Raft log disk of n2 has -6.519GiB free, now or projected within 4 hours'
+              description: 'Below logFreeBytesMin, the leader rejects all commits. Free some disk space.'
+              runbook: docs/operating/alerts.md#tidemarklogdiskfull
 
   - name: all nodes are down
     interval: 15s
@@ -102,8 +105,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: tidemark}
             exp_annotations:
-              summary: 'No node of tidemark leads'
-              description: 'Nothing can be committed or read. See that a majority of the nodes runs, and that they reach each other on their raft ports.'
+              summary: 'tidemark has no leader'
+              description: 'Commits and linearizable reads fail. Check that a majority of the nodes is running and that they can reach each other on their Raft ports.'
+              runbook: docs/operating/alerts.md#tidemarknoleader
 
   - name: one client is beyond its limit, and then the log is too slow
     interval: 15s
@@ -125,8 +129,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: n1, reason: busy}
             exp_annotations:
-              summary: 'n1 goes on refusing requests: busy'
-              description: 'busy: more comes than the log takes. unavailable: there is no leader or no majority. no_space: a disk or the table is full. internal: see the node''s log.'
+              summary: 'n1 keeps rejecting requests: busy'
+              description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
+              runbook: docs/operating/alerts.md#tidemarkrefusesrequests
 
   - name: one account has as many positions as it may, and then the table has
     interval: 15s
@@ -148,8 +153,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, instance: n1, reason: no_space}
             exp_annotations:
-              summary: 'n1 goes on refusing requests: no_space'
-              description: 'busy: more comes than the log takes. unavailable: there is no leader or no majority. no_space: a disk or the table is full. internal: see the node''s log.'
+              summary: 'n1 keeps rejecting requests: no_space'
+              description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
+              runbook: docs/operating/alerts.md#tidemarkrefusesrequests
 
   - name: a table is another one while nothing is committed
     interval: 15s
@@ -171,5 +177,6 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: tidemark}
             exp_annotations:
-              summary: 'The nodes of tidemark hold different offsets'
-              description: 'They have applied the same entries, and the hashes of their tables differ. "tidemark cluster status" shows which node is alone.'
+              summary: 'The nodes of tidemark have different offsets'
+              description: 'The nodes have applied the same log entries, but their table hashes differ. "tidemark cluster status" shows which node differs.'
+              runbook: docs/operating/alerts.md#tidemarktablesdiffer
