@@ -1,11 +1,11 @@
 package io.tidemark.raft;
 
-/** Hears how an administrative request ended. */
+/** Receives the result of an administrative request. */
 public interface AdminListener {
 
-    /** The request was carried out, or, when {@code done} is false, a step of it was and it should be asked again. */
+    /** Reports that the request is complete or, if {@code done} is false, that it must be repeated to continue. */
     void completed(boolean done, String remark);
 
-    /** Nothing was changed, or (only with {@link FailureKind#OUTCOME_UNKNOWN}) it is not known whether. */
+    /** Reports a failure. Nothing was changed, except that {@link FailureKind#OUTCOME_UNKNOWN} leaves this open. */
     void failed(StoreFailure failure);
 }

@@ -20,14 +20,14 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Founds a cluster with the offsets of a backup. */
+/** Bootstraps a cluster from the offsets in a backup, for {@code tidemark restore}. */
 public final class BackupFounding {
 
     private static final Logger LOG = LoggerFactory.getLogger(BackupFounding.class);
 
     private BackupFounding() {}
 
-    /** As {@link io.tidemark.core.founding.ClusterFounder#withBackup}. */
+    /** Prepares the bootstrap; see {@link io.tidemark.core.founding.ClusterFounder#withBackup}. */
     public static Founding prepare(StoreSettings settings, Path file, boolean execute) throws IOException {
         LoadedSnapshot backup = load(file);
         return SingleNodeBootstrap.prepare(settings, execute, node -> prepare(node, backup));
@@ -41,9 +41,9 @@ public final class BackupFounding {
             throw new IOException(file + ": " + e.problem() + ". Nothing was changed.", e);
         }
         if (backup.origin().isOfAPart()) {
-            throw new IOException(file + " is an export of some positions only: all others would be lost, and their"
-                    + " consumers skip or read again. Nothing was changed. Restore a backup, or form a new cluster and use"
-                    + " 'tidemark offsets import'.");
+            throw new IOException(file + " is a partial export: restoring it would lose all other positions, and their consumers would"
+                    + " skip or re-read messages. Nothing was changed. Restore a backup, or form a new cluster and"
+                    + " use 'tidemark offsets import'.");
         }
         return backup;
     }
@@ -57,8 +57,8 @@ public final class BackupFounding {
                 .findFirst()
                 .map(other -> other.nodeId() + " runs at " + other.address() + " and belongs to cluster "
                         + other.clusterId()
-                        + ". A backup founds a cluster of its own: stop that one's nodes first. To bring"
-                        + " offsets back into a cluster that lives, use 'tidemark offsets import'.")
+                        + ". Restoring a backup bootstraps a new cluster, so stop the nodes of that cluster"
+                                + " first. To load offsets into a running cluster, use 'tidemark offsets import'.")
                 .orElse("");
         return new SingleNodeBootstrap(
                 "restore",
@@ -70,12 +70,12 @@ public final class BackupFounding {
                 objection);
     }
 
-    /** The offsets that the directory has; empty when there are none, or they are damaged. */
+    /** Returns the offsets in the data directory; empty if they are missing or corrupt. */
     private static Optional<LastTable> present(StoppedNode node) throws DirectoryFailedException {
         try {
             return Optional.of(LastTable.read(node.directory(), FormatLevel.OLDEST));
         } catch (DamagedStorageException e) {
-            LOG.debug("Nothing can be read that a backup would take the place of", e);
+            LOG.debug("the data directory has no readable offsets for the backup to replace", e);
             return Optional.empty();
         }
     }
@@ -86,7 +86,7 @@ public final class BackupFounding {
         try {
             cluster = node.founder().presentCluster();
         } catch (DamagedStorageException e) {
-            LOG.debug("A backup is what helps then", e);
+            LOG.debug("the identity file is corrupt; the backup will replace it", e);
             return Standing.USED;
         }
         if (cluster.isEmpty()) {

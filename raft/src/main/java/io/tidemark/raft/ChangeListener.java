@@ -1,16 +1,16 @@
 package io.tidemark.raft;
 
-/** Hears how a change of the table ended. */
+/** Receives the result of a table change. */
 public interface ChangeListener {
 
     /**
-     * The change is durable on a majority and applied.
+     * Reports that the change is durable on a majority and applied.
      *
      * @param revision the index of its log entry
-     * @param positions how many positions it set or removed
+     * @param positions the number of positions that it set or removed
      */
     void changed(long revision, int positions);
 
-    /** The change was refused, or (only with {@link FailureKind#OUTCOME_UNKNOWN}) may or may not be applied. */
+    /** Reports that the change was rejected or, with {@link FailureKind#OUTCOME_UNKNOWN}, may or may not be applied. */
     void failed(StoreFailure failure);
 }

@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds faults back until the store is open: while it opens, the exception of {@link ReplicatedOffsetStore#open} tells
- * what is wrong, and better than a fault can. Any thread.
+ * Defers faults until the store is open. During startup, the exception from {@link ReplicatedOffsetStore#open}
+ * describes the problem better than a fault does. Thread-safe.
  */
 final class DeferredFaults implements Consumer<StoreFault> {
 
@@ -28,7 +28,7 @@ final class DeferredFaults implements Consumer<StoreFault> {
         onFault.accept(fault);
     }
 
-    /** The store is open: tells of the first fault that was held back, and from now on of each as it comes. */
+    /** Marks the store as open. Reports the first deferred fault now, and later faults as they occur. */
     void pass() {
         StoreFault first;
         synchronized (this) {

@@ -2,18 +2,21 @@ package io.tidemark.raft;
 
 /** The ways in which a request can fail. All but {@link #OUTCOME_UNKNOWN} are definite: nothing was or will be applied. */
 public enum FailureKind {
-    /** A bound on queued work is reached; nothing was proposed. */
+    /** A limit on queued work was reached; nothing was proposed. */
     BUSY,
-    /** No leader, or no quorum, within the time a request may wait; nothing was proposed. */
+    /** There was no leader or no quorum before the request timed out; nothing was proposed. */
     UNAVAILABLE,
-    /** Proposed, but not known whether it was or will be applied. */
+    /** The request was proposed, and it may or may not be applied. */
     OUTCOME_UNKNOWN,
-    /** No room on the log's disk, or the table is at its bound; nothing was proposed. */
+    /** The log's disk is nearly full, or the table is at capacity; nothing was proposed. */
     NO_SPACE,
     /** The positions do not fit one log entry; nothing was proposed. */
     TOO_LARGE,
-    /** A reset set a position, and nobody has taken it over since; nothing was proposed. */
+    /** A position is held: it was reset, and no consumer has acquired it since; nothing was proposed. */
     HELD,
-    /** An administrative request that cannot be carried out as it stands; nothing was changed. */
+    /**
+     * The request was rejected, for example an administrative request whose preconditions are not met; nothing was
+     * changed.
+     */
     REFUSED
 }

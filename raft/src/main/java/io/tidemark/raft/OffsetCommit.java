@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a client asks for: these offsets, atomically. Of equal positions the last one counts.
+ * A client's request to store offsets atomically. If a position occurs twice, the last offset wins.
  *
  * @param positions at least one
  */
@@ -21,7 +21,7 @@ public record OffsetCommit(List<Position> positions) {
         }
     }
 
-    /** Whether it would add positions to the table and leave it with more than {@code most} of them. */
+    /** Whether the commit would add positions and leave the table with more than {@code most} positions. */
     public boolean addsBeyond(OffsetTable table, long most) {
         return table.positions() + positions.size() > most
                 && table.read(view -> {
@@ -30,7 +30,7 @@ public record OffsetCommit(List<Position> positions) {
                 });
     }
 
-    /** How many of its positions the table does not hold. */
+    /** Returns the number of the commit's positions that are not in the table. */
     public int addedTo(OffsetView table) {
         Set<PositionKey> added = new HashSet<>();
         for (Position position : positions) {

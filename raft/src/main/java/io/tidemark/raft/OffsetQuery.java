@@ -4,15 +4,15 @@ import io.tidemark.core.offset.PositionKey;
 import java.util.List;
 
 /**
- * A question for the offsets of some positions.
+ * A query for the offsets of some positions.
  *
  * @param keys at least one
- * @param takeOver whether who asks goes on from what is read: a linearizable query then lets the positions go that a
- *     reset holds, which is a write; of a stale one it is not to be asked
+ * @param takeOver whether the caller will consume from the offsets that it reads. The query then releases any positions
+ *     that a reset holds, which is a write. Requires a linearizable read
  */
 public record OffsetQuery(List<PositionKey> keys, ReadConsistency consistency, boolean takeOver) {
 
-    /** A question of who does not go on from there. */
+    /** Creates a query that leaves held positions held. */
     public OffsetQuery(List<PositionKey> keys, ReadConsistency consistency) {
         this(keys, consistency, false);
     }

@@ -1,8 +1,8 @@
 package io.tidemark.raft;
 
 /**
- * The replicated table of offsets as the rest of a node sees it. Every method returns at once and may be called from
- * any thread; a listener hears exactly one of its methods, once, on a thread of the store, and must not block it.
+ * The replicated offset table, as the rest of a node uses it. All methods are thread-safe and return immediately. The
+ * store calls exactly one method of a listener, once, usually on a store thread. Listeners must not block.
  */
 public interface OffsetStore {
 
@@ -10,52 +10,49 @@ public interface OffsetStore {
     void commit(OffsetCommit commit, CommitListener listener);
 
     /**
-     * Whether a commit would add positions to the table and leave it with more than {@code positions} of them; as this
-     * node knows the table, which lacks what is under way.
+     * Whether a commit would add positions and leave the table with more than {@code positions} positions. Checks this
+     * node's table, which does not include writes in flight.
      */
     boolean addsBeyond(OffsetCommit commit, long positions);
 
-    /** How many positions of a commit the table does not hold; likewise. */
+    /** Returns the number of a commit's positions that are not in this node's table. Ignores writes in flight. */
     int newPositions(OffsetCommit commit);
 
-    /**
-     * Changes the table on behalf of an operator: all of the change in one log entry, or nothing. It keeps its place
-     * among the commits.
-     */
+    /** Applies an operator's change atomically, in one log entry. The change is ordered with the commits. */
     void change(TableChange change, ChangeListener listener);
 
-    /** Reads positions, all at one log entry's boundary. */
+    /** Reads positions, all at the same revision. */
     void query(OffsetQuery query, QueryListener listener);
 
-    /** Reads the whole table at one log entry's boundary. */
+    /** Reads the whole table at one revision. */
     void readAll(ReadConsistency consistency, TableListener listener);
 
-    /** Has this node save its table and publish it as consumerOffset.json now, and not at the next interval. */
+    /** Saves a snapshot on this node and publishes it as consumerOffset.json, without waiting for the next interval. */
     void saveSnapshot(SnapshotListener listener);
 
     /**
-     * Begins a copy of the table: has this node catch up with all that was acknowledged anywhere before, save it, and
-     * answers with the first part of the snapshot's file.
+     * Starts a copy of the table. The node catches up with every write acknowledged before the call, saves a snapshot,
+     * and returns the first part of the snapshot file.
      */
     void beginCopy(SnapshotPartListener listener);
 
     /**
-     * Reads a further part of a snapshot of which a copy was begun here.
+     * Reads another part of a snapshot whose copy was started on this node.
      *
-     * @param revision the snapshot's
-     * @param from the byte of its file with which the part begins
+     * @param revision the snapshot's revision
+     * @param from the byte offset of the part in the file
      */
     void continueCopy(long revision, long from, SnapshotPartListener listener);
 
-    /** What this node knows of itself and its cluster; read from cached values, never blocks. */
+    /** Returns this node's view of itself and its cluster. Uses cached values and never blocks. */
     StoreStatus status();
 
-    /** What this node measures of itself; read from cached values, never blocks. */
+    /** Returns this node's statistics. Uses cached values and never blocks. */
     StoreFigures figures();
 
     /**
-     * Changes who is a member or who leads. Only the leader does it; another node answers with
-     * {@link FailureKind#UNAVAILABLE} and the leader's name.
+     * Changes the members, the leader or the format level. A node that is not the leader fails the request with
+     * {@link FailureKind#UNAVAILABLE} and names the leader.
      */
     void administer(AdminRequest request, AdminListener listener);
 }

@@ -1,16 +1,17 @@
 package io.tidemark.raft;
 
-/** Hears the answer to a query. */
+/** Receives the result of a query. */
 public interface QueryListener {
 
     /**
-     * The offsets, read at one log entry's boundary.
+     * Delivers the offsets, all read at the same revision.
      *
-     * @param revision the index at which the table was read
-     * @param offsets one for each key of the query, {@link io.tidemark.core.offset.OffsetView#NONE} where there is none
+     * @param revision the log index at which the table was read
+     * @param offsets one for each key of the query; {@link io.tidemark.core.offset.OffsetView#NONE} if the key has no
+     *     offset
      */
     void answered(long revision, long[] offsets);
 
-    /** Nothing was read. */
+    /** Reports that the query failed. */
     void failed(StoreFailure failure);
 }

@@ -1,9 +1,9 @@
 package io.tidemark.raft;
 
-/** What a read may rely on. */
+/** The consistency guarantee of a read. */
 public enum ReadConsistency {
     /** Sees every commit that was acknowledged before the read began, on any node. */
     LINEARIZABLE,
-    /** Sees what this node has applied so far; answered without a leader too. */
+    /** Sees the commits that this node has applied so far. Works without a leader. */
     STALE
 }

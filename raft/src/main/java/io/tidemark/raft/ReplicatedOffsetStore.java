@@ -30,8 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicated table of offsets: the raft module's one door. Each commit becomes part of a Raft log entry; reads go
- * through ReadIndex.
+ * The replicated offset table, and the entry point of the raft module. Each commit becomes part of a Raft log entry.
+ * Linearizable reads use ReadIndex.
  */
 public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
@@ -39,7 +39,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
-    /** What a position adds to an entry besides its row key: lengths, counts, queue id and offset as varints. */
+    /** Bytes that a position adds to an entry besides its row key: varints for lengths, counts, queue id and offset. */
     private static final int POSITION_OVERHEAD_BYTES = 32;
 
     private final StoreAssembly parts;
@@ -71,12 +71,12 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /**
-     * Finds or founds this node's cluster, loads what the node stored, and takes part. Blocks as long as founding
-     * members are missing; an interrupt ends that.
+     * Joins or bootstraps this node's cluster, loads the stored state and starts Raft. Blocks while initial members are
+     * missing; an interrupt cancels the wait.
      *
-     * @throws StoreStartException the node must not start as it is: damaged, foreign or wiped; the message says what
-     *     to do
-     * @throws IOException the raft address cannot be bound, or its certificate not be used
+     * @throws StoreStartException if the node must not start, for example because its data is corrupt, wiped or from
+     *     another cluster; the message says what to do
+     * @throws IOException if the Raft address cannot be bound, or the certificate cannot be used
      */
     public static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host)
             throws StoreStartException, IOException {
@@ -92,8 +92,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /**
-     * Tells who founded this node's cluster while the node was stopped, unless that was told before. It counts as told
-     * when the listener has returned.
+     * Reports a restore or recovery that ran while this node was stopped, unless it was already reported. The record
+     * counts as reported once the listener returns.
      */
     public void tellFounding(Consumer<FoundingRecord> listener) {
         new FoundingFile(parts.directory).tell(listener);
@@ -173,7 +173,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void query(OffsetQuery query, QueryListener listener) {
-        // "Not found" would start a consumer at the end of a queue whose offset it can never commit.
+        // Reject the query too: "not found" would start a consumer at the end of a queue for which it can never commit.
         StoreFailure rejection = formatGate.rejection(query.keys(), Function.identity());
         if (rejection != null) {
             listener.failed(rejection);
@@ -213,7 +213,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(new StoreFailure(
                     FailureKind.UNAVAILABLE,
                     view.isFollower()
-                            ? "this node does not lead, " + parts.members.name(view.leaderPeer()) + " does; ask it"
+                            ? "this node is not the leader, " + parts.members.name(view.leaderPeer()) + " is; send the request there"
                             : "there is no leader now; try again"));
         }
     }
@@ -225,7 +225,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
 
     @Override
     public void beginCopy(SnapshotPartListener listener) {
-        // What this node has applied by now may lack what another one has acknowledged; after this read it does not.
+        // The linearizable read makes this node catch up with every write that any node has acknowledged.
         readAll(ReadConsistency.LINEARIZABLE, new TableListener() {
             @Override
             public void answered(FrozenOffsets table) {
@@ -281,14 +281,14 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
                 parts.peers.others());
     }
 
-    /** Whether Raft can ask this member without connecting to it first. */
+    /** Whether JRaft has an open connection to this member. */
     boolean isConnected(Endpoint member) {
         return parts.others.isConnected(member);
     }
 
     /**
-     * Hands leadership over, writes a last snapshot, answers what waits and stops. The snapshot may take its time; this
-     * node serves on meanwhile, and may have come to lead again.
+     * Transfers leadership, saves a final snapshot, completes pending requests and stops. The node keeps serving during
+     * the snapshot and may be elected again, so it checks leadership a second time.
      */
     @Override
     public void close() {

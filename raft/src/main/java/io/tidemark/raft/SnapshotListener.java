@@ -1,11 +1,14 @@
 package io.tidemark.raft;
 
-/** Hears what became of a snapshot that was asked for. */
+/** Receives the result of a snapshot request. */
 public interface SnapshotListener {
 
-    /** Everything that was applied when it was asked for is saved and published, up to this revision. */
+    /**
+     * Reports that a snapshot at this revision is saved and published. It includes every write applied before the
+     * request.
+     */
     void saved(long revision);
 
-    /** The snapshot was not taken, or is not published; the last one stays. */
+    /** Reports that the snapshot was not saved or not published. The previous snapshot is kept. */
     void failed(StoreFailure failure);
 }

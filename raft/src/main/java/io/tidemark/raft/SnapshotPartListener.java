@@ -1,17 +1,17 @@
 package io.tidemark.raft;
 
-/** Hears the answer to a request for a part of a snapshot's file. */
+/** Receives a part of a snapshot file. */
 public interface SnapshotPartListener {
 
     /**
-     * A part.
+     * Delivers one part.
      *
-     * @param revision the log index up to which the snapshot has everything, by which its further parts are asked for
-     * @param fileBytes how long the whole file is
-     * @param part its bytes; the next part begins behind them
+     * @param revision the snapshot's log index, which identifies it in requests for further parts
+     * @param fileBytes the length of the whole file
+     * @param part the bytes; the next part starts directly after them
      */
     void read(long revision, long fileBytes, byte[] part);
 
-    /** Nothing was read. */
+    /** Reports that the part could not be read. */
     void failed(StoreFailure failure);
 }

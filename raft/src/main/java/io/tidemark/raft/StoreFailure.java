@@ -1,8 +1,8 @@
 package io.tidemark.raft;
 
 /**
- * Why the store did not do what it was asked.
+ * The reason why a request failed.
  *
- * @param remark for people: what is wrong, with the values, and what to do
+ * @param remark a human-readable message: what failed, with which values, and what to do
  */
 public record StoreFailure(FailureKind kind, String remark) {}

@@ -1,9 +1,9 @@
 package io.tidemark.raft;
 
 /**
- * Why the store can't go on. JRaft's error state never heals, so the process exits.
+ * A fatal error of the store. JRaft never recovers from its error state, so the process must exit.
  *
- * @param remark what broke and what to do, for the log
- * @param healedByRestart whether a supervisor that starts the process anew helps; otherwise a person has to act
+ * @param remark what failed and what to do, for the log
+ * @param healedByRestart whether an automatic restart can fix it; otherwise an operator must act
  */
 public record StoreFault(String remark, boolean healedByRestart, Throwable cause) {}

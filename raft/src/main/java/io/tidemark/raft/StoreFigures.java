@@ -4,20 +4,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a store measures of itself and hears of the others: its state at one moment, from cached values, so that who asks
- * never waits for a disk or for another node.
+ * Statistics of a store and of the other members. They come from cached values, so reading them never waits for a disk
+ * or another node.
  *
- * @param appliedIndex the last log index that is applied, of any kind of entry
- * @param changedPositions how many positions log entries have changed since this process started
- * @param tableFilled how full the table is, by positionsMax or by the heap that it may take; from 1 on commits create no
- *     position
+ * @param appliedIndex the last applied log index, of any entry type
+ * @param changedPositions positions changed by log entries since this process started
+ * @param tableFilled the used fraction of the table's capacity, by positionsMax or by heap; at 1 or more, commits
+ *     cannot create positions
  * @param queuedPositions positions of commits that wait to be proposed
- * @param queuedBytes the same in bytes of log entry
- * @param entriesUnderWay batches that are proposed and not answered yet
- * @param queuedReadPositions positions that waiting reads ask for
- * @param logBytes what the log takes on its disk, as of the last second
- * @param logDiskFreeBytes what is free there
- * @param others what the other members said of themselves last; none of those that have not answered yet
+ * @param queuedBytes the encoded size of those commits
+ * @param entriesUnderWay batches in flight: proposed, but without a result
+ * @param queuedReadPositions positions requested by waiting reads
+ * @param logBytes the log's size on disk, updated every second
+ * @param logDiskFreeBytes free space on the log's disk
+ * @param others the last reported state of each other member; omits members that have not responded yet
  */
 public record StoreFigures(
         long appliedIndex,
@@ -32,32 +32,32 @@ public record StoreFigures(
         Snapshots snapshots,
         List<Peer> others) {
 
-    /** Before there is a store. */
+    /** The statistics before the store is open. */
     public static final StoreFigures NONE = new StoreFigures(
             0, 0, 0, 0, 0, 0, 0, 0, 0, new Snapshots(0, 0, Duration.ZERO, Duration.ZERO, 0, 0), List.of());
 
-    /** After so much silence a member counts as not reachable. */
+    /** A member that has not responded for this long counts as unreachable. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(3);
 
     /**
-     * This node's snapshots, as of the last time it looked whether one is due.
+     * Statistics of this node's snapshots, as of the scheduler's last check.
      *
-     * @param index the log index up to which the newest goes
-     * @param bytes its size
-     * @param took how long the last one took that was written by this process
-     * @param age for how long there has been something that no snapshot holds; about the interval in a healthy busy node
-     * @param failures how often none could be taken or written since the process started
-     * @param diskFreeBytes what is free on its disk
+     * @param index the last log index in the newest snapshot
+     * @param bytes the size of the newest snapshot
+     * @param took the duration of the last snapshot that this process wrote
+     * @param age the time since a snapshot last included all applied writes; about one interval on a healthy, busy node
+     * @param failures snapshots that could not be started or written since the process started
+     * @param diskFreeBytes free space on the snapshots' disk
      */
     public record Snapshots(long index, long bytes, Duration took, Duration age, long failures, long diskFreeBytes) {}
 
     /**
-     * Another member, by its own words.
+     * The state that another member reported.
      *
-     * @param behind how many entries it had applied less than this node when it was heard; if it is silent, has by now.
-     *     Negative when it is ahead
-     * @param silent how long ago it was heard
-     * @param troubles what of it needs a person's eye
+     * @param behind the member's lag behind this node in applied entries, at its last response or, if it is
+     *     unreachable, now; negative if it is ahead
+     * @param silent the time since its last response
+     * @param troubles its active warnings
      * @param formatLevelMax the highest format level that its build supports
      */
     public record Peer(
@@ -70,12 +70,12 @@ public record StoreFigures(
             List<String> troubles,
             int formatLevelMax) {
 
-        /** The same, but so many entries behind. */
+        /** Returns a copy with a different lag. */
         public Peer behind(long entries) {
             return new Peer(nodeId, role, term, appliedIndex, entries, silent, troubles, formatLevelMax);
         }
 
-        /** Whether it has answered of late. */
+        /** Whether the member has responded in the last 3 seconds. */
         public boolean reachable() {
             return silent.compareTo(SILENCE_MAX) <= 0;
         }

@@ -1,37 +1,37 @@
 package io.tidemark.raft;
 
 /**
- * Hears what a store does, for metrics. It is called once for many commits or reads, on the threads that carry them, so
- * its methods return at once and never throw.
+ * Receives a store's events, for metrics. Methods are called once per batch on the commit and read threads, so they
+ * must return immediately and never throw.
  */
 public interface StoreObserver {
 
     /**
-     * The commits that were proposed as one batch are answered, other than with a refusal.
+     * Reports that a batch was applied or ended with an unknown outcome. Not called for rejected batches.
      *
-     * @param applied whether they are applied; otherwise nobody knows
-     * @param requests how many requests of this node's own clients were answered; none when a follower sent the batch
-     * @param positions how many positions it set; 0 for a change that an operator asked for
-     * @param queuedNanos for how long the one that came first waited to be proposed
-     * @param loggedNanos how long the batch took from there until its clients were answered; at a follower the leader's
-     *     part is in it
+     * @param applied true if the batch was applied, false if the outcome is unknown
+     * @param requests the number of requests from this node's own clients; forwarded batches do not count
+     * @param positions the number of positions in the batch; 0 for an operator's change
+     * @param queuedNanos how long the oldest request waited to be proposed
+     * @param loggedNanos the time from the proposal to the responses; on a follower, this includes the time at the
+     *     leader
      */
     default void answered(boolean applied, int requests, int positions, long queuedNanos, long loggedNanos) {}
 
     /**
-     * Linearizable reads were let through together and answered.
+     * Reports that a group of linearizable reads has completed.
      *
-     * @param nanos how long the one that came first took
+     * @param nanos the latency of the oldest read
      */
     default void read(int reads, long nanos) {}
 
     /**
-     * Entries were written to the log, and are on its disk unless fsync is off.
+     * Reports that entries were written to the log and, unless fsync is off, are on disk.
      *
-     * @param nanos how long that took
+     * @param nanos the duration of the write
      */
     default void logged(long nanos) {}
 
-    /** A new leader is known, perhaps this node itself. */
+    /** Reports that a new leader is known, which may be this node. */
     default void leaderFound() {}
 }

@@ -8,30 +8,31 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node's store is told at its start. Each value has been checked for itself; what they mean is told in
- * {@code conf/tidemark.conf} under the same names.
+ * The settings of a node's store. Each value has already been validated individually. {@code conf/tidemark.conf}
+ * documents the settings.
  *
  * @param nodeId this node's name, one of {@code members}
- * @param members the members that the settings name, this node among them: all founders, or at least one present member
- * @param rootDir where the node keeps what it stores, absolute
- * @param logPath where the Raft log lies, in a directory log/, absolute; it may be another disk
- * @param form whether an empty directory may found a new cluster together with the other members
- * @param clientAddress where clients reach this node, host:port; told to the other members
- * @param snapshotInterval the least time between two snapshots
- * @param electionTimeoutMillis how long a follower hears nothing from a leader before it thinks of an election
- * @param electionJitterMillis the most that chance adds to the time in which a follower looks three times for that
- * @param requestParkMillis how long a request waits for a leader before it is refused
- * @param proposalWindowEntries log entries under way at once
- * @param batchCommitsMax positions in one log entry, unless one commit alone has more
- * @param queuedCommitsMax positions of commits that wait to be proposed; past it the answer is BUSY. As many
- *     positions may be asked for by small reads that wait, and as many by large ones
- * @param queuedBytesMax the same bound in bytes
- * @param positionsMax positions in the table; a new one past it is refused
+ * @param members the configured members, including this node: all initial members, or at least one current member
+ * @param rootDir the data directory, absolute
+ * @param logPath the parent of the Raft log's directory log/, absolute; may be on another disk
+ * @param form whether a node with an empty directory may bootstrap a new cluster with the other members
+ * @param clientAddress this node's client address, host:port; reported to the other members
+ * @param snapshotInterval the minimum time between two snapshots
+ * @param electionTimeoutMillis how long a follower waits without contact from a leader before it starts an election
+ * @param electionJitterMillis the maximum random time added to an election period, in which a follower checks the
+ *     timeout three times
+ * @param requestParkMillis how long a request waits for a leader before it is rejected
+ * @param proposalWindowEntries the maximum number of log entries in flight
+ * @param batchCommitsMax the maximum number of positions in a log entry, unless a single commit has more
+ * @param queuedCommitsMax the maximum number of positions that wait to be proposed; further commits fail with BUSY. The
+ *     same limit applies separately to waiting small reads and to waiting large reads
+ * @param queuedBytesMax the maximum encoded size of the commits that wait to be proposed
+ * @param positionsMax the maximum number of positions in the table; further new positions are rejected
  * @param logFreeBytesMin free bytes on the log's disk below which nothing is proposed
  * @param snapshotReserveBytes free bytes that writing a snapshot must leave on its disk
- * @param logBytesMax size of the log past which a snapshot no longer waits for a follower that reads one
+ * @param logBytesMax the log size above which a snapshot does not wait for a follower that is copying the previous one
  * @param sync whether log, meta and snapshots are fsynced
- * @param tls the files with which nodes speak TLS with each other; empty when they do not
+ * @param tls the files for TLS on the Raft port; empty for plain connections
  */
 public record StoreSettings(
         String nodeId,
@@ -60,13 +61,13 @@ public record StoreSettings(
     }
 
     /**
-     * One member and where its raft port is.
+     * A member and the address of its Raft port.
      *
      * @param host a name or an IP address, without brackets
      */
     public record MemberAddress(String nodeId, String host, int port) {
 
-        /** What JRaft calls the place; it reads an IPv6 address back only when that has brackets. */
+        /** Returns the address for JRaft, which can parse an IPv6 address only in brackets. */
         public Endpoint endpoint() {
             return new Endpoint(host.indexOf(':') < 0 ? host : '[' + host + ']', port);
         }

@@ -4,14 +4,14 @@ import io.tidemark.core.offset.TableSummary;
 import java.util.List;
 
 /**
- * What a node knows of itself and its cluster.
+ * A node's view of itself and its cluster.
  *
- * @param clusterId the cluster's UUID, or "" before the node belongs to one
- * @param leaderId the leader's node id, or "" when none is known
- * @param leaderClientAddress where clients reach the leader, host:port, or "" when it is not known
- * @param term the Raft term this node last heard of through a leader
- * @param members the configuration in force, voters first
- * @param troubles one line for each thing that needs a person's eye; empty when all is well
+ * @param clusterId the cluster's UUID, or "" before the node belongs to a cluster
+ * @param leaderId the leader's node id, or "" if no leader is known
+ * @param leaderClientAddress the leader's client address, host:port, or "" if it is unknown
+ * @param term the Raft term of the last known leader
+ * @param members the current configuration, voters first
+ * @param troubles the active warnings, one line each
  */
 public record StoreStatus(
         String nodeId,
@@ -24,7 +24,7 @@ public record StoreStatus(
         List<Member> members,
         List<String> troubles) {
 
-    /** What a node does in its cluster at present. */
+    /** A node's current Raft role. */
     public enum Role {
         LEADER,
         FOLLOWER,
@@ -35,9 +35,9 @@ public record StoreStatus(
     /**
      * One member of the configuration.
      *
-     * @param nodeId its name, or its raft address as long as nobody has told the name
+     * @param nodeId its name, or its Raft address while the name is unknown
      * @param raftAddress host:port
-     * @param clientAddress where clients reach it, host:port, or "" as long as this node has not heard it
+     * @param clientAddress its client address, host:port, or "" while that is unknown
      */
     public record Member(String nodeId, String raftAddress, boolean voter, String clientAddress) {}
 }

@@ -12,12 +12,14 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** Founds a cluster with what a node still has, when the majority of its own one is lost for good. */
+/**
+ * Bootstraps a cluster from a surviving node's data after a majority is permanently lost, for {@code tidemark recover}.
+ */
 public final class SurvivorFounding {
 
     private SurvivorFounding() {}
 
-    /** As {@link io.tidemark.core.founding.ClusterFounder#withRemains}. */
+    /** Prepares the bootstrap; see {@link io.tidemark.core.founding.ClusterFounder#withRemains}. */
     public static Founding prepare(StoreSettings settings, boolean execute) throws IOException {
         return SingleNodeBootstrap.prepare(settings, execute, SurvivorFounding::prepare);
     }
@@ -26,12 +28,13 @@ public final class SurvivorFounding {
         String cluster = node.founder()
                 .presentCluster()
                 .orElseThrow(() -> new IOException(node.directory().root()
-                        + " belongs to no cluster, so there is nothing to go on with. A backup can be restored."));
+                        + " belongs to no cluster, so there is nothing to recover. Restore a backup"
+                                + " instead."));
         LastTable offsets = LastTable.read(node.directory(), node.founder().initialFormatLevel());
         if (offsets.voters().isEmpty()) {
             throw new IOException(node.directory().root() + " knows of no voter of cluster " + cluster
-                    + ": the node was never added to it, or lost what it had. Nothing was changed. Recover one that"
-                    + " was a voter, or restore a backup.");
+                    + ": the node was never added to it, or lost its data. Nothing was changed. Recover a"
+                            + " node that was a voter, or restore a backup.");
         }
         List<Endpoint> others = offsets.voters().stream()
                 .filter(voter -> !voter.equals(node.address()))
@@ -47,15 +50,15 @@ public final class SurvivorFounding {
                 objection(cluster, votes, offsets.voters(), node.running(others)));
     }
 
-    /** Why a node must not go on alone while these run, or "". */
+    /** Returns why the running nodes prevent a recovery from this node, or "" if they do not. */
     private static String objection(String cluster, boolean votes, List<Endpoint> voters, List<Present> running) {
         Optional<Present> successor =
                 running.stream().filter(other -> other.tookThePlaceOf(cluster)).findFirst();
         if (successor.isPresent()) {
             return successor.get().nodeId() + " runs at " + successor.get().address() + ": its cluster "
                     + successor.get().clusterId()
-                    + " took the place of this one. Empty this node's directory, and add it there with"
-                    + " 'tidemark member add'.";
+                    + " has replaced this node's cluster. Empty this node's directory, and add the node to"
+                            + " that cluster with 'tidemark member add'.";
         }
         List<Present> left = running.stream()
                 .filter(other -> other.clusterId().equals(cluster))
@@ -69,8 +72,9 @@ public final class SurvivorFounding {
                 2 * (voting + (votes ? 1 : 0)) > voters.size() || left.stream().anyMatch(Present::leads);
         return left.get(0).nodeId() + " runs at " + left.get(0).address()
                 + (majority
-                        ? ": there is a majority, and nothing has to be lost. Start this node."
-                        : " too. Stop it, and go on with that one of the two whose last entry has the higher term, or"
-                                + " with equal terms the higher index.");
+                        ? ": a majority is available, so the cluster can continue without data loss. Start"
+                                + " this node."
+                        : " too. Stop it. Then recover whichever of the two nodes has the higher term in"
+                                + " its last entry or, if the terms are equal, the higher index.");
     }
 }

@@ -13,15 +13,11 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowSelection;
 import java.util.List;
 
-/**
- * What an operator asks for: a change of the table that is no commit of a consumer. All of it happens in one log entry,
- * or nothing.
- */
+/** A write other than a consumer's commit, such as a reset or a delete. It is applied atomically, in one log entry. */
 public final class TableChange {
 
     /**
-     * What a change that looks at every row counts for among the positions that may wait: so few of them wait at a time,
-     * however quickly they are asked for.
+     * Queue weight, in positions, of a change that scans every row. It is high so that only a few scans can be queued.
      */
     private static final int SCAN_WEIGHT = 4_096;
 
@@ -34,8 +30,8 @@ public final class TableChange {
     }
 
     /**
-     * Sets offsets, and has the positions held: commits to them are refused with {@link FailureKind#HELD} until a query
-     * takes them over. Of equal positions the last one counts.
+     * Sets offsets and holds their positions. Commits to a held position fail with {@link FailureKind#HELD} until a
+     * query acquires it. If a position occurs twice, the last offset wins.
      *
      * @param positions at least one
      */
@@ -48,7 +44,7 @@ public final class TableChange {
         return new TableChange(new ResetOffsets(command), command.positions());
     }
 
-    /** Lets positions go that a reset holds; at least one. */
+    /** Releases positions that a reset holds. Requires at least one key. */
     public static TableChange release(List<PositionKey> keys) {
         return new TableChange(new ReleaseOffsets(0, keys), keys.size());
     }
@@ -64,16 +60,17 @@ public final class TableChange {
     }
 
     /**
-     * Gives a group the positions of another one, topic by topic; of those topics it keeps none that it had.
+     * Copies a group's positions to another group. For each copied topic, they replace all of the destination's
+     * positions.
      *
-     * @param source the group, and of which topic and broker
-     * @throws InvalidPositionException the source names no group, or the destination is none or the same
+     * @param source the source group, optionally limited to a topic and broker
+     * @throws InvalidPositionException if the source has no group, or the destination is invalid or the same group
      */
     public static TableChange clone(RowSelection source, String destination) {
         return new TableChange(new CloneGroup(0, source, destination), weight(source));
     }
 
-    /** The change as a command, made at no particular time. */
+    /** Returns the change as a command whose timestamp is not set yet. */
     public Command command() {
         return command;
     }
@@ -82,7 +79,9 @@ public final class TableChange {
         return rows.isOfOneRow() ? 1 : SCAN_WEIGHT;
     }
 
-    /** What it counts for among the positions that wait: those that it names, or more when it looks at every row. */
+    /**
+     * Returns the change's weight in the queue: the number of positions that it lists, or a high constant for a scan.
+     */
     public int weight() {
         return weight;
     }

@@ -2,12 +2,12 @@ package io.tidemark.raft;
 
 import io.tidemark.core.offset.FrozenOffsets;
 
-/** Hears the answer to a read of the whole table. */
+/** Receives the result of a read of the whole table. */
 public interface TableListener {
 
-    /** The table; its summary's index is the revision. */
+    /** Delivers the table. The index in its summary is the revision. */
     void answered(FrozenOffsets table);
 
-    /** Nothing was read. */
+    /** Reports that the read failed. */
     void failed(StoreFailure failure);
 }

@@ -22,12 +22,12 @@ class StartingStoreTest {
         StartingStore store = new StartingStore("n1", troubles);
         assertThat(store.status().troubles()).containsExactly("the node is starting");
 
-        troubles.report("waiting", "waiting: to found a cluster, no answer yet from [n2]");
+        troubles.report("waiting", "waiting: to bootstrap a cluster, no response yet from [n2]");
 
         StoreStatus status = store.status();
         assertThat(status.role()).isEqualTo(StoreStatus.Role.CANDIDATE);
         assertThat(status.troubles())
-                .containsExactly("the node is starting", "waiting: to found a cluster, no answer yet from [n2]");
+                .containsExactly("the node is starting", "waiting: to bootstrap a cluster, no response yet from [n2]");
     }
 
     @Test

@@ -65,7 +65,7 @@ public enum LogDamage {
 
     /** Returns the pattern of the error that a node with this log directory must print. */
     public Pattern error(Path log) {
-        return Pattern.compile("damaged storage: file=" + Pattern.quote(log.toString()) + ", (" + cause + ")");
+        return Pattern.compile("corrupt storage: file=" + Pattern.quote(log.toString()) + ", (" + cause + ")");
     }
 
     abstract String corrupt(RandomAccessFile file, Random random) throws IOException;

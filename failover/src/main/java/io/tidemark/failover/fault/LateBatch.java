@@ -28,7 +28,7 @@ final class LateBatch implements Fault {
     private static final String MESSAGE = "io.tidemark.raft.rpc.ForwardRequest";
 
     /** The answer of a node that has not looked at the batch, since leadership has moved. */
-    private static final String NOT_LEADING = "this node does not lead";
+    private static final String NOT_LEADING = "this node is not the leader";
 
     /** What is committed in vain before anything is. */
     private long offset = 1;

@@ -187,7 +187,7 @@ final class MemberExchange implements Fault {
         await(node + " reports that it is not a member")
                 .atMost(ClusterNode.PATIENCE)
                 .until(() -> node.awaitStatus().trouble().stream()
-                        .anyMatch(line -> line.contains("this node is no member of its cluster")));
+                        .anyMatch(line -> line.contains("this node is not a member of its cluster")));
     }
 
     private static void stop(Round round, ClusterNode node) {

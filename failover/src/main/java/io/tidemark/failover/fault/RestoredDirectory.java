@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  */
 final class RestoredDirectory implements Fault {
 
-    private static final Pattern LOG_END = Pattern.compile("the log is whole: .* last=Place\\[index=(\\d+)");
+    private static final Pattern LOG_END = Pattern.compile("verified the log: .* last=Place\\[index=(\\d+)");
 
     @Override
     public String id() {

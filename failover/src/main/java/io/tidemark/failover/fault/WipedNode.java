@@ -74,7 +74,7 @@ final class WipedNode implements Fault {
             case TERM_AND_VOTE -> node.raftMeta();
         };
         ClusterNode.deleteTree(gone);
-        return gone.equals(node.data()) ? gone + " is empty" : "nothing is left of " + gone;
+        return gone.equals(node.data()) ? gone + " is empty" : "there is no " + gone;
     }
 
     private static void restartAsLearner(LocalCluster cluster, ClusterNode lost) {

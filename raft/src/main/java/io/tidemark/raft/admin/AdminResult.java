@@ -5,21 +5,21 @@ import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 
 /**
- * How one step of an administrative request ended.
+ * The result of one step of an administrative request.
  *
- * @param remark for people: what was done, or why not and what to do
+ * @param remark a human-readable message: what was done, or why it failed and what to do
  */
 record AdminResult(Ending ending, String remark) {
 
-    /** What is said of the request as a whole. */
+    /** The state of the whole request after the step. */
     enum Ending {
-        /** It is as it was asked for. */
+        /** The request is complete. */
         DONE,
-        /** A step was taken, or something has to happen first; the same request goes on. */
+        /** The request is incomplete or must wait. Repeating it continues it. */
         ASK_AGAIN,
-        /** It cannot be carried out as things stand; nothing was changed. */
+        /** The request was rejected; nothing was changed. */
         REFUSED,
-        /** It is not known whether the step was taken. */
+        /** The step may or may not have taken effect. */
         UNKNOWN
     }
 
@@ -36,10 +36,10 @@ record AdminResult(Ending ending, String remark) {
     }
 
     static AdminResult unknown(String remark) {
-        return new AdminResult(Ending.UNKNOWN, remark + "; look at the members and ask again");
+        return new AdminResult(Ending.UNKNOWN, remark + "; check the member list and try again");
     }
 
-    void tell(AdminListener listener) {
+    void report(AdminListener listener) {
         switch (ending) {
             case DONE -> listener.completed(true, remark);
             case ASK_AGAIN -> listener.completed(false, remark);

@@ -4,9 +4,9 @@ import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
 
 /**
- * Watches whether this node lacks an election timer, without which it never stands for election. JRaft starts the timer
- * when the node starts and when a term begins, but not while the node is a learner. JRaft judges that a moment earlier than
- * this watch hears of the term: a node that became a voter in between is believed to have a timer. Any thread.
+ * Tracks whether this node lacks an election timer, in which case it never stands for election. JRaft starts the timer
+ * at startup and at each new term, unless the node is a learner. JRaft decides this just before the watch learns of the
+ * term, so a node that is promoted in between is assumed to have a timer. Thread-safe.
  */
 public final class ElectionTimerWatch {
 
@@ -19,7 +19,7 @@ public final class ElectionTimerWatch {
         leadership.watch(this::leadershipChanged);
     }
 
-    /** JRaft has come up, with what the log says of this node. */
+    /** Records the initial state, once JRaft has loaded the configuration from the log. */
     public void nodeStarted() {
         lacksTimer = members.isLearner();
     }

@@ -5,8 +5,8 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import java.util.List;
 
 /**
- * The Raft group's configuration as its leader changes it: one node at a time, and each change blocks until it is
- * committed, has failed, or nobody knows. The administration's thread calls it.
+ * Changes the Raft group's configuration on the leader, one node at a time. Each change blocks until it is committed,
+ * fails or times out. Called by the administration thread.
  */
 interface GroupConfiguration {
 
@@ -18,15 +18,15 @@ interface GroupConfiguration {
 
     Status removeVoter(PeerId peer) throws InterruptedException;
 
-    /** Whether the last change has no outcome yet; sees to it that it gets one. */
+    /** Whether the last change is still in progress. If so, also proposes a no-op to help it finish. */
     boolean isChanging();
 
-    /** Proposes an entry that changes nothing, for a node that goes on only with the next one. */
+    /** Proposes a no-op entry, for a node that makes progress only when a new entry arrives. */
     void moveLogOn();
 
-    /** The voters that answer this node as their leader, itself among them; none when it leads no longer. */
+    /** Returns the voters that respond to this leader, including itself; none if this node is not the leader. */
     List<PeerId> answeringVoters();
 
-    /** The last index that this leader knows to be committed. */
+    /** Returns this leader's commit index. */
     long committedIndex();
 }

@@ -15,7 +15,10 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Moves leadership on purpose, so that no client notices. The administration's thread alone calls it. */
+/**
+ * Transfers leadership while commits wait in the queue, so that clients see no errors. Called only by the
+ * administration thread.
+ */
 final class LeadershipTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
@@ -29,11 +32,11 @@ final class LeadershipTransfer {
     private final OffsetCommitBatcher batcher;
     private final Duration electionTimeout;
 
-    /** Whether leadership is to move; asked once nothing more is proposed. */
+    /** Decides whether the transfer goes ahead. Evaluated after the batcher has paused. */
     @FunctionalInterface
     private interface Precondition {
 
-        /** @param drained whether all that was under way was settled in time */
+        /** Returns whether to transfer; {@code drained} is true if all batches in flight were settled in time. */
         boolean holds(boolean drained);
     }
 
@@ -52,45 +55,46 @@ final class LeadershipTransfer {
         this.electionTimeout = electionTimeout;
     }
 
-    /** @param nodeId who is to lead, or "" for any voter that answers */
+    /** Transfers leadership to this node or, if {@code nodeId} is empty, to any responsive voter. */
     AdminResult transfer(String nodeId) throws InterruptedException {
         Optional<PeerId> target = members.peer(nodeId);
         if (!nodeId.isEmpty() && target.isEmpty()) {
             return AdminResult.refused(members.unknown(nodeId));
         }
         if (target.isPresent() && target.get().equals(members.self())) {
-            return AdminResult.done("node=" + nodeId + " leads already");
+            return AdminResult.done("node=" + nodeId + " is already the leader");
         }
         if (target.isPresent() && !members.inForce().contains(target.get())) {
             return AdminResult.refused("node=" + nodeId + " is not a voter");
         }
         Optional<PeerId> leader = handOverToAny(target.map(List::of).orElseGet(this::otherVoters), drained -> true);
         if (leader.isPresent()) {
-            String leads = "node=" + members.name(leader.get()) + " leads now";
+            String leads = "node=" + members.name(leader.get()) + " is now the leader";
             return target.isEmpty() || target.equals(leader)
                     ? AdminResult.done(leads)
-                    : AdminResult.askAgain(leads + ", it won the election that was meant for node=" + nodeId);
+                    : AdminResult.askAgain(leads + ": it won the election that was intended for node=" + nodeId);
         }
         return leadership.view().isLeader()
-                ? AdminResult.refused("no other voter could take over in time; this node still leads")
-                : AdminResult.unknown("this node leads no longer, and no other one is known to");
+                ? AdminResult.refused("no other voter took over in time; this node is still the leader")
+                : AdminResult.unknown("this node gave up leadership, but no new leader is known");
     }
 
     /**
-     * Hands leadership to some other voter that answers.
+     * Transfers leadership to any responsive voter.
      *
-     * @param onlyDrained whether leadership stays rather than leave entries under way without a known outcome
-     * @return the new leader; empty when this node leads on, or nobody knows who does
+     * @param onlyDrained whether to cancel the transfer if batches are still in flight, whose outcome could become
+     *     unknown
+     * @return the new leader; empty if this node is still the leader or no leader is known
      */
     Optional<PeerId> handOver(boolean onlyDrained) throws InterruptedException {
         return handOverToAny(otherVoters(), drained -> drained || !onlyDrained);
     }
 
     /**
-     * Hands leadership over if the others do without this node's disk: they are a majority, and have committed all that was
-     * proposed while it stood. When their disks stand too, or are as slow, they could elect nobody.
+     * Transfers leadership because this node's disk has stalled. Requires that the other voters are a majority and have
+     * committed every proposed entry. If their disks were stalled too, they could not elect a leader.
      *
-     * @param stalled whether the same write to this node's log is still under way
+     * @param stalled whether the same write to this node's log is still in progress
      */
     Optional<PeerId> handOverForStall(BooleanSupplier stalled) throws InterruptedException {
         List<PeerId> others = otherVoters();
@@ -102,7 +106,7 @@ final class LeadershipTransfer {
                 drained -> drained && group.committedIndex() >= node.getLastLogIndex() && stalled.getAsBoolean());
     }
 
-    /** The voters that answer, in random order. */
+    /** Returns the other responsive voters, in random order. */
     private List<PeerId> otherVoters() {
         List<PeerId> others = new ArrayList<>(group.answeringVoters());
         others.remove(members.self());
@@ -121,7 +125,7 @@ final class LeadershipTransfer {
         return Optional.empty();
     }
 
-    /** Tries one candidate; commits wait meanwhile, and go on at once when it did not take over. */
+    /** Tries one candidate. Commits wait during the attempt, and resume immediately if it fails. */
     private Optional<PeerId> handOverTo(PeerId candidate, Precondition precondition) throws InterruptedException {
         try {
             boolean drained = batcher.pause(PAUSE_TIMEOUT);
@@ -129,14 +133,14 @@ final class LeadershipTransfer {
                 return Optional.empty();
             }
             if (!drained) {
-                LOG.warn("Some entries were still under way after {} ms", PAUSE_TIMEOUT.toMillis());
+                LOG.warn("some entries were still in flight after {} ms", PAUSE_TIMEOUT.toMillis());
             }
             long term = leadership.view().term();
             Status started = node.transferLeadershipTo(candidate);
             if (started.isOk()) {
                 return awaitOtherLeader(term);
             }
-            LOG.warn("Leadership cannot go to {}: {}", candidate, started.getErrorMsg());
+            LOG.warn("cannot transfer leadership to {}: {}", candidate, started.getErrorMsg());
             return Optional.empty();
         } finally {
             batcher.resume();
@@ -144,8 +148,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Waits until another node leads. JRaft gives up after an election timeout, and then this node leads on in the same
-     * term.
+     * Waits for a new leader. JRaft aborts the transfer after an election timeout, and this node then stays leader in
+     * the same term.
      */
     private Optional<PeerId> awaitOtherLeader(long term) throws InterruptedException {
         Duration longest = electionTimeout.multipliedBy(3);

@@ -1,27 +1,27 @@
 package io.tidemark.raft.admin;
 
 /**
- * How far a learner is, as the leader sees it, and whether it may be made a voter.
+ * A learner's progress as the leader sees it, which decides whether the learner can be promoted.
  *
- * <p>A node grants its vote only to candidates that its own configuration names (JRaft's {@code
- * NodeImpl.handlePreVoteRequest}). One that has not received the configuration with itself in it votes for nobody. Made
- * a voter, it would count in every majority and help none: the next voter lost would end the cluster, with two of three
- * nodes running. JRaft's own catch-up margin of 1000 entries lets it pass, if the log is no longer than that.
+ * <p>A node votes only for candidates in its own configuration (JRaft's {@code NodeImpl.handlePreVoteRequest}). A
+ * learner that has not received the configuration that includes it cannot vote at all. As a voter it would raise the
+ * quorum without contributing to it, so one more failure would stop the cluster with two of three nodes running.
+ * JRaft's catch-up margin of 1000 entries does not prevent this if the log is shorter than that.
  *
- * @param applied the last index that the learner applied
- * @param configuration the index of the configuration in force
- * @param committed the last index that the leader committed
+ * @param applied the learner's applied index
+ * @param configuration the index of the current configuration
+ * @param committed the leader's commit index
  */
 record LearnerProgress(long applied, long configuration, long committed) {
 
-    /** A learner this many entries behind, or fewer, is caught up: the rest takes milliseconds. */
+    /** The maximum lag of a learner that counts as caught up. The remaining entries take milliseconds. */
     static final long CAUGHT_UP_ENTRIES = 1000;
 
     boolean isCaughtUp() {
         return applied >= configuration && behind() <= CAUGHT_UP_ENTRIES;
     }
 
-    /** How many entries it lacks. */
+    /** Returns the lag in entries. */
     long behind() {
         return committed - applied;
     }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a learner a voter, and sees to it that it can also lead: one that was started as a learner lacks an election
- * timer (see {@link ElectionTimerWatch}) until leadership has moved once. The administration's thread alone calls it.
+ * Promotes a learner to voter, and makes sure that it can be elected. A node that started as a learner has no election
+ * timer until leadership has changed once; see {@link ElectionTimerWatch}. Called only by the administration thread.
  */
 final class LearnerPromotion {
 
@@ -20,7 +20,7 @@ final class LearnerPromotion {
     private final GroupConfiguration group;
     private final HandOver handOver;
 
-    /** Hands leadership to some other voter, see {@link LeadershipTransfer#handOver(boolean)}. */
+    /** Transfers leadership to another voter; see {@link LeadershipTransfer#handOver(boolean)}. */
     @FunctionalInterface
     interface HandOver {
         Optional<PeerId> handOver(boolean onlyDrained) throws InterruptedException;
@@ -32,22 +32,21 @@ final class LearnerPromotion {
         this.handOver = handOver;
     }
 
-    /** Makes a learner that has answered so a voter, if it has caught up. */
+    /** Promotes a learner if its reported state shows that it has caught up. */
     AdminResult makeVoter(String nodeId, PeerId peer, PeerStateReply state) throws InterruptedException {
         LearnerProgress progress =
                 new LearnerProgress(state.appliedIndex(), members.configurationIndex(), group.committedIndex());
         if (!progress.isCaughtUp()) {
-            // A learner that was started beside a single voter applies what it has in its log only when another entry
-            // comes.
+            // A learner that was started beside a single voter applies its log only when another entry arrives.
             group.moveLogOn();
             return AdminResult.askAgain(
-                    "node=" + nodeId + " is a learner and catches up, " + progress.behind() + " entries behind");
+                    "node=" + nodeId + " is a learner and is catching up, " + progress.behind() + " entries behind");
         }
-        // JRaft stops the replicator of a learner that turns voter in one change, so it is two.
+        // Use two changes, because JRaft stops the replicator of a learner that becomes a voter in one change.
         Status removed = group.removeLearner(peer);
         Status added = removed.isOk() ? group.addVoter(peer) : removed;
         if (added.isOk()) {
-            return AdminResult.askAgain("node=" + nodeId + " is a voter; whether it takes part is asked next");
+            return AdminResult.askAgain("node=" + nodeId + " is a voter; the next step checks that it takes part in elections");
         }
         LOG.warn("node={} could not be made a voter: {}", nodeId, added);
         Status back = group.addLearner(peer);
@@ -57,17 +56,19 @@ final class LearnerPromotion {
                 : AdminResult.unknown("making node=" + nodeId + " a voter: " + added.getErrorMsg());
     }
 
-    /** Moves leadership if this voter, which has answered so, would not stand for election otherwise. */
+    /** Transfers leadership if this voter reports no election timer. The new term starts the timer. */
     AdminResult enableToLead(String nodeId, PeerStateReply state) throws InterruptedException {
         if (!state.lacksElectionTimer()) {
             return AdminResult.done("node=" + nodeId + " is a voter and takes part");
         }
-        // When the new term begins it has to know that it is no learner.
+        // The node must have applied its promotion before the new term begins.
         boolean knows = state.appliedIndex() >= members.configurationIndex();
-        // Nobody asked for this move, so it must not cost a commit its outcome: it waits for a moment without any.
+        // The operator did not request this transfer, so it must not cause unknown outcomes. It requires that no batch
+        // is in flight.
         return knows && handOver.handOver(true).isPresent()
                 ? AdminResult.done("node=" + nodeId + " is a voter and takes part")
                 : AdminResult.askAgain(
-                        "node=" + nodeId + " is a voter, and stands for election once leadership has moved; ask again");
+                        "node=" + nodeId + " is a voter, but needs a leadership transfer before it can stand for election;"
+                                + " try again");
     }
 }

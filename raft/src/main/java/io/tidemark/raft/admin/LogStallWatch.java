@@ -12,23 +12,24 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that a write to the log does not return, and has another node lead then. It never blocks, and logs
- * nothing before that: the loggers' files may lie on the same disk.
+ * Detects a stalled log write and triggers a leadership transfer. It never blocks and does not log before the transfer,
+ * because the logger's files may be on the same disk.
  *
- * <p>Raft does not notice. Heartbeats and reads need no disk, and the followers are a majority, so a leader whose disk hangs
- * commits on until JRaft's queue of writes is full; from then on it takes no commit, and nobody stands for election.
+ * <p>Raft does not detect this case. Heartbeats and reads need no disk, and the followers are a majority. So a leader
+ * with a stalled disk keeps committing until JRaft's write queue is full. It then accepts no commits, but no follower
+ * starts an election.
  */
 public final class LogStallWatch implements AutoCloseable {
 
     private static final String TROUBLE = "log-stall";
 
     /**
-     * For how many intervals a write may be under way. They are counted, and no clock is read: a process that stood still in
-     * the middle of a write has no bad disk.
+     * The number of intervals after which a write counts as stalled. Intervals are counted instead of timed, so that a
+     * process pause during a write is not mistaken for a bad disk.
      */
     private static final int INTERVALS_MAX = 3;
 
-    private final LongSupplier writeUnderWay;
+    private final LongSupplier writeInFlight;
     private final Consumer<BooleanSupplier> handOver;
     private final Troubles troubles;
     private final Path directory;
@@ -38,33 +39,35 @@ public final class LogStallWatch implements AutoCloseable {
     private long intervals;
 
     /**
-     * @param writeUnderWay the number of the write that has not returned; 0 when there is none
-     * @param handOver has another node lead if this one does; called at each look while the stall lasts, with a way to ask
-     *     whether it still does
-     * @param directory of the log
+     * Creates the watch.
+     *
+     * @param writeInFlight returns the number of the write in progress, or 0 if there is none
+     * @param handOver transfers leadership if this node has it. Called at every check during a stall; its argument
+     *     reports whether the stall continues
+     * @param directory the log's directory
      */
     public LogStallWatch(
-            LongSupplier writeUnderWay, Consumer<BooleanSupplier> handOver, Troubles troubles, Path directory) {
-        this.writeUnderWay = writeUnderWay;
+            LongSupplier writeInFlight, Consumer<BooleanSupplier> handOver, Troubles troubles, Path directory) {
+        this.writeInFlight = writeInFlight;
         this.handOver = handOver;
         this.troubles = troubles;
         this.directory = directory;
     }
 
     public void start(ScheduledExecutorService timer, Duration interval) {
-        checks = timer.scheduleWithFixedDelay(this::look, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
+        checks = timer.scheduleWithFixedDelay(this::check, 0, interval.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    void look() {
-        long write = writeUnderWay.getAsLong();
+    void check() {
+        long write = writeInFlight.getAsLong();
         intervals = write != 0 && write == lastSeen ? intervals + 1 : 0;
         lastSeen = write;
         if (intervals < INTERVALS_MAX) {
             troubles.withdraw(TROUBLE);
             return;
         }
-        troubles.report(TROUBLE, "a write to the log does not return: see to the disk of directory=" + directory);
-        handOver.accept(() -> writeUnderWay.getAsLong() == write);
+        troubles.report(TROUBLE, "a write to the log is stalled: check the disk of directory=" + directory);
+        handOver.accept(() -> writeInFlight.getAsLong() == write);
     }
 
     @Override

@@ -16,16 +16,16 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * The leader's changes of who is a member. Each call goes one step on from where the configuration stands, so that it can
- * be asked again after any failure, of any leader. The administration's thread alone calls it.
+ * Adds, promotes, removes and replaces members on the leader. Each call takes one step from the current configuration,
+ * so a request can be repeated after any failure, on any leader. Called only by the administration thread.
  *
- * <p>Voters change one at a time, and every node comes in as a learner: JRaft's ReadIndex counts the new configuration
- * alone while a change is under way, which is safe only when old and new majorities overlap.
+ * <p>Every node joins as a learner, and voters change one at a time. During a change, JRaft's ReadIndex counts only the
+ * new configuration, which is safe only if the old and new majorities overlap.
  */
 final class MembershipChanges {
 
     static final AdminResult UNDER_WAY = AdminResult.askAgain(
-            "a change of the members is under way; ask again, or restart the leader if it does not end");
+            "a membership change is in progress; try again, or restart the leader if it does not finish");
 
     private final Members members;
     private final GroupConfiguration group;
@@ -66,8 +66,8 @@ final class MembershipChanges {
     }
 
     /**
-     * Adds a learner. Only one that answers at that address under that name: a configuration holds addresses, and a
-     * mistyped one would be a member that nobody can start.
+     * Adds a learner. The node must respond at that address with that name, because a mistyped address would add a
+     * member that can never be started.
      */
     AdminResult add(MemberAddress member) throws InterruptedException {
         if (isUnderWay()) {
@@ -75,7 +75,7 @@ final class MembershipChanges {
         }
         String nodeId = member.nodeId();
         PeerId peer = new PeerId(member.endpoint(), 0);
-        Optional<PeerStateReply> state = askPeer.apply(peer); // its name is known from now on
+        Optional<PeerStateReply> state = askPeer.apply(peer); // also records the node's name
         Optional<PeerId> namesake = members.inForce(nodeId);
         if (namesake.isPresent() && !namesake.get().equals(peer)) {
             return AdminResult.refused("the name node=" + nodeId + " is taken by the member at "
@@ -89,32 +89,32 @@ final class MembershipChanges {
                     : AdminResult.refused("the address " + peer.getEndpoint() + " is taken by the member node=" + name);
         }
         if (state.isEmpty()) {
-            return AdminResult.askAgain("no node of this cluster answers at " + peer.getEndpoint() + "; start node="
-                    + nodeId + " there with an empty directory, it waits to be added");
+            return AdminResult.askAgain("no node of this cluster responds at " + peer.getEndpoint() + "; start node="
+                    + nodeId + " there with an empty directory, and it will wait to be added");
         }
         String ownName = state.get().nodeId() + "=" + state.get().raftAddress();
         if (!ownName.equals(nodeId + "=" + peer.getEndpoint())) {
             return AdminResult.refused(
-                    "the node at " + peer.getEndpoint() + " is " + ownName + " by its own settings; add it as that");
+                    "the node at " + peer.getEndpoint() + " is " + ownName + " according to its own settings; add it with that name and address");
         }
         if (isTooOld(state.get())) {
             return tooOld(nodeId, state.get());
         }
         Status added = group.addLearner(peer);
         return added.isOk()
-                ? AdminResult.done("node=" + nodeId + " is a learner now and catches up; promote it to make it a voter")
+                ? AdminResult.done("node=" + nodeId + " is a learner now and is catching up; promote it to make it a voter")
                 : AdminResult.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
     }
 
-    /** Makes a learner a voter, once it has caught up. */
+    /** Promotes a learner to voter once it has caught up. */
     AdminResult promote(String nodeId) throws InterruptedException {
         return step(nodeId, (name, peer) -> advance(name, peer, this::awaitAnswer));
     }
 
-    /** Brings a node that answers one step on: to learner, to voter, to a voter that can also lead. */
+    /** Advances a responsive node by one step: to learner, to voter, then to a voter with an election timer. */
     private AdminResult advance(String nodeId, PeerId peer, Step ifSilent) throws InterruptedException {
         if (peer.equals(members.self())) {
-            return AdminResult.done("node=" + nodeId + " leads, so it is a voter and takes part");
+            return AdminResult.done("node=" + nodeId + " is the leader, so it is a voter and takes part");
         }
         Optional<PeerStateReply> state = askPeer.apply(peer);
         if (state.isEmpty()) {
@@ -130,7 +130,7 @@ final class MembershipChanges {
         if (members.inForce().contains(peer)) {
             return promotion.enableToLead(nodeId, state.get());
         }
-        // A promotion that broke off between its two changes has left it outside, if it is still the node of this name.
+        // An interrupted promotion leaves the node outside the configuration. Add it again if it still has this name.
         return members.isCalled(peer, nodeId) ? putBack(nodeId, peer) : noMember(nodeId, peer);
     }
 
@@ -146,7 +146,7 @@ final class MembershipChanges {
 
     private AdminResult awaitAnswer(String nodeId, PeerId peer) {
         return members.isMember(peer)
-                ? AdminResult.askAgain("node=" + nodeId + " is a " + role(peer) + " and does not answer at "
+                ? AdminResult.askAgain("node=" + nodeId + " is a " + role(peer) + " and does not respond at "
                         + peer.getEndpoint() + "; start it if it is not running")
                 : noMember(nodeId, peer);
     }
@@ -162,7 +162,7 @@ final class MembershipChanges {
         return members.inForce().contains(member) ? "voter" : "learner";
     }
 
-    /** Takes a voter or a learner out. */
+    /** Removes a voter or a learner. */
     AdminResult remove(String nodeId) throws InterruptedException {
         return step(nodeId, this::remove);
     }
@@ -170,7 +170,7 @@ final class MembershipChanges {
     private AdminResult remove(String nodeId, PeerId peer) throws InterruptedException {
         inTransit.remove(peer);
         if (!members.isMember(peer)) {
-            return AdminResult.done("node=" + nodeId + " is no member");
+            return AdminResult.done("node=" + nodeId + " is not a member");
         }
         if (members.inForce().getLearners().contains(peer)) {
             return gone(nodeId, group.removeLearner(peer));
@@ -181,10 +181,10 @@ final class MembershipChanges {
         }
         if (peer.equals(members.self())) {
             return handOver.handOver(false)
-                    .map(leader -> AdminResult.askAgain("node=" + nodeId + " led, and handed over to node="
-                            + members.name(leader) + "; it is removed next"))
+                    .map(leader -> AdminResult.askAgain("node=" + nodeId + " transferred leadership to node="
+                            + members.name(leader) + "; the next step removes it"))
                     .orElseGet(() -> AdminResult.refused(
-                            "node=" + nodeId + " leads, and no other voter could take over in time; try again"));
+                            "node=" + nodeId + " is the leader, and no other voter took over in time; try again"));
         }
         return gone(nodeId, group.removeVoter(peer));
     }
@@ -193,11 +193,11 @@ final class MembershipChanges {
         if (!outcome.isOk()) {
             return AdminResult.unknown("removing node=" + nodeId + ": " + outcome.getErrorMsg());
         }
-        return AdminResult.done("node=" + nodeId + " is no member any more; stop it. "
+        return AdminResult.done("node=" + nodeId + " was removed; stop it. "
                 + members.inForce().size() + " voters remain");
     }
 
-    /** Brings back a voter that lost its disk: voter, (gone), learner, (gone), voter. */
+    /** Restores a voter that lost its disk: removes it, adds it as a learner, then promotes it. */
     AdminResult replace(String nodeId) throws InterruptedException {
         return step(nodeId, (name, peer) -> advance(name, peer, this::replaceSilent));
     }
@@ -211,9 +211,9 @@ final class MembershipChanges {
 
     private AdminResult takeOut(String nodeId, PeerId peer) throws InterruptedException {
         if (group.answeringVoters().contains(peer)) {
-            // One question that got no answer in time is no reason to take a voter out that answers heartbeats.
+            // A single timed-out state request is no reason to remove a voter that responds to heartbeats.
             return AdminResult.askAgain(
-                    "node=" + nodeId + " is a voter and was heard just now; if it is gone, ask again");
+                    "node=" + nodeId + " is a voter and responded to a recent heartbeat; if it is down, try again");
         }
         Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
@@ -223,7 +223,7 @@ final class MembershipChanges {
         Status removed = group.removeVoter(peer);
         return removed.isOk()
                 ? putBack(nodeId, peer)
-                : AdminResult.unknown("taking node=" + nodeId + " out of the voters: " + removed.getErrorMsg());
+                : AdminResult.unknown("removing node=" + nodeId + " from the voters: " + removed.getErrorMsg());
     }
 
     private AdminResult putBack(String nodeId, PeerId peer) throws InterruptedException {
@@ -236,18 +236,19 @@ final class MembershipChanges {
                 : AdminResult.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
     }
 
-    /** A step with a node that exists. */
+    /** A step for a known node. */
     @FunctionalInterface
     private interface Step {
         AdminResult take(String nodeId, PeerId peer) throws InterruptedException;
     }
 
-    /** Takes a step with the node of this name, unless nobody knows it or a change is under way. */
+    /** Runs a step for the named node, unless the name is unknown or a membership change is in progress. */
     private AdminResult step(String nodeId, Step step) throws InterruptedException {
         Optional<PeerId> known = members.peer(nodeId);
         if (known.isEmpty()) {
-            // Also one that a leader which died left outside, before this node had heard its name.
-            return AdminResult.refused(members.unknown(nodeId) + "; if it is to be a member, add it first");
+            // This includes a node that a failed leader left outside the configuration before this node learned its
+            // name.
+            return AdminResult.refused(members.unknown(nodeId) + "; to make it a member, add it first");
         }
         if (isUnderWay()) {
             return UNDER_WAY;
@@ -255,12 +256,12 @@ final class MembershipChanges {
         return step.take(nodeId, known.get());
     }
 
-    /** Whether a membership change has no outcome yet. */
+    /** Whether a membership change is in progress. */
     boolean isUnderWay() {
         return group.isChanging() || members.committed(group.committedIndex()).isEmpty();
     }
 
-    /** Why this voter cannot be taken out; empty when a quorum of the others answers. */
+    /** Returns why this voter cannot be removed; empty if a quorum of the remaining voters responds. */
     private Optional<String> quorumLostWithout(String nodeId, PeerId peer) {
         List<PeerId> rest = new ArrayList<>(members.inForce().getPeers());
         rest.remove(peer);
@@ -272,6 +273,6 @@ final class MembershipChanges {
         return answering.size() > rest.size() / 2
                 ? Optional.empty()
                 : Optional.of("without node=" + nodeId + " only " + answering.size() + " of " + rest.size()
-                        + " voters answer, which is no quorum; start the others first");
+                        + " voters respond, which is not a quorum; start the others first");
     }
 }

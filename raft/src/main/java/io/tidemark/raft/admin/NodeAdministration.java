@@ -33,9 +33,7 @@ import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Carries out changes of membership, leadership and format level, one at a time, on a thread of its own; the leader's part only.
- */
+/** Runs the leader's changes of membership, leadership and format level, one at a time, on a dedicated thread. */
 public final class NodeAdministration implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAdministration.class);
@@ -59,11 +57,11 @@ public final class NodeAdministration implements AutoCloseable {
     }
 
     /**
-     * Puts it together.
+     * Creates the administration and its parts.
      *
-     * @param askPeer asks a node how far it is, blocking for a bounded time; empty when it does not answer
+     * @param askPeer requests a node's state, blocking for a bounded time; empty if the node does not respond
      * @param formatLevel the cluster's current format level
-     * @param electionTimeout the longest that an election may be waited for
+     * @param electionTimeout the election timeout including its jitter
      */
     public static NodeAdministration of(
             Node node,
@@ -102,7 +100,7 @@ public final class NodeAdministration implements AutoCloseable {
         }
     }
 
-    /** A request that waits for its turn. */
+    /** A queued request. */
     private final class Submitted implements Runnable {
 
         private final AdminRequest request;
@@ -117,11 +115,11 @@ public final class NodeAdministration implements AutoCloseable {
         public void run() {
             try {
                 if (leadership.view().isLeader()) {
-                    LOG.info("{} begins", request);
-                    carryOut(request).tell(listener);
+                    LOG.info("starting {}", request);
+                    carryOut(request).report(listener);
                 } else {
                     listener.failed(
-                            new StoreFailure(FailureKind.UNAVAILABLE, "this node does not lead; ask the leader"));
+                            new StoreFailure(FailureKind.UNAVAILABLE, "this node is not the leader; send the request to the leader"));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -132,7 +130,7 @@ public final class NodeAdministration implements AutoCloseable {
             }
         }
 
-        /** Its turn does not come any more. */
+        /** Rejects the request because the node is stopping. */
         void refuse() {
             listener.failed(new StoreFailure(
                     FailureKind.UNAVAILABLE, "this node is stopping, nothing was done; ask another node"));
@@ -153,10 +151,12 @@ public final class NodeAdministration implements AutoCloseable {
         } else if (request instanceof TransferLeadership move) {
             return transfer.transfer(move.nodeId());
         }
-        throw new IllegalStateException("no such request: " + request);
+        throw new IllegalStateException("unknown request: " + request);
     }
 
-    /** Hands leadership to some other voter, if this node leads; for an orderly stop. */
+    /**
+     * Transfers leadership for a graceful shutdown. Returns false if this node was the leader and the transfer failed.
+     */
     public boolean handOver() {
         return await(
                 () -> !leadership.view().isLeader() || transfer.handOver(false).isPresent());
@@ -189,7 +189,7 @@ public final class NodeAdministration implements AutoCloseable {
             Thread.currentThread().interrupt();
             return false;
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("Leadership could not be handed over", e);
+            LOG.warn("leadership transfer failed", e);
             return false;
         }
     }

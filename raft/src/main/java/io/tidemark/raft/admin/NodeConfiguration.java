@@ -22,10 +22,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Changes the configuration through JRaft's node.
  *
- * <p>JRaft makes a node a voter when it has caught up, and notices that by an answer of the node to something from the
- * log. An answer that comes before JRaft waits for it is lost, and so is one that comes while it begins to wait anew,
- * as it does each election timeout. While nobody commits no other follows: JRaft would wait forever, and refuse every
- * further change. So the log goes on by a {@link NoOp} as long as a change has no outcome.
+ * <p>JRaft adds a voter once it has caught up, which JRaft detects from an AppendEntries response. JRaft misses a
+ * response that arrives before it starts waiting, or while it restarts the wait at each election timeout. On an idle
+ * cluster no further response follows, so JRaft would wait forever and reject all later changes. This class therefore
+ * proposes a {@link NoOp} periodically until the change finishes.
  */
 final class NodeConfiguration implements GroupConfiguration {
 
@@ -38,7 +38,7 @@ final class NodeConfiguration implements GroupConfiguration {
 
     private final Node node;
 
-    /** The outcome of the last change, which may come after nobody waits for it any more. */
+    /** The result of the last change, which may arrive after the caller has timed out. */
     private CompletableFuture<Status> outcome = CompletableFuture.completedFuture(Status.OK());
 
     NodeConfiguration(Node node) {
@@ -70,7 +70,7 @@ final class NodeConfiguration implements GroupConfiguration {
         try {
             return node.listAlivePeers();
         } catch (IllegalStateException e) {
-            LOG.debug("This node leads no longer", e);
+            LOG.debug("this node is not the leader", e);
             return List.of();
         }
     }
@@ -91,7 +91,7 @@ final class NodeConfiguration implements GroupConfiguration {
 
     private Status change(Consumer<Closure> request) throws InterruptedException {
         if (isChanging()) {
-            return new Status(RaftError.EBUSY, "the change before has no outcome yet");
+            return new Status(RaftError.EBUSY, "the previous change has not finished");
         }
         CompletableFuture<Status> result = new CompletableFuture<>();
         request.accept(result::complete);
@@ -106,16 +106,16 @@ final class NodeConfiguration implements GroupConfiguration {
                 throw new IllegalStateException(e);
             }
         }
-        return new Status(RaftError.ETIMEDOUT, "no outcome within %d ms", CHANGE_TIMEOUT.toMillis());
+        return new Status(RaftError.ETIMEDOUT, "no result within %d ms", CHANGE_TIMEOUT.toMillis());
     }
 
     @Override
     public void moveLogOn() {
         byte[] entry = CommandCodec.encode(new NoOp(System.currentTimeMillis()));
         try {
-            node.apply(new Task(ByteBuffer.wrap(entry), status -> LOG.debug("The log did not go on: {}", status)));
+            node.apply(new Task(ByteBuffer.wrap(entry), status -> LOG.debug("the no-op entry failed: {}", status)));
         } catch (IllegalStateException e) {
-            LOG.debug("The node takes no entries", e);
+            LOG.debug("the Raft node is shutting down and accepts no entries", e);
         }
     }
 }

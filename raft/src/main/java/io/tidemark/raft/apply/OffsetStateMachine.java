@@ -28,12 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies committed entries to the offset table, takes and loads snapshots of it, and tells of leadership. JRaft's
- * state machine thread owns it; it starts empty, and snapshot and log rebuild it.
+ * Applies committed entries to the offset table, saves and loads snapshots, and publishes leadership changes. Runs on
+ * JRaft's state machine thread. The table starts empty and is rebuilt from the snapshot and the log.
  *
- * <p>No exception leaves {@link #onApply}: JRaft would halt the node, and the same entry would halt all three. Only an
- * entry whose checksum is bad (this node's copy is damaged) or whose version is unknown (this build is too old) stops
- * this node.
+ * <p>{@link #onApply} never throws, because JRaft would halt the node, and the same entry would halt every other node.
+ * This node stops only if an entry has a bad checksum (its copy is corrupt), has an unknown version (this build is too
+ * old), or was only partly applied.
  */
 public final class OffsetStateMachine extends StateMachineAdapter {
 
@@ -46,13 +46,16 @@ public final class OffsetStateMachine extends StateMachineAdapter {
 
     private final long startedMillis = System.currentTimeMillis();
 
-    /** Whether an entry has come that is younger than the process: what comes before is read again, or was missed. */
+    /**
+     * Whether an entry created after this process started has been applied. Earlier entries are replay or catch-up, and
+     * are not counted in the statistics.
+     */
     private boolean isCurrent;
 
-    /** How many positions were changed since the process started. */
+    /** The number of positions changed since the process started. */
     private final LongAdder changedPositions = new LongAdder();
 
-    /** The entry that this node cannot read, once it has met one. */
+    /** The decoding error that stopped this node, if any. */
     private @Nullable CommandFormatException unreadable;
 
     public OffsetStateMachine(
@@ -63,7 +66,7 @@ public final class OffsetStateMachine extends StateMachineAdapter {
         this.onFault = onFault;
     }
 
-    /** How many positions were changed since the process started; any thread. */
+    /** Returns the number of positions changed since the process started. Thread-safe. */
     public long changedPositions() {
         return changedPositions.sum();
     }
@@ -78,7 +81,7 @@ public final class OffsetStateMachine extends StateMachineAdapter {
         }
     }
 
-    /** Applies one entry; false when this node must stop. */
+    /** Applies one entry. Returns false if this node must stop. */
     private boolean apply(Iterator entries) {
         long index = entries.getIndex();
         ProposalClosure proposal = entries.done() instanceof ProposalClosure own ? own : null;
@@ -91,20 +94,20 @@ public final class OffsetStateMachine extends StateMachineAdapter {
                 changedPositions.add(changed);
             }
         } catch (CommandFormatException e) {
-            LOG.error("Entry index={} cannot be read, this node stops", index, e);
+            LOG.error("cannot decode entry index={}; this node stops", index, e);
             unreadable = e;
             entries.setErrorAndRollback(
                     1, new Status(RaftError.ESTATEMACHINE, "entry index=%d: %s", index, e.getMessage()));
             return false;
         } catch (RuntimeException | StackOverflowError e) {
-            if (!isWhole()) {
-                LOG.error("Entry index={} was applied in part, this node stops", index, e);
+            if (!isConsistent()) {
+                LOG.error("entry index={} was only partly applied; this node stops", index, e);
                 entries.setErrorAndRollback(
-                        1, new Status(RaftError.ESTATEMACHINE, "entry index=%d was applied in part: %s", index, e));
+                        1, new Status(RaftError.ESTATEMACHINE, "entry index=%d was only partly applied: %s", index, e));
                 return false;
             }
-            // Every node fails alike at this entry, so skipping it keeps them equal.
-            LOG.error("Entry index={} could not be applied and is skipped, on every node", index, e);
+            // This entry fails in the same way on every node, so skipping it keeps the replicas identical.
+            LOG.error("cannot apply entry index={}; every node skips it", index, e);
             if (proposal != null) {
                 proposal.failed(new StoreFailure(
                         FailureKind.REFUSED, "internal error: the entry at index=" + index + " was skipped"));
@@ -117,17 +120,19 @@ public final class OffsetStateMachine extends StateMachineAdapter {
         return true;
     }
 
-    /** Whether the table can be read; it refuses after a change that broke off half-way. */
-    private boolean isWhole() {
+    /** Whether the table is consistent. The table rejects reads after a change that failed halfway. */
+    private boolean isConsistent() {
         try {
             return table.read(view -> true);
         } catch (IllegalStateException e) {
-            LOG.error("The table is not whole", e);
+            LOG.error("the table is inconsistent after a partial change", e);
             return false;
         }
     }
 
-    /** A copy: the buffer is the live log entry, which JRaft still sends and stores, so its position must not move. */
+    /**
+     * Copies an entry's data without moving the buffer's position, because JRaft may still be sending or storing it.
+     */
     private static byte[] bytes(ByteBuffer data) {
         ByteBuffer view = data.duplicate();
         byte[] bytes = new byte[view.remaining()];
@@ -147,26 +152,26 @@ public final class OffsetStateMachine extends StateMachineAdapter {
 
     @Override
     public void onLeaderStart(long term) {
-        LOG.info("This node leads in term={}", term);
+        LOG.info("this node is the leader in term={}", term);
         leadership.lead(term);
     }
 
     @Override
     public void onLeaderStop(Status status) {
-        leadership.lose(); // first: the reason may be a disk that the logger waits for as well
-        LOG.info("This node leads no longer: {}", status.getErrorMsg());
+        leadership.lose(); // before logging, because the logger may block on the same stalled disk
+        LOG.info("this node stopped leading: {}", status.getErrorMsg());
     }
 
     @Override
     public void onStartFollowing(LeaderChangeContext context) {
-        LOG.info("This node follows {} in term={}", context.getLeaderId(), context.getTerm());
+        LOG.info("this node follows {} in term={}", context.getLeaderId(), context.getTerm());
         leadership.follow(context.getLeaderId().copy(), context.getTerm());
     }
 
     @Override
     public void onStopFollowing(LeaderChangeContext context) {
         LOG.info(
-                "This node follows {} no longer: {}",
+                "this node stopped following {}: {}",
                 context.getLeaderId(),
                 context.getStatus().getErrorMsg());
         leadership.lose();
@@ -174,7 +179,7 @@ public final class OffsetStateMachine extends StateMachineAdapter {
 
     @Override
     public void onError(RaftException error) {
-        LOG.error("Replication has failed and does not heal: {}", error.getStatus(), error);
+        LOG.error("replication has failed permanently: {}", error.getStatus(), error);
         String remark = "replication has failed: " + error.getStatus().getErrorMsg() + "; ";
         onFault.accept(
                 unreadable == null
@@ -185,23 +190,23 @@ public final class OffsetStateMachine extends StateMachineAdapter {
     private static String remedy(CommandFormatException unreadable) {
         return unreadable instanceof UnknownCommandException
                 ? "this build is older than the entry: install the version that the other nodes run"
-                : "this node's copy of the log is damaged: move its data directory away, start the node, and run"
-                        + " tidemark member replace for it";
+                : "this node's copy of the log is corrupt: move its data directory away, start the node,"
+                        + " and run tidemark member replace for it";
     }
 
-    /** What to do about it: JRaft's own words for a full disk are "EIO". */
+    /** Returns advice for the operator. JRaft's own message for a full disk is only "EIO". */
     private static String remedy(ErrorType type) {
         return switch (type) {
             case ERROR_TYPE_SNAPSHOT ->
-                "a snapshot could not be saved, or taken over from the leader: see that the disk of"
+                "a snapshot could not be saved, or installed from the leader: check that the disk of"
                         + " storePathRootDir works and has free space, and start the node again";
             case ERROR_TYPE_LOG ->
-                "the log could not be written or read: see that the disk of logPath works and has free"
+                "the log could not be written or read: check that the disk of logPath works and has free"
                         + " space, and start the node again";
             case ERROR_TYPE_META ->
-                "term and vote could not be written: see that the disk of storePathRootDir works and has"
-                        + " free space, and start the node again";
-            default -> "the log has more; start the node again";
+                "term and vote could not be written: check that the disk of storePathRootDir works and"
+                        + " has free space, and start the node again";
+            default -> "see the node's log for details, and start the node again";
         };
     }
 }

@@ -11,31 +11,33 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The nodes that may speak Raft with this one, where certificates tell who asks: the members of the configuration in force,
- * and for a moment those that were, whose last requests are under way.
+ * The nodes that may send Raft requests to this node when TLS identifies the sender. These are the current members and,
+ * for a grace period, removed members whose last requests may be in flight.
  *
- * <p>A node that was away may have missed that others came, its leader among them. Until the leader that it votes under is a
- * member that it knows, it also listens to those whom the nodes told of that it has asked. Any thread.
+ * <p>A node that was offline may not know about new members, including its leader. Until it is a voter with a leader
+ * that it knows as a member, it also admits the members that other nodes have reported. Thread-safe.
  */
 public final class AdmittedNodes implements Supplier<Collection<Endpoint>> {
 
-    /** Longer than a commit may take that a node has forwarded before it was removed. */
-    static final Duration FAREWELL = Duration.ofSeconds(10);
+    /**
+     * How long a removed member stays admitted. Longer than any commit that it forwarded before its removal can take.
+     */
+    static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
 
     private final Members members;
     private final Leadership leadership;
-    private final Supplier<List<Endpoint>> told;
+    private final Supplier<List<Endpoint>> reported;
     private final LongSupplier nanoClock;
 
-    /** When each was last seen in force. */
+    /** The time at which each node was last seen in the configuration. */
     private final Map<Endpoint, Long> inForce = new ConcurrentHashMap<>();
 
-    /** @param told the members by the word of other nodes */
+    /** Creates the list; {@code told} supplies the members that other nodes have reported. */
     public AdmittedNodes(
-            Members members, Leadership leadership, Supplier<List<Endpoint>> told, LongSupplier nanoClock) {
+            Members members, Leadership leadership, Supplier<List<Endpoint>> reported, LongSupplier nanoClock) {
         this.members = members;
         this.leadership = leadership;
-        this.told = told;
+        this.reported = reported;
         this.nanoClock = nanoClock;
     }
 
@@ -43,13 +45,13 @@ public final class AdmittedNodes implements Supplier<Collection<Endpoint>> {
     public Collection<Endpoint> get() {
         long now = nanoClock.getAsLong();
         members.addresses().forEach(member -> inForce.put(member, now));
-        inForce.values().removeIf(seen -> now - seen > FAREWELL.toNanos());
+        inForce.values().removeIf(seen -> now - seen > GRACE_PERIOD.toNanos());
         if (knowsItsLeader()) {
             return inForce.keySet();
         }
         List<Endpoint> admitted = new ArrayList<>(inForce.keySet());
         admitted.addAll(admitted.isEmpty() ? members.configured() : List.of());
-        admitted.addAll(told.get());
+        admitted.addAll(reported.get());
         return admitted;
     }
 

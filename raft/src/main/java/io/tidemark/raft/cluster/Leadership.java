@@ -12,13 +12,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads, as the state machine's callbacks told it last. Written by the state machine's thread alone; read by all.
- * JRaft's own {@code isLeader} is never asked: it takes the node's lock, and it turns true before the entries of
- * earlier terms are applied.
+ * The current leader, as last reported by the state machine's callbacks. Only the state machine's thread writes it, and
+ * any thread reads it. JRaft's {@code isLeader} is not used, because it takes the node's lock and returns true before
+ * the entries of earlier terms are applied.
  */
 public final class Leadership {
 
-    /** Nobody leads, as far as this node knows. */
+    /** The view when no leader is known. */
     private static final View NONE = new View(StoreStatus.Role.CANDIDATE, null, 0);
 
     private final List<Consumer<View>> watchers = new ArrayList<>();
@@ -29,11 +29,11 @@ public final class Leadership {
     private volatile View view = NONE;
 
     /**
-     * One moment of leadership.
+     * An immutable view of leadership.
      *
-     * @param role LEADER, FOLLOWER (with a leader), or CANDIDATE (without)
-     * @param leader where the leader is, null when there is none or this node leads
-     * @param term the leader's term; the last one known when there is no leader
+     * @param role LEADER, FOLLOWER (a leader is known) or CANDIDATE (no leader is known)
+     * @param leader the leader's address; null if there is no leader or this node is the leader
+     * @param term the leader's term, or the last known term if there is no leader
      */
     public record View(StoreStatus.Role role, @Nullable PeerId leader, long term) {
 
@@ -59,7 +59,7 @@ public final class Leadership {
         return view;
     }
 
-    /** Waits until the view is as wanted, or the time is up; the last view either way. */
+    /** Waits until the view matches or the timeout expires, and returns the latest view. */
     public View await(Predicate<View> wanted, Duration timeout) throws InterruptedException {
         synchronized (changes) {
             long until = System.nanoTime() + timeout.toNanos();
@@ -72,7 +72,7 @@ public final class Leadership {
         }
     }
 
-    /** Adds a watcher; only before the node starts. It is called on the state machine's thread. */
+    /** Adds a watcher, which runs on the state machine's thread. Must be called before the node starts. */
     public void watch(Consumer<View> watcher) {
         watchers.add(watcher);
     }

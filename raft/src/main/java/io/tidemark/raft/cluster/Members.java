@@ -20,17 +20,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Who belongs to the cluster: the configuration that Raft goes by, which holds addresses, and the nodes' names. A node's
- * own word on its name counts; until it is heard, the settings' word, and where they have none the address. Any thread.
+ * The cluster's members: Raft's current configuration, which contains only addresses, and the nodes' names. The name
+ * that a node reports itself takes precedence, then its name in the settings, then its address. Thread-safe.
  */
 public final class Members {
 
     private final PeerId self;
 
-    /** What the settings say, which tells nothing of the nodes that came later. */
+    /** Names from the settings, which may lack nodes that were added later. */
     private final Map<PeerId, String> configured = new HashMap<>();
 
-    /** What the nodes say of themselves, also those that are no members any more. */
+    /** Names that nodes have reported themselves, including former members. */
     private final Map<PeerId, String> heard = new ConcurrentHashMap<>();
 
     private volatile Supplier<Optional<ConfigurationHistory.Entry>> latest = Optional::empty;
@@ -56,34 +56,34 @@ public final class Members {
 
     // ---- Names ----
 
-    /** A node has said what it is called. */
+    /** Records the name that a node has reported. */
     public void heard(PeerId peer, String nodeId) {
         heard.put(peer, nodeId);
     }
 
-    /** The peer's name, or its address when nobody has told it. */
+    /** Returns the peer's name, or its address if the name is unknown. */
     public String name(PeerId peer) {
         String own = heard.get(peer);
         return own == null ? configured.getOrDefault(peer, address(peer)) : own;
     }
 
-    /** What a peer without a name is called. */
+    /** Returns the peer's address as text, which also stands in for an unknown name. */
     public static String address(PeerId peer) {
         return peer.getEndpoint().toString();
     }
 
-    /** The node of this name, or at this address; members of the configuration first, then nodes that were or may be. */
+    /** Finds a node by name or address. Searches the current members first, then all other known nodes. */
     public Optional<PeerId> peer(String nodeId) {
         return inForce(nodeId)
                 .or(() -> known().filter(peer -> isCalled(peer, nodeId)).findFirst());
     }
 
-    /** The member of the configuration that has this name, or this address. */
+    /** Finds a member of the current configuration by name or address. */
     public Optional<PeerId> inForce(String nodeId) {
         return listed().filter(peer -> isCalled(peer, nodeId)).findFirst();
     }
 
-    /** What to say of a name that is nobody's. */
+    /** Returns the error message for an unknown name. */
     public String unknown(String nodeId) {
         TreeSet<String> names = new TreeSet<>();
         Stream.concat(listed(), known()).map(this::name).forEach(names::add);
@@ -101,36 +101,38 @@ public final class Members {
 
     // ---- The configuration ----
 
-    /** Where the newest configuration is found; once, before the node starts. */
+    /** Sets the source of the latest configuration. Call once, before the node starts. */
     public void follow(Supplier<Optional<ConfigurationHistory.Entry>> newest) {
         latest = newest;
     }
 
-    /** The configuration that Raft goes by at present; empty before there was any. */
+    /** Returns Raft's current configuration, committed or not; empty before the first one. */
     public Configuration inForce() {
         return latest.get().map(ConfigurationHistory.Entry::configuration).orElseGet(Configuration::new);
     }
 
-    /** Where the other voters and learners are. */
+    /** Returns the addresses of the other voters and learners. */
     List<Endpoint> others() {
         return listed().filter(peer -> !peer.equals(self))
                 .map(PeerId::getEndpoint)
                 .toList();
     }
 
-    /** Where in the log the configuration in force stands, or the snapshot that it came with; 0 before there was any. */
+    /**
+     * Returns the log index of the current configuration or of the snapshot that contained it; 0 before the first one.
+     */
     public long configurationIndex() {
         return latest.get().map(ConfigurationHistory.Entry::index).orElse(0L);
     }
 
-    /** The configuration in force, if it is committed: no change is under way up to this commit index. */
+    /** Returns the current configuration if it is committed at this index; empty while a change is in progress. */
     public Optional<Configuration> committed(long committedIndex) {
         return latest.get()
                 .filter(entry -> entry.index() <= committedIndex)
                 .map(ConfigurationHistory.Entry::configuration);
     }
 
-    /** Whether this node votes. */
+    /** Whether this node is a voter. */
     public boolean isVoter() {
         return inForce().contains(self);
     }
@@ -139,30 +141,30 @@ public final class Members {
         return inForce().getLearners().contains(self);
     }
 
-    /** Whether it is a voter or a learner. */
+    /** Whether the peer is a voter or a learner. */
     public boolean isMember(PeerId peer) {
         return listed().anyMatch(peer::equals);
     }
 
-    /** The voters and learners of the configuration in force. */
+    /** Returns the current voters and learners. */
     public List<PeerId> peers() {
         return listed().toList();
     }
 
-    /** Where the nodes are that the settings name. */
+    /** Returns the addresses of the nodes in the settings. */
     List<Endpoint> configured() {
         return configured.keySet().stream().map(PeerId::getEndpoint).toList();
     }
 
-    /** Where the voters and learners of the configuration in force are. */
+    /** Returns the addresses of the current voters and learners. */
     public List<Endpoint> addresses() {
         return listed().map(PeerId::getEndpoint).toList();
     }
 
     /**
-     * The configuration in force, for people: voters first, by name.
+     * Lists the current members for display: voters first, then by name.
      *
-     * @param clientAddress where clients reach a peer, or ""
+     * @param clientAddress returns a peer's client address, or ""
      */
     public List<StoreStatus.Member> list(Function<PeerId, String> clientAddress) {
         Configuration now = inForce();

@@ -17,19 +17,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks once a second, on a thread of its own, whether every member's name is known, and whether this node is a member
- * itself. A leader stops talking to a node that it removes, mostly before the node has heard of it; so a node that has no
- * leader for a while asks, and says what it learned among its troubles. So does a learner at all times, as long as there is
- * one.
+ * Checks once a second, on its own thread, that every member's name is known and that this node is still a member. A
+ * leader stops replicating to a node that it removes, usually before that node learns of the removal. So a node that
+ * has had no leader for a while asks the cluster, and raises a warning if it was removed. A learner always asks.
  */
 public final class MembershipWatch implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipWatch.class);
 
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
-    /** So many looks without a leader are no election any more. */
-    private static final int LOOKS_WITHOUT_LEADER = 3;
+    /** The number of consecutive checks without a leader after which an election is an unlikely explanation. */
+    private static final int CHECKS_WITHOUT_LEADER = 3;
 
     private static final String TROUBLE = "membership";
 
@@ -40,22 +39,25 @@ public final class MembershipWatch implements AutoCloseable {
     private final Troubles troubles;
     private final ScheduledExecutorService executor;
 
-    /** The watch's thread's alone, as those below: the members that have not told their names since the last change. */
-    private Set<PeerId> unheard = new HashSet<>();
+    /**
+     * Members that have not reported their names since the last configuration change. Only the watch's thread accesses
+     * this field and those below.
+     */
+    private Set<PeerId> unnamed = new HashSet<>();
 
-    private long heardOfIndex = -1;
-    private int looksWithoutLeader;
-    private String told = "";
+    private long namesIndex = -1;
+    private int checksWithoutLeader;
+    private String warning = "";
 
-    /** Asks the cluster's leader, wherever it is, what this node is. */
+    /** Finds the cluster's leader and asks it for this node's membership status. */
     @FunctionalInterface
     public interface Enquiry {
 
-        /** What the leader says; empty when none answered. Blocks for a few seconds at most. */
+        /** Returns the status, or empty if no leader responded. Blocks for at most a few seconds. */
         Optional<Standing> ask();
     }
 
-    /** @param askPeer asks a node, which tells its name to {@link Members} too */
+    /** Creates the watch; {@code askPeer} requests a node's state and also records its name in {@link Members}. */
     public MembershipWatch(
             Members members,
             Leadership leadership,
@@ -71,61 +73,63 @@ public final class MembershipWatch implements AutoCloseable {
     }
 
     public void start() {
-        var unused = executor.scheduleWithFixedDelay(this::run, 0, BETWEEN_LOOKS.toMillis(), TimeUnit.MILLISECONDS);
+        var unused = executor.scheduleWithFixedDelay(this::run, 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void run() {
         try {
-            look();
+            check();
         } catch (RuntimeException e) {
-            LOG.error("A look at the members failed, the next one follows", e);
+            LOG.error("membership check failed; it will be repeated", e);
         }
     }
 
-    /** One look. */
-    void look() {
-        hearNames();
-        // A learner that was started as one never loses its leader, as JRaft sees it, not even when it is removed.
+    /** Runs one check. */
+    void check() {
+        fetchNames();
+        // JRaft never reports a lost leader on a node that started as a learner, even after the node is removed.
         if (leadership.view().hasLeader() && members.isVoter()) {
-            looksWithoutLeader = 0;
-            tell("");
+            checksWithoutLeader = 0;
+            setWarning("");
             return;
         }
-        looksWithoutLeader++;
-        if (looksWithoutLeader >= LOOKS_WITHOUT_LEADER) {
-            judge(enquiry.ask());
+        checksWithoutLeader++;
+        if (checksWithoutLeader >= CHECKS_WITHOUT_LEADER) {
+            checkStanding(enquiry.ask());
         }
     }
 
-    private void hearNames() {
+    private void fetchNames() {
         long index = members.configurationIndex();
         List<PeerId> now = members.peers();
-        if (index != heardOfIndex) {
-            heardOfIndex = index;
-            unheard = new HashSet<>(now);
-            unheard.remove(members.self());
+        if (index != namesIndex) {
+            namesIndex = index;
+            unnamed = new HashSet<>(now);
+            unnamed.remove(members.self());
         }
-        unheard.removeIf(peer -> askPeer.apply(peer).isPresent());
+        unnamed.removeIf(peer -> askPeer.apply(peer).isPresent());
     }
 
-    private void judge(Optional<Standing> leadersWord) {
+    private void checkStanding(Optional<Standing> reported) {
         String self = members.name(members.self()) + "=" + Members.address(members.self());
-        if (leadersWord.isPresent()) {
-            tell(
-                    leadersWord.get() == Standing.NO_MEMBER
-                            ? "this node is no member of its cluster, says the leader: add it (tidemark member add "
+        if (reported.isPresent()) {
+            setWarning(
+                    reported.get() == Standing.NO_MEMBER
+                            ? "the leader reports that this node is not a member of its cluster: add it"
+                                    + " (tidemark member add "
                                     + self + " --execute), or stop it if it was removed"
                             : "");
         } else if (!members.inForce().isEmpty() && !members.isMember(members.self())) {
-            tell("this node was removed from its cluster, by the last it has heard, and no leader answers it now");
+            setWarning("this node was removed from its cluster according to its latest configuration, and no leader"
+                    + " responds");
         }
     }
 
-    private void tell(String line) {
-        if (line.equals(told)) {
+    private void setWarning(String line) {
+        if (line.equals(warning)) {
             return;
         }
-        told = line;
+        warning = line;
         if (line.isEmpty()) {
             troubles.withdraw(TROUBLE);
         } else {

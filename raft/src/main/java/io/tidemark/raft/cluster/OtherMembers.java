@@ -9,8 +9,8 @@ import io.tidemark.raft.rpc.RaftRpc;
 import java.util.List;
 
 /**
- * The members of the configuration in force but this one. There are two connections to each: JRaft's, and that of our
- * own client, which carries forwarded commits and questions. Any thread.
+ * The current members other than this node. Each has two connections: JRaft's, and Tidemark's own, which carries
+ * forwarded commits and state requests. Thread-safe.
  */
 public final class OtherMembers implements PeerConnections.Peers {
 
@@ -36,7 +36,7 @@ public final class OtherMembers implements PeerConnections.Peers {
         return members.others();
     }
 
-    /** Whether JRaft's client has a connection to it. */
+    /** Whether JRaft's client is connected to the peer. */
     @Override
     public boolean isConnected(Endpoint peer) {
         return jraft().isConnected(peer);
@@ -47,7 +47,7 @@ public final class OtherMembers implements PeerConnections.Peers {
         jraft().connect(peer);
     }
 
-    /** Has our own client connect first if it is not. */
+    /** Requests the peer's state. If Tidemark's own client is not connected, only starts connecting. */
     @Override
     public void ask(Endpoint peer) {
         if (rpc.connected(peer)) {
@@ -55,7 +55,7 @@ public final class OtherMembers implements PeerConnections.Peers {
         }
     }
 
-    /** There once the node is started. */
+    /** Returns JRaft's client, which exists once the node has started. */
     private RaftClientService jraft() {
         return ((NodeImpl) node).getRpcService();
     }

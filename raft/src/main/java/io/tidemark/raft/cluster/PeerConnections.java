@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node connected to the other members, also to those that it asks nothing while it follows, on a thread of its
- * own. Before JRaft asks a peer for its vote it connects to it, waits for the answer to a ping and holds its lock
- * meanwhile; a follower that has no connection to a leader that fell silent would wait for that one first.
+ * Keeps a node connected to all other members, even as a follower that sends them nothing. Runs on its own thread.
+ * Before JRaft requests a vote, it connects to the peer and waits for a ping while it holds its lock. Without an open
+ * connection, a candidate would first block on connecting to the failed leader.
  *
- * <p>Those that are connected are asked how they are, at least as often as a connect to one whose host is off takes: several of those
- * must not make the others look silent.
+ * <p>The thread also polls the state of connected members, and does so again after every connection attempt. Otherwise
+ * slow attempts to reach hosts that are down would make the healthy members look unreachable.
  */
 public final class PeerConnections implements AutoCloseable {
 
@@ -26,13 +26,13 @@ public final class PeerConnections implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Threads.create("tidemark-peer-connections", this::run);
 
-    /** The other members, and this node's way to them. */
+    /** The other members and the connections to them. */
     interface Peers {
 
-        /** Looks after the certificates that connections are opened with. */
+        /** Reloads the TLS certificates if they have changed. */
         void refreshTls();
 
-        /** Where they are at present. */
+        /** Returns the members' current addresses. */
         List<Endpoint> addresses();
 
         boolean isConnected(Endpoint peer);
@@ -40,14 +40,14 @@ public final class PeerConnections implements AutoCloseable {
         /** Opens a connection; may block for a while. */
         void connect(Endpoint peer);
 
-        /** Asks one that is connected how it is, and does not wait. */
+        /** Requests the state of a connected member, without waiting. */
         void ask(Endpoint peer);
     }
 
     /**
-     * Connections that are looked after from {@link #start} on.
+     * Creates the task, which runs after {@link #start}.
      *
-     * @param interval how long to wait before looking again
+     * @param interval the delay between checks
      */
     public PeerConnections(Peers peers, Duration interval) {
         this.peers = peers;
@@ -65,7 +65,7 @@ public final class PeerConnections implements AutoCloseable {
             } while (!closed.await(interval.toMillis(), TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            LOG.warn("interrupted, peers are connected to when they are first asked from now on");
+            LOG.warn("interrupted; from now on, connections to other members are opened on first use");
         }
     }
 
@@ -84,7 +84,7 @@ public final class PeerConnections implements AutoCloseable {
                 }
             }
         } catch (RuntimeException e) {
-            LOG.error("the connections to the other members could not be looked after, they will be again", e);
+            LOG.error("cannot check the connections to the other members; will retry", e);
         }
     }
 
@@ -92,7 +92,7 @@ public final class PeerConnections implements AutoCloseable {
         addresses.stream().filter(peers::isConnected).forEach(peers::ask);
     }
 
-    /** Connects to nobody any more; waits for the connect that is under way, which takes a few seconds at most. */
+    /** Stops the thread. Waits for a connection attempt in progress, which takes at most a few seconds. */
     @Override
     public void close() {
         closed.countDown();

@@ -22,13 +22,13 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks other nodes who, how and how far they are, and remembers what they said. Any thread. */
+/** Requests the state of other nodes (name, role, applied index) and caches the responses. Thread-safe. */
 public final class PeerDirectory {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerDirectory.class);
     private static final Duration TIMEOUT = Duration.ofMillis(500);
 
-    /** The bound of who waits, see {@link RaftRpc#call}; the other one comes first. */
+    /** The caller's own timeout, which {@link RaftRpc#call} requires. The RPC timeout normally expires first. */
     private static final Duration WAIT_MAX = TIMEOUT.multipliedBy(2);
 
     private final String groupId;
@@ -41,15 +41,17 @@ public final class PeerDirectory {
     private final AtomicBoolean asking = new AtomicBoolean();
 
     /**
-     * What a peer said of itself.
+     * A peer's last reported state.
      *
-     * @param behind how many entries more this node had applied at that moment; negative when it was fewer
+     * @param behind the peer's lag behind this node at that time, in applied entries; negative if it was ahead
      */
     private record Heard(PeerStateReply state, long behind, long atNanos) {}
 
     /**
-     * @param appliedIndex how far this node is
-     * @param executor where peers are asked that nobody waits for; connecting may block it
+     * Creates the directory.
+     *
+     * @param appliedIndex this node's applied index
+     * @param executor runs background requests; may block while connecting
      */
     public PeerDirectory(String groupId, RaftRpc rpc, Members members, LongSupplier appliedIndex, Executor executor) {
         this.groupId = groupId;
@@ -59,7 +61,9 @@ public final class PeerDirectory {
         this.executor = executor;
     }
 
-    /** Asks, and waits for the answer, for a second at most; empty when there is none or it is of another cluster. */
+    /**
+     * Requests a peer's state and waits up to a second. Returns empty on failure, or if the peer is in another cluster.
+     */
     public Optional<PeerStateReply> ask(PeerId peer) {
         CompletableFuture<PeerStateReply> answer =
                 rpc.call(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT);
@@ -67,7 +71,7 @@ public final class PeerDirectory {
             PeerStateReply state = answer.get(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
             return remember(peer, state) ? Optional.of(state) : Optional.empty();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.debug("{} does not say how far it is", peer, e);
+            LOG.debug("no response from {} to a state request", peer, e);
             return Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -75,12 +79,12 @@ public final class PeerDirectory {
         }
     }
 
-    /** Asks a peer to which there is a connection, and does not wait; {@link #others} tells what it said. */
+    /** Requests a connected peer's state without waiting. The response appears in {@link #others}. */
     void refresh(PeerId peer) {
         var unused = rpc.call(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT)
                 .whenComplete((state, failure) -> {
                     if (state == null) {
-                        LOG.debug("{} does not say how it is", peer, failure);
+                        LOG.debug("no response from {} to a background state request", peer, failure);
                     } else {
                         remember(peer, state);
                     }
@@ -101,7 +105,7 @@ public final class PeerDirectory {
         return true;
     }
 
-    /** What the other members of the configuration in force said of themselves last. */
+    /** Returns the last reported state of the other current members. */
     public List<StoreFigures.Peer> others() {
         List<StoreFigures.Peer> others = new ArrayList<>();
         for (PeerId peer : members.peers()) {
@@ -124,18 +128,23 @@ public final class PeerDirectory {
                 Duration.ofNanos(System.nanoTime() - last.atNanos()),
                 state.troubles().lines().toList(),
                 state.formatLevelMax());
-        // Of one that is heard, what both had applied at that moment counts; of a silent one, what it misses since.
+        // For a reachable peer, report the lag at its last response. For an unreachable peer, include entries applied
+        // since.
         return peer.reachable() ? peer : peer.behind(appliedIndex.getAsLong() - state.appliedIndex());
     }
 
-    /** Sees to it that {@link #clientAddress} knows the leader that is followed. */
+    /**
+     * Fetches the leader's {@link #clientAddress} in the background if this node is a follower and does not know it.
+     */
     public void learn(Leadership.View view) {
         if (view.isFollower()) {
             learn(view.leaderPeer());
         }
     }
 
-    /** Sees to it that {@link #clientAddress} knows a peer that has told its address, at most one question at a time. */
+    /**
+     * Fetches a peer's {@link #clientAddress} in the background if it is unknown. At most one request runs at a time.
+     */
     public void learn(PeerId peer) {
         if (clientAddresses.containsKey(peer) || !asking.compareAndSet(false, true)) {
             return;
@@ -149,17 +158,17 @@ public final class PeerDirectory {
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("{} is not asked any more, this node stops", peer, e);
+            LOG.debug("not requesting the state of {}: this node is stopping", peer, e);
             asking.set(false);
         }
     }
 
-    /** Forgets a peer's address, which may be another one since it was last heard; it is asked anew when somebody wants to know. */
+    /** Discards a peer's cached client address, which may have changed. It is fetched again when it is next needed. */
     public void forget(PeerId peer) {
         clientAddresses.remove(peer);
     }
 
-    /** Where clients reach this peer, host:port, or "" when it has not been heard yet. */
+    /** Returns the peer's client address, host:port, or "" if it is unknown. */
     public String clientAddress(PeerId peer) {
         return clientAddresses.getOrDefault(peer, "");
     }

@@ -14,12 +14,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The follower's way: the batch goes to the leader as the next of one ordered stream. The batcher's thread owns it.
+ * The follower's route: sends each batch to the leader on an ordered stream. Only the batcher's thread proposes.
  *
- * <p>A stream is (leader's term, epoch); its batches are numbered. After anything but success a batch's stream is over:
- * the leader refuses what is left of it, by number, and the batcher sends nothing until all of it is settled. The next
- * batch then opens a stream with a higher epoch, from which on the leader refuses all lower ones. So a batch that was
- * delayed on its way can't be applied behind a later one.
+ * <p>A stream is identified by the leader's term and an epoch, and its batches are numbered. Any outcome other than
+ * success ends the stream. The leader rejects the remaining batches by their numbers, and the batcher sends nothing
+ * until all of them are settled. The next batch opens a stream with a higher epoch, after which the leader rejects all
+ * lower epochs. So a batch that was delayed in the network cannot be applied after a later batch.
  */
 public final class CommitForwarder implements ProposalRoute {
 
@@ -28,29 +28,32 @@ public final class CommitForwarder implements ProposalRoute {
     private final Link link;
     private final Supplier<Leadership.View> leadership;
 
-    /** Which stream is the present one. Written on the batcher's thread. */
+    /** The epoch of the current stream. Written by the batcher's thread. */
     private volatile long epoch;
 
     private long term = -1;
     private long nextSequence;
 
-    /** Set by the reply that ended the stream, on a thread of the RPC client. */
+    /** Whether the current stream has ended. Set on an RPC client thread, by the response that ends it. */
     private volatile boolean streamOver = true;
 
     private volatile long epochSeen;
 
-    /** The connection to the leader, which keeps the order of what is sent. */
+    /** The connection to the leader. It delivers requests in order. */
     @FunctionalInterface
     public interface Link {
 
         /**
-         * Sends. The reply fails with a {@link ConnectionFailureException} when nothing was sent; after any other
-         * failure the leader may or may not have it.
+         * Sends a request. The future fails with {@link ConnectionFailureException} if nothing was sent. After any
+         * other failure, the leader may or may not have received the request.
          */
         CompletableFuture<ForwardReply> send(Endpoint leader, ForwardRequest request);
     }
 
-    /** @param firstEpoch higher than any that this node used before it was restarted, as far as it can know */
+    /**
+     * Creates a forwarder. {@code firstEpoch} should exceed every epoch that this node used before a restart; if it
+     * does not, the leader's response corrects it.
+     */
     public CommitForwarder(
             String groupId, String nodeId, Link link, Supplier<Leadership.View> leadership, long firstEpoch) {
         this.groupId = groupId;
@@ -77,10 +80,10 @@ public final class CommitForwarder implements ProposalRoute {
                 new ForwardRequest(groupId, nodeId, epoch, nextSequence++, batch.term(), batch.encoded());
         long stream = epoch;
         CompletableFuture<ForwardReply> unused = link.send(view.leaderPeer().getEndpoint(), request)
-                .whenComplete((reply, error) -> heard(batch, stream, reply, error));
+                .whenComplete((reply, error) -> onResponse(batch, stream, reply, error));
     }
 
-    private void heard(ProposedBatch batch, long stream, @Nullable ForwardReply reply, @Nullable Throwable error) {
+    private void onResponse(ProposedBatch batch, long stream, @Nullable ForwardReply reply, @Nullable Throwable error) {
         if (reply != null && reply.isApplied()) {
             batch.applied(reply.number(), reply.changed());
             return;
@@ -91,7 +94,7 @@ public final class CommitForwarder implements ProposalRoute {
         if (error instanceof ConnectionFailureException) {
             batch.returned();
         } else if (reply == null) {
-            batch.lost("the leader did not answer: " + error);
+            batch.lost("no response from the leader: " + error);
         } else if (reply.isReturned()) {
             batch.returned();
         } else if (reply.isStaleEpoch()) {

@@ -18,11 +18,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The leader's end of the followers' streams: takes each sender's batches in sequence and hands them to the batcher.
- * One thread calls it, so that a sender's batches enter the queue in the order of their numbers.
+ * Receives forwarded batches on the leader and submits them to the batcher. A single thread calls it, so each
+ * follower's batches enter the queue in sequence.
  *
- * <p>A batch is taken only in the term it was sent for, only from the sender's highest epoch, and only if it is the
- * next of its stream. Everything else is refused before anything is done with it.
+ * <p>A batch is accepted only if it was sent for the current term, belongs to the sender's highest epoch, and is the
+ * next in its stream. Any other batch is rejected before it has an effect.
  */
 public final class ForwardedCommitReceiver {
 
@@ -49,7 +49,7 @@ public final class ForwardedCommitReceiver {
         }
         Leadership.View view = leadership.get();
         if (!view.isLeader() || view.term() != request.term()) {
-            reply.accept(ForwardReply.returned("this node does not lead in term=" + request.term()));
+            reply.accept(ForwardReply.returned("this node is not the leader in term=" + request.term()));
             return;
         }
         ForwardedStream stream = streams.get(request.sender());
@@ -62,7 +62,7 @@ public final class ForwardedCommitReceiver {
         }
         if (stream.isOver() || request.sequence() != stream.nextSequence()) {
             reply.accept(ForwardReply.returned("sequence=" + request.sequence() + ", expected " + stream.nextSequence()
-                    + " and none sent back before"));
+                    + " in a stream with no returned batch"));
             return;
         }
         Command command;

@@ -1,14 +1,14 @@
 package io.tidemark.raft.forward;
 
 /**
- * One sender's batches in their order, as the leader gets them. It ends with the first one that goes back: what was sent behind
- * that goes back too, so that the sender can propose all of it again without overtaking itself.
+ * The leader's state for one follower's ordered stream of batches. The stream ends when the leader returns a batch. All
+ * later batches are returned too, so the follower can retry them in their original order.
  */
 public final class ForwardedStream {
 
     private final long epoch;
 
-    /** The receiver's thread's alone. */
+    /** Accessed only by the receiver's thread. */
     private long nextSequence;
 
     private volatile boolean over;
@@ -17,12 +17,12 @@ public final class ForwardedStream {
         this.epoch = epoch;
     }
 
-    /** A later stream of the same sender has a higher one. */
+    /** Returns the epoch. A later stream from the same follower has a higher epoch. */
     long epoch() {
         return epoch;
     }
 
-    /** The number of the batch that comes next. */
+    /** Returns the sequence number of the next expected batch. */
     long nextSequence() {
         return nextSequence;
     }
@@ -31,7 +31,7 @@ public final class ForwardedStream {
         nextSequence++;
     }
 
-    /** Has nothing more of it proposed. Any thread. */
+    /** Ends the stream, so that no more of its batches are proposed. Thread-safe. */
     void end() {
         over = true;
     }

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Asks the peers which cluster they belong to and what this node is in it; only its leader's word counts. */
+/** Asks the peers for their cluster and this node's membership status. Accepts only the leader's response. */
 final class ClusterEnquiry {
 
     private static final Duration FOREVER = Duration.ofNanos(Long.MAX_VALUE);
@@ -24,11 +24,11 @@ final class ClusterEnquiry {
     }
 
     /**
-     * What the leader says.
+     * The leader's response.
      *
      * @param leaderId its node id
-     * @param replaced the clusters that its own took the place of, see {@link StoredIdentity}
-     * @param standing what the committed configuration makes of this node
+     * @param replaced the clusters that its cluster replaced; see {@link StoredIdentity}
+     * @param standing this node's status in the committed configuration
      */
     record Answer(
             String leaderId,
@@ -43,23 +43,23 @@ final class ClusterEnquiry {
             return new StoredIdentity(clusterId, nodeId, incarnation, founders, replaced, initialFormatLevel);
         }
 
-        /** Whether the cluster counts on this node's vote. */
+        /** Whether this node is a voter. */
         boolean voter() {
             return standing == Standing.VOTER;
         }
     }
 
-    /** Asks once; empty when no leader answered. */
+    /** Asks once; empty if no leader responded. */
     Optional<Answer> askLeaderOnce() throws StartCancelledException {
         return leaderAmong(peers.askAll("").values());
     }
 
-    /** Asks until a leader answers, for as long as it takes. */
+    /** Asks until a leader responds, without a timeout. */
     Answer askLeader(String why) throws StartCancelledException {
         return askLeader(why, FOREVER).orElseThrow();
     }
 
-    /** Asks for so long; empty when no leader answered. */
+    /** Asks until a leader responds; empty on timeout. */
     Optional<Answer> askLeader(String why, Duration longest) throws StartCancelledException {
         long begun = System.nanoTime();
         while (true) {
@@ -68,7 +68,7 @@ final class ClusterEnquiry {
             if (answer.isPresent() || System.nanoTime() - begun >= longest.toNanos()) {
                 return answer;
             }
-            peers.pause(why + ", no leader answers yet: " + describe(replies));
+            peers.pause(why + ", no response from a leader yet: " + describe(replies));
         }
     }
 

@@ -14,13 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Founds a cluster together with all other members that the settings name.
+ * Bootstraps a cluster together with all other configured members.
  *
- * <p>Every founding node answers hellos and asks the others; nothing is pushed. The node with the smallest id waits until
- * it has seen every other one ready, with the same members; then it makes the cluster's id and records itself as formed,
- * with everybody's incarnation. The others wait until some node that has formed lists them under the very incarnation
- * they have, and record the same. So there is one id, made by one node and durable there before anybody hears of it, and
- * whichever of them stops half way goes on where it was.
+ * <p>Each node polls the others with hello requests. The node with the smallest id waits until all others are ready and
+ * have the same member list. It then generates the cluster id and stores it with every node's incarnation. Each other
+ * node waits until a formed node lists it with its current incarnation, and stores the same data. So one node creates
+ * the id, the id is durable before any other node sees it, and an interrupted node can resume.
  */
 final class ClusterForming {
 
@@ -37,10 +36,10 @@ final class ClusterForming {
     }
 
     /**
-     * Waits for as long as it takes.
+     * Waits, without a timeout, until a cluster exists.
      *
-     * @return this node's identity in the new cluster, yet to be recorded; empty when there is a cluster already that
-     *     this directory did not found
+     * @return this node's identity in the new cluster, not stored yet; empty if a cluster exists that this directory
+     *     did not bootstrap
      */
     Optional<StoredIdentity> form() throws StartCancelledException {
         while (true) {
@@ -72,7 +71,7 @@ final class ClusterForming {
             }
         }
         LOG.info(
-                "there is a cluster that this directory did not found, clusterId={}",
+                "found an existing cluster that this directory did not bootstrap, clusterId={}",
                 formed.get(0).clusterId());
         return Optional.empty();
     }
@@ -96,9 +95,9 @@ final class ClusterForming {
     private String waitingFor(Map<String, HelloReply> replies) {
         TreeSet<String> missing = new TreeSet<>(settings.peers().keySet());
         missing.removeAll(replies.keySet());
-        StringBuilder line = new StringBuilder("to found a cluster");
+        StringBuilder line = new StringBuilder("to bootstrap a cluster");
         if (!missing.isEmpty()) {
-            line.append(", no answer yet from ").append(missing);
+            line.append(", no response yet from ").append(missing);
         }
         StringBuilder wrong = new StringBuilder();
         replies.forEach((nodeId, reply) -> {

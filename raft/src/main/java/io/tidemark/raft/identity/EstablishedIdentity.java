@@ -4,11 +4,10 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import java.util.List;
 
 /**
- * Who a node is, now that it is settled; its storage is made and whole.
+ * A node's identity, once its storage exists and is verified.
  *
  * @param clusterId the cluster's UUID, part of the Raft group's id
- * @param initialVoters the configuration with which an empty log begins; empty for a node that joined, which waits to be
- *     added
+ * @param initialVoters the initial configuration for an empty log; empty for a joining node, which waits to be added
  * @param initialFormatLevel the format level of the cluster's table before its first log entry
  */
 public record EstablishedIdentity(

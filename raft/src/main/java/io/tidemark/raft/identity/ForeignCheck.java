@@ -10,53 +10,55 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Compares a directory's cluster with the peers' before the node starts. It asks only those that answer at once: a peer
- * that comes later makes the same comparison itself. When peers disagree with each other, one that agrees is enough,
- * and it is waited for a little while.
+ * Checks at startup that the data directory and the peers belong to the same cluster. It does not wait for peers that
+ * are down, because they run the same check when they start. If a peer is in another cluster, the check waits briefly
+ * for a peer in this cluster, and one such peer is enough.
  */
 final class ForeignCheck {
 
     private final DataDirectory directory;
     private final PeerPoll peers;
-    private final Duration patience;
+    private final Duration timeout;
 
-    ForeignCheck(DataDirectory directory, PeerPoll peers, Duration patience) {
+    ForeignCheck(DataDirectory directory, PeerPoll peers, Duration timeout) {
         this.directory = directory;
         this.peers = peers;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     void requireSameCluster(StoredIdentity own) throws ForeignClusterException, StartCancelledException {
-        long deadline = System.nanoTime() + patience.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             SortedMap<String, HelloReply> replies = peers.askAll(own.incarnation());
             Optional<HelloReply> successor = replies.values().stream()
                     .filter(reply -> StoredIdentity.isReplaced(own.clusterId(), reply.replaced()))
                     .findFirst();
             if (successor.isPresent()) {
-                // One word is enough: others of this old cluster that start at the same time would agree with this
-                // node.
+                // One such response is enough. Other nodes of the replaced cluster may be starting too, and would agree
+                // with this node.
                 throw foreign(own, successor.get(), Relation.SUCCESSOR);
             }
-            Optional<HelloReply> stranger = replies.values().stream()
-                    .filter(reply -> isStranger(reply, own))
+            Optional<HelloReply> foreignPeer = replies.values().stream()
+                    .filter(reply -> isForeign(reply, own))
                     .findFirst();
             boolean agreed = replies.values().stream()
                     .anyMatch(reply -> reply.clusterId().equals(own.clusterId()));
-            if (stranger.isEmpty() || agreed) {
+            if (foreignPeer.isEmpty() || agreed) {
                 return;
             }
             if (System.nanoTime() - deadline >= 0) {
-                boolean replaced = StoredIdentity.isReplaced(stranger.get().clusterId(), own.replaced());
-                throw foreign(own, stranger.get(), replaced ? Relation.LIVING_PREDECESSOR : Relation.STRANGER);
+                boolean replaced = StoredIdentity.isReplaced(foreignPeer.get().clusterId(), own.replaced());
+                throw foreign(own, foreignPeer.get(), replaced ? Relation.LIVING_PREDECESSOR : Relation.STRANGER);
             }
-            peers.pause("peer=" + stranger.get().nodeId() + " belongs to another cluster, clusterId="
-                    + stranger.get().clusterId());
+            peers.pause("peer=" + foreignPeer.get().nodeId() + " belongs to another cluster, clusterId="
+                    + foreignPeer.get().clusterId());
         }
     }
 
-    /** What is left of a cluster whose place this one took is none, unless it has a leader: then it was not lost. */
-    private static boolean isStranger(HelloReply reply, StoredIdentity own) {
+    /**
+     * Whether the peer is in another cluster. A cluster that this one replaced counts only if it still has a leader.
+     */
+    private static boolean isForeign(HelloReply reply, StoredIdentity own) {
         return reply.kind() == HelloReply.FORMED
                 && !reply.clusterId().equals(own.clusterId())
                 && (reply.leading() || !StoredIdentity.isReplaced(reply.clusterId(), own.replaced()));

@@ -8,10 +8,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the nodes that founded a cluster.
+ * One of the nodes that bootstrapped a cluster.
  *
- * @param incarnation the random name of its directory at that time
- * @param address its raft address at that time
+ * @param incarnation the random id of its data directory at that time
+ * @param address its Raft address at that time
  */
 record Founder(String incarnation, Endpoint address) {
 
@@ -23,7 +23,7 @@ record Founder(String incarnation, Endpoint address) {
                 .collect(Collectors.joining(","));
     }
 
-    /** Reads what {@link #text} wrote; null when it is something else. */
+    /** Parses the output of {@link #text}; null if the text is invalid. */
     static @Nullable SortedMap<String, Founder> parse(String text) {
         TreeMap<String, Founder> founders = new TreeMap<>();
         for (String founder : text.isEmpty() ? new String[0] : text.split(",", -1)) {

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file that says who founded a cluster on a node while it was stopped. The node tells that at its next start, and
- * deletes the file only then: who listens may hear it twice, when the process ends between the two, but will hear it. A
- * founding that replaces another one before that start replaces its file too, since the other cluster never ran.
+ * The file that records a restore or recovery on a stopped node. The node reports the record at its next start and then
+ * deletes the file, so the record is reported at least once. A second bootstrap before that start replaces the file,
+ * because the first cluster never ran.
  */
 public final class FoundingFile {
 
@@ -38,7 +38,7 @@ public final class FoundingFile {
         file.write(fields);
     }
 
-    /** Tells what the file says, if there is one, and deletes it once the listener has returned. */
+    /** Passes the record to the listener if the file exists, and deletes the file after the listener returns. */
     public void tell(Consumer<FoundingRecord> listener) {
         if (!file.exists()) {
             return;
@@ -47,7 +47,7 @@ public final class FoundingFile {
             listener.accept(read());
             Files.delete(file.path());
         } catch (IOException e) {
-            LOG.error("{} stays: it could not be read, or not be deleted after it was told", file.path(), e);
+            LOG.error("keeping {}: cannot read it, or cannot delete it after reporting its content", file.path(), e);
         }
     }
 
@@ -62,7 +62,7 @@ public final class FoundingFile {
                     fields.getOrDefault("clusterId", ""),
                     fields.getOrDefault("replaced", ""));
         } catch (DateTimeParseException | NumberFormatException e) {
-            throw new IOException("file=" + file.path() + " has a time or an index that cannot be read", e);
+            throw new IOException("file=" + file.path() + " has an invalid time or index", e);
         }
     }
 }

@@ -3,14 +3,14 @@ package io.tidemark.raft.identity;
 import java.time.Instant;
 
 /**
- * Tells that somebody founded a cluster on a node that was stopped.
+ * The record of a cluster bootstrap on a stopped node.
  *
- * @param time when
- * @param user who, by the name that the operating system has for him
- * @param command how, by {@code restore} or {@code recover} of the command line
- * @param index the last log entry that the offsets have; the new cluster's log begins behind it
+ * @param time the time of the bootstrap
+ * @param user the operating system user who ran the command
+ * @param command the command, {@code restore} or {@code recover}
+ * @param index the last log index included in the offsets; the new cluster's log starts after it
  * @param clusterId the new cluster's id
- * @param replaced the ids of the clusters that it took the place of, comma separated
+ * @param replaced the ids of the clusters that it replaced, comma separated
  */
 public record FoundingRecord(
         Instant time, String user, String command, long index, String clusterId, String replaced) {}

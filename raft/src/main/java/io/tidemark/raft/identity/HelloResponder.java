@@ -8,10 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/**
- * Tells other nodes who this one is, before it belongs to a cluster, while it forms or joins one, and as long as it
- * runs. Any thread.
- */
+/** Responds to hello requests with this node's identity, from before it has a cluster until it stops. Thread-safe. */
 final class HelloResponder {
 
     private final IdentitySettings settings;
@@ -25,17 +22,17 @@ final class HelloResponder {
         this.standing = unformed(HelloReply.WAITING, "");
     }
 
-    /** From now on: ready to form a cluster. The incarnation must be on the disk. */
+    /** Starts reporting that this node is ready to bootstrap. The incarnation must be on disk. */
     void free(String incarnation) {
         standing = unformed(HelloReply.FREE, incarnation);
     }
 
-    /** From now on: waiting to learn of a cluster. */
+    /** Starts reporting that this node is looking for a cluster. */
     void waiting() {
         standing = unformed(HelloReply.WAITING, "");
     }
 
-    /** From now on: a member of a cluster, though its data may yet prove lost. The identity must be on the disk. */
+    /** Starts reporting this identity, which must be on disk. The node's storage may not be verified yet. */
     void formed(StoredIdentity identity) {
         standing = HelloReply.formed(
                 settings.nodeId(),

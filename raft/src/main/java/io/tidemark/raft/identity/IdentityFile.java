@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The file that says which cluster and node a data directory belongs to, the last one that a first start writes. */
+/** The file that stores the identity of a data directory. A first start writes it last. */
 final class IdentityFile {
 
-    /** Not there unless there is something to say, so that the file of a common cluster is as it always was. */
+    /** Omitted if the cluster replaced no other cluster. */
     private static final String REPLACED = "replaced";
 
     /** Omitted at the oldest level, so that such a file is the one that the first release writes. */
@@ -32,7 +32,7 @@ final class IdentityFile {
             Map<String, String> fields = file.read();
             SortedMap<String, Founder> founders = Founder.parse(fields.getOrDefault("founders", "?"));
             if (founders == null) {
-                throw new IOException("file=" + file.path() + " has founders that cannot be read");
+                throw new IOException("file=" + file.path() + " has an invalid list of founders");
             }
             return Optional.of(new StoredIdentity(
                     fields.getOrDefault("clusterId", ""),

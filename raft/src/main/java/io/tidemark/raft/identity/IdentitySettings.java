@@ -9,15 +9,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a node's settings say about who it is.
+ * The settings that identify a node and its peers.
  *
- * @param nodeId this node
- * @param members all members by node id, this node among them, with their raft addresses
- * @param form whether an empty directory may found a new cluster together with the other members
+ * @param nodeId this node's id
+ * @param members the Raft addresses of all members by node id, including this node
+ * @param form whether a node with an empty directory may bootstrap a new cluster with the other members
  */
 public record IdentitySettings(String nodeId, SortedMap<String, Endpoint> members, boolean form) {
 
-    /** Node ids stand in files and messages between '=' and ','. */
+    /** Node ids appear between '=' and ',' in files and messages, so they must contain neither. */
     private static final Pattern NODE_ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     public IdentitySettings {
@@ -39,7 +39,7 @@ public record IdentitySettings(String nodeId, SortedMap<String, Endpoint> member
         return peers;
     }
 
-    /** The members in the one form in which two nodes with the same settings write them. */
+    /** Returns the members in a canonical form, so that nodes can compare their settings. */
     String membersText() {
         return members.entrySet().stream()
                 .map(member -> member.getKey() + "=" + member.getValue())

@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * The file with a directory's random name, the first one that a first start writes. It is on the disk before any other
- * node hears the name, so a founding node that stops half way comes back under the name that the others recorded. Once
- * the identity has the name the file goes: a directory that lost its identity and its storage has to look like a new
- * one, not like one that was about to begin.
+ * The file that stores a directory's random id, its incarnation. A first start writes it first, before any other node
+ * sees the id, so an interrupted bootstrap resumes with the id that the others recorded. The file is deleted once the
+ * identity contains the id. A directory that later loses its identity and storage must look new, and not like an
+ * interrupted bootstrap.
  */
 final class IncarnationFile {
 
@@ -25,7 +25,7 @@ final class IncarnationFile {
         this.file = new ChecksummedFile(directory.incarnationFile(), "incarnation");
     }
 
-    /** The directory's name; a new one when it has none. */
+    /** Returns the directory's incarnation, creating one if necessary. */
     String readOrCreate() throws DirectoryFailedException, DamagedStorageException {
         try {
             return file.read().getOrDefault("incarnation", "");
@@ -42,7 +42,7 @@ final class IncarnationFile {
         }
     }
 
-    /** The name is in the identity now. */
+    /** Deletes the file. Call once the identity contains the incarnation. */
     void delete() throws DirectoryFailedException {
         try {
             Files.deleteIfExists(file.path());

@@ -23,11 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Founds a cluster on a node that is stopped, with offsets that are there already. The node leads it alone; others are
- * taken in as into any cluster, and get the offsets from it. The cluster has an id of its own, so that what is left of
- * the older one can neither talk to it nor pass for it, and it knows which one it took the place of: the older one's
- * nodes refuse to start where they hear that (see {@link ForeignCheck}). One thread uses it, and holds the directory's
- * lock.
+ * Bootstraps a single-node cluster on a stopped node, from existing offsets. Other nodes are then added as usual. The
+ * cluster gets a new id, so that nodes of the old cluster cannot talk to it or be mistaken for its members. It also
+ * records the old cluster's id, and old nodes that see this refuse to start; see {@link ForeignCheck}. Used by one
+ * thread, which holds the directory's lock.
  */
 public final class LoneFounder {
 
@@ -65,11 +64,11 @@ public final class LoneFounder {
     }
 
     /**
-     * Makes all that the node needs beside what is there, reads it back, and then puts it in its place. Nothing is left
-     * of it when that fails before.
+     * Writes the new storage to a staging directory, verifies it, and moves it into place. A failure before the move
+     * deletes the staging directory.
      *
-     * @param origin the cluster that the offsets are of, or "" when that is not known
-     * @param command the one that is carried out, as a {@link FoundingRecord} has it
+     * @param origin the cluster that the offsets came from, or "" if it is unknown
+     * @param command the command's name, for the {@link FoundingRecord}
      * @return the new cluster's id
      */
     public String found(LastTable offsets, String origin, String command) throws StoreStartException, IOException {
@@ -78,7 +77,7 @@ public final class LoneFounder {
         TreeMap<String, Founder> founders = new TreeMap<>();
         founders.put(settings.nodeId(), new Founder(incarnation, settings.address()));
         String replaced = replaced(origin);
-        long index = Math.max(1, offsets.index()); // a table to which nothing was applied yet is of 0
+        long index = Math.max(1, offsets.index()); // a table with no applied entries has index 0
 
         directory.dropSuccessor();
         try {
@@ -94,7 +93,7 @@ public final class LoneFounder {
             TableSummary found =
                     LastTable.read(next, FormatLevel.OLDEST).table().summary();
             if (!found.equals(expected)) {
-                throw new IOException("the disk does not keep what is written to it: wrote " + expected + " to "
+                throw new IOException("the disk returned different data than was written: wrote " + expected + " to "
                         + next.root() + ", read " + found + ". Nothing was changed.");
             }
             FoundingRecord founding = new FoundingRecord(
@@ -111,7 +110,7 @@ public final class LoneFounder {
         return clusterId;
     }
 
-    /** Gives the space back: the disk may be too full for anything else. */
+    /** Deletes the staging directory, because it may have filled the disk. */
     private void dropUnfinished(Throwable failure) {
         try {
             directory.dropSuccessor();
@@ -121,8 +120,8 @@ public final class LoneFounder {
     }
 
     /**
-     * The clusters that the new one takes the place of: that of the offsets, that of the directory, and those before
-     * them.
+     * Returns the clusters that the new one replaces: the offsets' cluster, the directory's cluster and its
+     * predecessors.
      */
     private String replaced(String origin) throws StoreStartException {
         TreeSet<String> clusters = new TreeSet<>(List.of(origin));
@@ -132,7 +131,7 @@ public final class LoneFounder {
                 clusters.addAll(Arrays.asList(before.replaced().split(",", -1)));
             });
         } catch (DamagedStorageException e) {
-            LOG.warn("Nobody can tell which cluster {} was of", directory.root(), e);
+            LOG.warn("cannot determine which cluster {} belonged to", directory.root(), e);
         }
         clusters.remove("");
         return String.join(",", clusters);

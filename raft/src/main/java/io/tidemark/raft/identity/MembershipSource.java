@@ -2,14 +2,14 @@ package io.tidemark.raft.identity;
 
 import java.util.Optional;
 
-/** Tells who belongs to the cluster. */
+/** Supplies the cluster's committed membership. */
 @FunctionalInterface
 public interface MembershipSource {
 
     /**
-     * The configuration that is committed, or empty unless this node leads and a quorum has just confirmed that it
-     * does: a node that lost its disk decides by this answer whether it may begin anew, so a leader that was overruled
-     * without noticing must not give one. May block for a second; it is called on a thread of its own.
+     * Returns the committed configuration if a quorum has just confirmed that this node is the leader, otherwise empty.
+     * A node that lost its disk uses the result to decide whether it may start empty, so a deposed leader must not
+     * respond. May block for a second; runs on a dedicated thread.
      */
     Optional<Membership> confirmedMembership();
 }

@@ -29,32 +29,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Settles who a node is before it may take part in Raft, and tells other nodes for as long as it runs. One thread calls
- * {@link #establish}, and after it one {@link #standing}; the rest may be called from any.
+ * Establishes a node's identity before it joins Raft, and reports the identity to other nodes while it runs.
+ * {@link #establish} and, later, {@link #standing} are each called by one thread. The other methods are thread-safe.
  *
- * <p>Everything follows from two questions: does the directory know which cluster it belongs to, and is what it kept for
- * Raft all there and whole?
+ * <p>Startup depends on whether the directory has an identity, and whether its Raft storage is complete and intact.
  *
  * <table>
- *   <caption>What a start leads to</caption>
- *   <tr><td>known, whole</td><td>the node starts, unless the peers belong to another cluster</td></tr>
- *   <tr><td>unknown, nothing kept, --form</td><td>it founds a cluster with all the others, or finds that there is
- *       one</td></tr>
- *   <tr><td>unknown, nothing kept</td><td>it asks the leader: not a voter, it joins and waits to be added; a voter, it
- *       was wiped and refuses to start</td></tr>
- *   <tr><td>anything else</td><td>something was lost, and it asks the leader in the same way; not a voter, it keeps the
- *       remains aside and joins</td></tr>
+ *   <caption>Startup by state of the directory</caption>
+ *   <tr><td>identity, intact storage</td><td>The node starts, unless the peers belong to another cluster.</td></tr>
+ *   <tr><td>empty, with --form</td><td>The node bootstraps a cluster with the others, or finds that one
+ *       exists.</td></tr>
+ *   <tr><td>empty</td><td>The node asks the leader. A voter was wiped and refuses to start. Any other node joins and
+ *       waits to be added.</td></tr>
+ *   <tr><td>anything else</td><td>Data was lost, and the node asks the leader. A voter refuses to start. Any other node
+ *       moves its files aside and joins.</td></tr>
  * </table>
  *
- * <p>The order in which a first start writes makes that sure: the incarnation, then the storage, then the identity. So an
- * identity without a storage is never a first start that was cut short. And a voter never begins anew by itself, so
- * three lost disks never become an empty cluster.
+ * <p>A first start writes the incarnation, then the storage, then the identity. So an identity without storage always
+ * means data loss, never an interrupted first start. A voter never starts empty by itself, so three lost disks never
+ * become an empty cluster.
  */
 public final class NodeIdentity implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeIdentity.class);
-    private static final Duration FOREIGN_PATIENCE = Duration.ofSeconds(3);
-    private static final Duration DAMAGE_PATIENCE = Duration.ofSeconds(10);
+    private static final Duration FOREIGN_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration CORRUPTION_TIMEOUT = Duration.ofSeconds(10);
 
     private final IdentitySettings settings;
     private final DataDirectory directory;
@@ -67,11 +66,11 @@ public final class NodeIdentity implements AutoCloseable {
     private final ExecutorService hellos;
 
     /**
-     * Begins to answer hellos as soon as the port is started.
+     * Registers the handler for hello requests, which responds as soon as the port is open.
      *
      * @param directory locked by the caller
-     * @param snapshotTables given the newest snapshot's table, which is loaded to see whether it is whole
-     * @param rpc not started yet; it must be before {@link #establish}
+     * @param snapshotTables caches the newest snapshot's table, which is loaded for verification
+     * @param rpc not started yet; the caller must start it before {@link #establish}
      */
     public NodeIdentity(
             IdentitySettings settings,
@@ -96,9 +95,9 @@ public final class NodeIdentity implements AutoCloseable {
     }
 
     /**
-     * Finds out who this node is; waits for other nodes for as long as it takes.
+     * Determines this node's identity. May wait for other nodes without a timeout.
      *
-     * @throws StoreStartException when the node must not start; nothing was changed then
+     * @throws StoreStartException if the node must not start; nothing was changed
      */
     public EstablishedIdentity establish() throws StoreStartException {
         StoredIdentity identity;
@@ -119,20 +118,19 @@ public final class NodeIdentity implements AutoCloseable {
     }
 
     /**
-     * From now on, hellos are answered with the membership whenever this node leads.
+     * Includes the membership in hello responses from now on, whenever this node is the leader.
      *
-     * @param knownMembers where the members are that this node knows of; told when it does not lead, so that who asks can
-     *     find the leader
+     * @param knownMembers the addresses that a non-leader returns instead, so that the caller can find the leader
      */
     public void answerWith(MembershipSource source, Supplier<List<Endpoint>> knownMembers) {
         responder.answerWith(source, knownMembers);
     }
 
     /**
-     * Asks the leader once what the established node is by now.
+     * Asks the leader once for this node's current membership status.
      *
-     * @param knownMembers where it may be found, besides what the settings say
-     * @return empty when no leader of this cluster answered
+     * @param knownMembers addresses to try in addition to those in the settings
+     * @return empty if no leader of this cluster responded
      */
     public Optional<Standing> standing(EstablishedIdentity own, List<Endpoint> knownMembers) {
         try {
@@ -142,17 +140,17 @@ public final class NodeIdentity implements AutoCloseable {
                     .filter(answer -> answer.clusterId().equals(own.clusterId()))
                     .map(ClusterEnquiry.Answer::standing);
         } catch (StartCancelledException e) {
-            LOG.debug("This node is stopping", e);
+            LOG.debug("this node is stopping", e);
             return Optional.empty();
         }
     }
 
-    /** Where the members are by the word of those who answered this node last, when it asked for its cluster. */
+    /** Returns the member addresses that other nodes reported in the last poll. */
     public List<Endpoint> membersTold() {
         return peers.membersTold();
     }
 
-    /** Stops answering; an {@link #establish} that is under way fails. */
+    /** Stops responding, and cancels an {@link #establish} in progress. */
     @Override
     public void close() {
         peers.close();
@@ -173,8 +171,8 @@ public final class NodeIdentity implements AutoCloseable {
                         directory.identityFile(), known.get().nodeId(), settings.nodeId());
             }
             requireSupported(known.get());
-            // It takes a while to look through a large table. Who is about to found another cluster meanwhile, or comes
-            // back from one whose place this one took, must hear of it.
+            // Report the identity before the inspection, which is slow for a large table. A node that is about to
+            // bootstrap another cluster, or that belongs to a replaced cluster, must learn of this cluster.
             responder.formed(known.get());
         }
         StorageInspection.Finding found;
@@ -186,12 +184,12 @@ public final class NodeIdentity implements AutoCloseable {
         if (known.isPresent()) {
             return found.complete() ? restart(known.get()) : rejoin(known, found.missing());
         }
-        return found.used() ? rejoin(known, "nothing is left of " + directory.identityFile()) : firstStart();
+        return found.used() ? rejoin(known, "there is no " + directory.identityFile()) : firstStart();
     }
 
     private StoredIdentity restart(StoredIdentity own) throws StoreStartException {
         incarnationFile.delete();
-        new ForeignCheck(directory, peers, FOREIGN_PATIENCE).requireSameCluster(own);
+        new ForeignCheck(directory, peers, FOREIGN_TIMEOUT).requireSameCluster(own);
         return own;
     }
 
@@ -205,32 +203,32 @@ public final class NodeIdentity implements AutoCloseable {
             }
             responder.waiting();
         }
-        ClusterEnquiry.Answer answer = enquiry().askLeader("to learn of a cluster to join");
+        ClusterEnquiry.Answer answer = enquiry().askLeader("to find a cluster to join");
         if (Founder.isListed(answer.founders(), settings.nodeId(), incarnation)) {
-            // It said hello when the cluster was founded and stopped before it heard the outcome.
+            // This node took part in the bootstrap, but stopped before it learned the result.
             return record(answer.identity(settings.nodeId(), incarnation));
         }
         requireNotVoter(answer, "its directory " + directory.root() + " is empty");
         return record(answer.identity(settings.nodeId(), incarnation));
     }
 
-    /** The directory was in use, but what a vote rests on is gone. */
+    /** Handles a used directory that has lost part of its identity or Raft state. */
     private StoredIdentity rejoin(Optional<StoredIdentity> known, String loss) throws StoreStartException {
         responder.waiting();
         LOG.error("nodeId={} was wiped: {}; asking the others whether it is a voter", settings.nodeId(), loss);
         ClusterEnquiry.Answer answer = enquiry().askLeader("it was wiped (" + loss + ")");
         requireSameCluster(known, answer);
         requireNotVoter(answer, loss);
-        return beginAnew(answer);
+        return startEmpty(answer);
     }
 
-    /** Something is there but damaged. That is for a person to know, whether or not a leader answers. */
+    /** Handles corrupt storage. Fails unless a leader confirms in time that this node is not a voter. */
     private StoredIdentity replaceDamaged(Optional<StoredIdentity> known, DamagedStorageException damage)
             throws StoreStartException {
         responder.waiting();
         LOG.error("{}", damage.getMessage());
         Optional<ClusterEnquiry.Answer> answer =
-                enquiry().askLeader("its storage is damaged (" + damage.damage() + ")", DAMAGE_PATIENCE);
+                enquiry().askLeader("its storage is corrupt (" + damage.damage() + ")", CORRUPTION_TIMEOUT);
         if (answer.isEmpty()) {
             throw damage;
         }
@@ -238,12 +236,12 @@ public final class NodeIdentity implements AutoCloseable {
         if (answer.get().voter()) {
             throw damage;
         }
-        return beginAnew(answer.get());
+        return startEmpty(answer.get());
     }
 
-    private StoredIdentity beginAnew(ClusterEnquiry.Answer answer) throws StoreStartException {
+    private StoredIdentity startEmpty(ClusterEnquiry.Answer answer) throws StoreStartException {
         LOG.warn(
-                "nodeId={} is no voter of clusterId={}: it begins anew, the remains are kept as {}.lost-N",
+                "nodeId={} is not a voter of clusterId={}: it starts empty and keeps its old files as {}.lost-N",
                 settings.nodeId(),
                 answer.clusterId(),
                 directory.raft());

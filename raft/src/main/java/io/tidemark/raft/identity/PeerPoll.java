@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks all peers at once who they are, again and again, until the asking node knows what it needs or is told to stop.
- * Peers are those that the settings name and the members that those know of: the settings of a node that comes later need
- * to name one member only, which may not lead. One thread at a time uses it; {@link #cancel} from any.
+ * Polls all peers in parallel with hello requests. The peers are the configured members and any members that they
+ * report, because a joining node may be configured with a single member that is not the leader. Used by one thread at a
+ * time; any thread may call {@link #cancel}.
  */
 final class PeerPoll implements AutoCloseable {
 
@@ -36,7 +36,7 @@ final class PeerPoll implements AutoCloseable {
     private static final int MEMBERS_USUALLY = 4;
     private static final Duration BETWEEN_LINES = Duration.ofSeconds(10);
 
-    /** The subject of what is being waited for, among the troubles. */
+    /** The subject of the warning that says what the node is waiting for. */
     static final String WAITING = "waiting";
 
     private final IdentitySettings settings;
@@ -58,25 +58,25 @@ final class PeerPoll implements AutoCloseable {
         this.settings = settings;
         this.rpc = rpc;
         this.troubles = troubles;
-        // A call may block its thread while it connects; no peer may hold up another.
+        // A call may block its thread while it connects, and one peer must not delay the others.
         this.callers = Threads.pool(
                 "hello-" + rpc.address().getPort(),
                 Math.max(MEMBERS_USUALLY, settings.peers().size()));
     }
 
-    /** Asks these too from now on. */
+    /** Adds these members to future polls. */
     void askAlso(Collection<Endpoint> members) {
         members.stream()
                 .filter(member -> !settings.members().containsValue(member))
                 .forEach(further::add);
     }
 
-    /** The members that those told of who answered last. */
+    /** Returns the members that the peers reported in the last poll. */
     List<Endpoint> membersTold() {
         return membersTold;
     }
 
-    /** Asks every peer once; those that did not answer are not in the map. */
+    /** Polls every peer once, and returns the responses by node id. */
     SortedMap<String, HelloReply> askAll(String incarnation) throws StartCancelledException {
         requireNotCancelled();
         HelloRequest request = new HelloRequest(settings.nodeId(), incarnation, settings.membersText());
@@ -102,7 +102,7 @@ final class PeerPoll implements AutoCloseable {
                 if (error == null) {
                     answered.accept(reply);
                 } else {
-                    LOG.debug("no answer address={}", address, error);
+                    LOG.debug("no response from address={}", address, error);
                 }
                 open.countDown();
             });
@@ -114,14 +114,14 @@ final class PeerPoll implements AutoCloseable {
             misnamed.remove(nodeId);
             replies.put(nodeId, reply);
         } else {
-            misnamed.put(nodeId, address + " answers as nodeId=" + reply.nodeId() + ", not as nodeId=" + nodeId);
+            misnamed.put(nodeId, address + " responds as nodeId=" + reply.nodeId() + ", not as nodeId=" + nodeId);
         }
     }
 
     /**
-     * Waits before the next round.
+     * Waits before the next poll.
      *
-     * @param waitingFor what the node is waiting for; told among its troubles, and logged every 10 seconds
+     * @param waitingFor the reason, which is raised as a warning and logged every 10 seconds
      */
     void pause(String waitingFor) throws StartCancelledException {
         String line = "waiting: " + waitingFor + (misnamed.isEmpty() ? "" : ", " + misnamed.values());
@@ -135,7 +135,7 @@ final class PeerPoll implements AutoCloseable {
         requireNotCancelled();
     }
 
-    /** Makes the present and every later round fail. */
+    /** Makes the current poll and all later polls fail. */
     void cancel() {
         cancelled.countDown();
     }

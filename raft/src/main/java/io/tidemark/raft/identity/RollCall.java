@@ -18,33 +18,33 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out, for a node that is not going to start, which others run and belong to a cluster. */
+/** Finds the running cluster members on behalf of a stopped node. */
 public final class RollCall {
 
     private static final Logger LOG = LoggerFactory.getLogger(RollCall.class);
-    /** Long: the first answer comes slowly to a process that has just begun, and to miss one may cost commits. */
+    /** Generous, because a new process is slow to get its first response, and missing a node could lose commits. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** The bound of who waits, see {@link RaftRpc#call}; the other one comes first. */
+    /** The caller's own timeout, which {@link RaftRpc#call} requires. The RPC timeout normally expires first. */
     private static final Duration WAIT_MAX = TIMEOUT.multipliedBy(2);
 
     private RollCall() {}
 
     /**
-     * A node that runs.
+     * A running node.
      *
-     * @param leads whether a majority follows it
-     * @param replaced the ids of the clusters that its own took the place of, comma separated
+     * @param leads whether a majority confirms it as the leader
+     * @param replaced the ids of the clusters that its cluster replaced, comma separated
      */
     public record Present(String nodeId, Endpoint address, String clusterId, boolean leads, String replaced) {
 
-        /** Whether its cluster goes on with the offsets of this one. */
+        /** Whether the node's cluster replaced the given cluster. */
         public boolean tookThePlaceOf(String cluster) {
             return StoredIdentity.isReplaced(cluster, replaced);
         }
     }
 
-    /** Asks these nodes, all at once, and returns those that answered and belong to a cluster. */
+    /** Polls these nodes in parallel, and returns those that responded and belong to a cluster. */
     public static List<Present> call(IdentitySettings own, RaftRpc rpc, Collection<Endpoint> nodes) {
         HelloRequest request = new HelloRequest(own.nodeId(), "", own.membersText());
         List<Callable<Optional<Present>>> questions = new ArrayList<>();
@@ -61,12 +61,12 @@ public final class RollCall {
                 try {
                     answer.get().ifPresent(present::add);
                 } catch (ExecutionException e) {
-                    LOG.debug("no answer", e);
+                    LOG.debug("no response", e);
                 }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while others were asked", e);
+            throw new IllegalStateException("interrupted while waiting for the other nodes", e);
         } finally {
             callers.shutdown();
         }

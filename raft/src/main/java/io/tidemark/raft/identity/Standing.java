@@ -1,6 +1,6 @@
 package io.tidemark.raft.identity;
 
-/** What the committed configuration makes of a node, by its raft address. */
+/** A node's status in the committed configuration, looked up by Raft address. */
 public enum Standing {
     VOTER,
     LEARNER,

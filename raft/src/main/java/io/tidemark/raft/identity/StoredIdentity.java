@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Which cluster and which node a data directory belongs to; never changes once it is written.
+ * The cluster and node that a data directory belongs to. Never changes once it is written.
  *
  * @param clusterId the cluster's UUID
- * @param incarnation the directory's random name: a node that lost its directory comes back with another one
- * @param founders the nodes that founded the cluster; empty when this node joined one whose leader did not know them
- * @param replaced the ids of the clusters that this one took the place of, comma separated: it goes on with their
- *     offsets, and what is left of them must not serve any more
+ * @param incarnation the directory's random id; a node that loses its directory gets a new one
+ * @param founders the nodes that bootstrapped the cluster; empty if this node joined and the leader did not know them
+ * @param replaced the ids of the clusters that this one replaced, comma separated; their remaining nodes must not serve
  * @param initialFormatLevel the format level of the cluster's table before its first log entry
  */
 record StoredIdentity(
@@ -23,7 +22,7 @@ record StoredIdentity(
         String replaced,
         int initialFormatLevel) {
 
-    /** Whether this very directory took part in the founding, so that it may vote from the first day. */
+    /** Whether this directory took part in the bootstrap, and is therefore one of the initial voters. */
     boolean isFounder() {
         return Founder.isListed(founders, nodeId, incarnation);
     }
@@ -33,7 +32,7 @@ record StoredIdentity(
         return Arrays.asList(replaced.split(",", -1)).contains(clusterId);
     }
 
-    /** The configuration with which a log without entries begins: the founders, or none for a node that joined. */
+    /** Returns the initial configuration for an empty log: the founders, or none for a node that joined. */
     List<Endpoint> initialVoters() {
         return isFounder() ? founders.values().stream().map(Founder::address).toList() : List.of();
     }

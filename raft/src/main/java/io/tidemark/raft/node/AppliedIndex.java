@@ -7,10 +7,11 @@ import com.alipay.sofa.jraft.util.internal.ReferenceFieldUpdater;
 import com.alipay.sofa.jraft.util.internal.Updaters;
 
 /**
- * The last log index that a node has applied, of any kind of entry. Any thread; waits for nothing.
+ * Reads a node's last applied log index, of any entry type. Thread-safe; never blocks.
  *
- * <p>{@link Node#getLastAppliedLogIndex} reads the same atomic counter, but under the lock that JRaft holds while it writes
- * term and vote: a node whose disk hangs could not tell its metrics or the other members of it. JRaft has no other door to it.
+ * <p>{@link Node#getLastAppliedLogIndex} reads the same atomic counter, but takes the lock that JRaft holds while it
+ * writes the term and vote. A node with a stalled disk could then not report the index to its metrics or to other
+ * members. JRaft has no other accessor, so this class uses reflection.
  */
 final class AppliedIndex {
 
@@ -19,7 +20,11 @@ final class AppliedIndex {
 
     private AppliedIndex() {}
 
-    /** @throws IllegalStateException the node has not started yet, has failed or is stopping */
+    /**
+     * Returns the index.
+     *
+     * @throws IllegalStateException if the node has not started yet, has failed or is stopping
+     */
     static long of(Node node) {
         if (!node.getNodeState().isActive()) {
             throw new IllegalStateException("the node is not active, state=" + node.getNodeState());

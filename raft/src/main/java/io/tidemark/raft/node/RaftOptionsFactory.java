@@ -8,7 +8,7 @@ import io.tidemark.raft.rpc.PeerNodeOptions;
 import io.tidemark.raft.rpc.PeerTls;
 import org.jspecify.annotations.Nullable;
 
-/** JRaft's options as this product sets them; each line that departs from the default has its reason. */
+/** Builds Tidemark's JRaft options. Comments give the reasons for departing from JRaft's defaults. */
 public final class RaftOptionsFactory {
 
     private static final int KIB = 1024;
@@ -24,10 +24,10 @@ public final class RaftOptionsFactory {
         NodeOptions options = new PeerNodeOptions(tls);
         options.setRaftOptions(raftOptions(settings));
         options.setElectionTimeoutMs(settings.electionTimeoutMillis());
-        // Our own scheduler takes the snapshots: JRaft's timer, with nothing new to save, empties the log, and then a
-        // follower that misses one entry needs the whole snapshot.
+        // SnapshotScheduler takes the snapshots. JRaft's timer empties the log when there is nothing new to save, and a
+        // follower that misses one entry then needs a full snapshot.
         options.setSnapshotIntervalSecs(0);
-        // Membership changes go through this node's own door; bolt's port knows no callers.
+        // Membership changes must use Tidemark's admin API, because JRaft's CLI service does not check its callers.
         options.setDisableCli(true);
         // An unshared timer is a thread that wakes up each millisecond.
         options.setSharedTimerPool(true);
@@ -36,11 +36,11 @@ public final class RaftOptionsFactory {
         options.setSharedStepDownTimer(true);
         options.setSharedSnapshotTimer(true);
         options.setTimerPoolSize(2);
-        // 26 threads by default, for the answers of two peers.
+        // The default of 26 threads is too many for the responses of two peers.
         options.setRpcProcessorThreadPoolSize(8);
-        // Covers what passes between nodes, as StoredEntry covers what lies in the log.
+        // Protects entries in transit. StoredEntry protects them on disk.
         options.setEnableRpcChecksum(true);
-        // A peer that does not answer is gone: waiting for it longer than an election only delays the next one.
+        // Waiting longer than an election timeout for an unreachable peer would only delay the next election.
         options.setRpcConnectTimeoutMs(settings.electionTimeoutMillis());
         return options;
     }

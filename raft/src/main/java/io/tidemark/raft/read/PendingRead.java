@@ -9,13 +9,16 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
 import java.util.List;
 
-/** A read that waits at the gate. Once let through it first reads, under the table's lock, and then answers without it. */
+/**
+ * A read that waits for a ReadIndex. It completes in two steps: {@code read} runs under the table's lock, and
+ * {@code answer} then delivers the result without the lock.
+ */
 public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead.OfTable, TakeOverRead {
 
-    /** When to give up, on {@link System#nanoTime}'s scale. */
+    /** Returns the {@link System#nanoTime} at which the read times out. */
     long deadlineNanos();
 
-    /** How many positions it asks for. */
+    /** Returns the number of positions requested. */
     int positions();
 
     void read(OffsetView view);
@@ -69,7 +72,7 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
         }
     }
 
-    /** A read of everything: the table is frozen, which costs no more than reading a position. */
+    /** A read of the whole table. It counts as one position, because freezing the table is as cheap as reading one. */
     record OfTable(TableListener listener, long deadlineNanos) implements PendingRead {
 
         @Override
@@ -79,7 +82,7 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
 
         @Override
         public void read(OffsetView view) {
-            // the frozen table is taken when it answers; it can only be newer
+            // Nothing to do: answer() freezes the table, which by then can only be newer.
         }
 
         @Override

@@ -21,22 +21,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets reads through once the table holds everything that was acknowledged before they came (Raft dissertation,
- * section 6.4). One thread asks one ReadIndex for all reads that wait, and reads for all of them in one go; those that
- * come meanwhile wait for the next. A read that finds no leader waits until its deadline and is then refused, never
- * answered from a table that may be stale.
+ * Delays linearizable reads until the table includes every write acknowledged before they arrived (Raft dissertation,
+ * section 6.4). One thread sends a single ReadIndex request for all waiting reads and then serves them together. Reads
+ * that arrive meanwhile wait for the next request. Without a leader, a read waits until its deadline and then fails. It
+ * is never served from a table that may be stale.
  */
 public final class ReadIndexGate implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadIndexGate.class);
 
-    /** How long one ReadIndex may take before the reads behind it are asked for anew. */
+    /** Timeout of one ReadIndex request, after which another is sent for the same reads. */
     private static final long READ_INDEX_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** A read of more positions is a large one. */
+    /** The maximum number of positions in a small read. Small and large reads have separate queue limits. */
     private static final int SMALL_READ_POSITIONS = 256;
 
-    /** The pause after a ReadIndex that failed, unless leadership changes sooner. */
+    /** The delay before a failed ReadIndex is retried, unless leadership changes sooner. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final Asker asker;
@@ -52,11 +52,11 @@ public final class ReadIndexGate implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wakeUp = lock.newCondition();
 
-    /** The reads that a ReadIndex is asked for until one lets them through. The gate's thread's alone. */
+    /** The reads whose ReadIndex has been requested. Accessed only by the gate's thread. */
     private ReadRound asked = new ReadRound();
 
     // Guarded by lock.
-    /** The reads that came since. */
+    /** The reads that arrived after the current round started. */
     private ReadRound incoming = new ReadRound();
 
     private long positionsOfSmall;
@@ -64,7 +64,7 @@ public final class ReadIndexGate implements AutoCloseable {
     private boolean closed;
     private long leadershipChanges;
 
-    /** How a ReadIndex is asked for. */
+    /** Sends a ReadIndex request. */
     @FunctionalInterface
     public interface Asker {
 
@@ -76,9 +76,11 @@ public final class ReadIndexGate implements AutoCloseable {
     }
 
     /**
-     * @param park how long a read waits before it is refused
-     * @param positionsMax how many positions may be asked for by the small reads that wait, and by the large ones: those
-     *     who ask for much must not have the others refused
+     * Creates the gate.
+     *
+     * @param park how long a read waits before it is rejected
+     * @param positionsMax the limit on positions requested by waiting reads. It applies separately to small and large
+     *     reads, so that large reads cannot crowd out small ones
      */
     public ReadIndexGate(
             Asker asker,
@@ -104,12 +106,12 @@ public final class ReadIndexGate implements AutoCloseable {
         thread.start();
     }
 
-    /** When a read that arrives now gives up. */
+    /** Returns the deadline for a read that arrives now. */
     public long deadlineFromNow() {
         return nanoTime.getAsLong() + park.toNanos();
     }
 
-    /** How many positions the reads ask for that wait. */
+    /** Returns the number of positions requested by waiting reads. */
     public long queuedPositions() {
         lock.lock();
         try {
@@ -119,12 +121,12 @@ public final class ReadIndexGate implements AutoCloseable {
         }
     }
 
-    /** Queues a read, or refuses it at once when too many wait. Any thread. */
+    /** Queues a read, or rejects it immediately if the queue is full. Thread-safe. */
     public void submit(PendingRead read) {
         submit(read, true);
     }
 
-    /** Queues a read that was let through before and has to be once more, whatever else waits. Any thread. */
+    /** Queues an already admitted read for another ReadIndex, ignoring the queue limit. Thread-safe. */
     public void submitAgain(PendingRead read) {
         submit(read, false);
     }
@@ -138,8 +140,8 @@ public final class ReadIndexGate implements AutoCloseable {
             } else if (bounded && (isLarge(read) ? positionsOfLarge : positionsOfSmall) >= positionsMax) {
                 refused = new StoreFailure(
                         FailureKind.BUSY,
-                        "positions waiting to be read by reads of "
-                                + (isLarge(read) ? "more than " : "up to ") + SMALL_READ_POSITIONS + " reached "
+                        "too many reads are waiting: the positions requested by reads of "
+                                + (isLarge(read) ? "more than " : "up to ") + SMALL_READ_POSITIONS + " positions reached "
                                 + positionsMax + "; send fewer at a time and try again");
             } else {
                 count(read, read.positions());
@@ -156,14 +158,14 @@ public final class ReadIndexGate implements AutoCloseable {
         }
     }
 
-    /** Refuses what waits and ends the thread. */
+    /** Rejects all waiting reads and stops the thread. */
     @Override
     public void close() {
-        takeNoMore();
+        stopAccepting();
         Threads.joinUninterruptibly(thread);
     }
 
-    private void takeNoMore() {
+    private void stopAccepting() {
         lock.lock();
         try {
             closed = true;
@@ -186,22 +188,22 @@ public final class ReadIndexGate implements AutoCloseable {
     private void run() {
         try {
             while (awaitReads()) {
-                if (!letThrough()) {
+                if (!serveRound()) {
                     awaitRetry();
                     expire();
                 }
             }
         } catch (InterruptedException e) {
-            LOG.info("The read gate was interrupted and ends");
+            LOG.info("the read thread was interrupted and exits");
         } catch (RuntimeException | Error fault) {
-            LOG.error("The read gate failed", fault);
+            LOG.error("the read thread failed", fault);
             onFault.accept(fault);
         }
-        takeNoMore();
+        stopAccepting();
         refuseWhere(read -> true, stopping());
     }
 
-    /** Waits until a read waits; false once closed. */
+    /** Blocks until there is a read to serve. Returns false once the gate is closed. */
     private boolean awaitReads() throws InterruptedException {
         lock.lock();
         try {
@@ -214,8 +216,10 @@ public final class ReadIndexGate implements AutoCloseable {
         }
     }
 
-    /** Asks for a ReadIndex and answers the reads that wait for it; false when none has let them through in time. */
-    private boolean letThrough() throws InterruptedException {
+    /**
+     * Requests a ReadIndex and serves the current round. Returns false if there is no leader, or on failure or timeout.
+     */
+    private boolean serveRound() throws InterruptedException {
         if (!leadership.view().hasLeader()) {
             return false;
         }
@@ -236,7 +240,7 @@ public final class ReadIndexGate implements AutoCloseable {
     private void begin() {
         lock.lock();
         try {
-            asked = incoming; // who comes from now on waits for another ReadIndex
+            asked = incoming; // reads that arrive from now on need a later ReadIndex
             incoming = new ReadRound();
         } finally {
             lock.unlock();
@@ -248,7 +252,7 @@ public final class ReadIndexGate implements AutoCloseable {
         try {
             asker.readIndex(new ReadIndexListener(status -> ended(round, status)));
         } catch (IllegalStateException e) {
-            LOG.debug("The node is stopping", e);
+            LOG.debug("the node is stopping", e);
             ended(round, new Status(RaftError.ENODESHUTDOWN, "the node is stopping"));
         }
     }
@@ -266,7 +270,7 @@ public final class ReadIndexGate implements AutoCloseable {
         }
     }
 
-    /** Waits for the answer to a ReadIndex, or to one before; whether the reads may be answered now. */
+    /** Waits until any of the round's ReadIndex requests completes. Returns whether its reads may be served. */
     private boolean passes(ReadRound round) throws InterruptedException {
         lock.lock();
         try {
@@ -282,7 +286,7 @@ public final class ReadIndexGate implements AutoCloseable {
         }
     }
 
-    /** Waits for a leader, or when there is one a moment; until the first deadline at most. */
+    /** Waits for a leader or, if there is one, for the retry delay. Returns by the oldest read's deadline. */
     private void awaitRetry() throws InterruptedException {
         lock.lock();
         try {
@@ -325,12 +329,12 @@ public final class ReadIndexGate implements AutoCloseable {
         refused.forEach(read -> refuse(read, failure));
     }
 
-    /** Refuses one read; one that cannot be told must not keep the refusal from the others. */
+    /** Rejects one read. Catches a listener's exception, so that the other reads still get their rejection. */
     private static void refuse(PendingRead read, StoreFailure failure) {
         try {
             read.failed(failure);
         } catch (RuntimeException e) {
-            LOG.error("A read was refused, {}, but who waits could not be told", failure, e);
+            LOG.error("read failed with {}, and its listener threw", failure, e);
         }
     }
 

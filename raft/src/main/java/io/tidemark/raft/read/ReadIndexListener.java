@@ -5,8 +5,9 @@ import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import java.util.function.Consumer;
 
 /**
- * Hears how a ReadIndex ended, perhaps late or never (JRaft 1.4.1), so whoever asks bounds the time itself. JRaft's own
- * bound would start a timer that wakes a thread every millisecond for as long as the node runs.
+ * Receives the result of a ReadIndex request. In JRaft 1.4.1 the result can be late or never arrive, so the caller must
+ * apply a timeout. JRaft's own timeout is disabled, because its timer would wake a thread every millisecond for as long
+ * as the node runs.
  */
 public final class ReadIndexListener extends ReadIndexClosure {
 

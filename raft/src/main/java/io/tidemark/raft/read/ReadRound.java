@@ -9,25 +9,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads that are let through together, by any ReadIndex that was asked for since they came. Its listener holds the
- * round, so that a late answer finds its reads and no others. One thread at a time owns the reads; any may tell how a
- * ReadIndex ended.
+ * A group of reads that share ReadIndex requests. Any request sent after the round started can complete it. Each
+ * request's listener refers to its round, so a late response cannot complete newer reads. One thread at a time accesses
+ * the reads; any thread may report a ReadIndex result.
  */
 final class ReadRound {
 
-    /** Why reads are refused unless something else is known. */
+    /** The rejection reason when no more specific one is known. */
     static final String NO_QUORUM = "no leader or no quorum";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadRound.class);
 
-    /** How many positions are read before the table is given back to the state machine, which waits meanwhile. */
+    /** The number of positions to read per acquisition of the table's lock, which blocks the state machine. */
     private static final int POSITIONS_AT_ONCE = 4096;
 
     private final List<PendingRead> reads = new ArrayList<>();
 
     private volatile boolean passed;
 
-    /** Whether a ReadIndex has failed since one was asked for last. */
+    /** Whether a ReadIndex has failed since the last one was sent. */
     private volatile boolean failed;
 
     private volatile String hindrance = NO_QUORUM;
@@ -46,19 +46,19 @@ final class ReadRound {
         return reads.isEmpty();
     }
 
-    /** When the read that came first gives up, on {@link System#nanoTime}'s scale. */
+    /** Returns the {@link System#nanoTime} at which the oldest read times out. */
     long firstDeadlineNanos() {
         return reads.get(0).deadlineNanos();
     }
 
-    /** Takes those out. */
+    /** Removes and returns the matching reads. */
     List<PendingRead> take(Predicate<PendingRead> which) {
         List<PendingRead> taken = new ArrayList<>();
         reads.removeIf(read -> which.test(read) && taken.add(read));
         return taken;
     }
 
-    /** Reads for all of them, and answers them. */
+    /** Executes all reads and delivers their results. */
     void answer(OffsetTable table) {
         int from = 0;
         while (from < reads.size()) {
@@ -72,33 +72,33 @@ final class ReadRound {
                 some.forEach(read -> read.read(view));
                 return true;
             });
-            some.forEach(read -> tell(read, table));
+            some.forEach(read -> deliver(read, table));
             from = to;
         }
     }
 
-    /** Answers one read; one that cannot be told must not keep the answer from the others. */
-    private static void tell(PendingRead read, OffsetTable table) {
+    /** Delivers one result. Catches a listener's exception, so that the other reads still get their results. */
+    private static void deliver(PendingRead read, OffsetTable table) {
         try {
             read.answer(table);
         } catch (RuntimeException e) {
-            LOG.error("A read was let through, but who waits could not be told", e);
+            LOG.error("read completed, but its listener threw", e);
         }
     }
 
-    // ---- The ReadIndexes ----
+    // ---- ReadIndex requests ----
 
-    /** Another ReadIndex is asked for. */
+    /** Records that another ReadIndex request is being sent. */
     void asked() {
         failed = false;
     }
 
-    /** One of them has ended. */
+    /** Records the result of a ReadIndex request. */
     void ended(Status status) {
         if (status.isOk()) {
             passed = true;
         } else {
-            hindrance = inWords(status);
+            hindrance = describe(status);
             failed = true;
         }
     }
@@ -111,14 +111,14 @@ final class ReadRound {
         return failed;
     }
 
-    /** Why the reads have not been let through, for people. */
+    /** Returns a human-readable reason why the round has not completed. */
     String hindrance() {
         return hindrance;
     }
 
-    private static String inWords(Status failure) {
-        String refused = "the leader let no read through (" + failure.getErrorMsg() + ")";
-        // Only JRaft's words tell that the node itself lags behind; the code is that of other failures, too.
+    private static String describe(Status failure) {
+        String refused = "the ReadIndex request failed (" + failure.getErrorMsg() + ")";
+        // JRaft uses the same error code for other failures, so only the message shows that this node is lagging.
         return refused.contains("maxReadIndexLag") ? "this node was too far behind its leader" : refused;
     }
 }

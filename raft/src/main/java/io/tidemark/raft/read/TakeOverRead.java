@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A read by who goes on from there. When a reset holds some of the positions, it has them let go, waits until this
- * node's table shows that, and reads once more: a commit that follows the answer must not be refused by a table that
- * lags behind. Once it had them let go no failure of it is definite any more.
+ * A read by a consumer that will continue from the offsets it gets. If a reset holds some of the positions, the read
+ * releases them and then reads again. The second read waits until this node has applied the release, so the consumer's
+ * next commit is not rejected as held. After the release, any failure is reported as "outcome unknown".
  */
 public final class TakeOverRead implements PendingRead {
 
-    /** What the second read gets beyond the deadline: the first may have waited until then for a leader. */
+    /** Extra time for the second read, because the first may have used up the deadline waiting for a leader. */
     private static final long READ_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final List<PositionKey> keys;
@@ -31,16 +31,16 @@ public final class TakeOverRead implements PendingRead {
     private final List<PositionKey> held = new ArrayList<>();
     private long revision;
 
-    /** Written on a thread of the store before it is handed back to the gate. */
-    private boolean letGo;
+    /** Whether the release was applied. Written on a store thread before the read is queued again. */
+    private boolean releaseApplied;
 
-    /** What it needs of the store. */
+    /** The store operations that this read needs. */
     public interface Store {
 
-        /** Lets positions go, or fails by the deadline. */
+        /** Releases held positions, or fails by the deadline. */
         void release(TableChange release, ChangeListener listener, long deadlineNanos);
 
-        /** Has a read wait to be let through once more, whatever else waits. */
+        /** Queues a read for another ReadIndex, ignoring the queue limit. */
         void readAgain(PendingRead read);
     }
 
@@ -54,7 +54,7 @@ public final class TakeOverRead implements PendingRead {
 
     @Override
     public long deadlineNanos() {
-        return letGo ? deadlineNanos + READ_AGAIN_NANOS : deadlineNanos;
+        return releaseApplied ? deadlineNanos + READ_AGAIN_NANOS : deadlineNanos;
     }
 
     @Override
@@ -84,7 +84,7 @@ public final class TakeOverRead implements PendingRead {
         ChangeListener released = new ChangeListener() {
             @Override
             public void changed(long entry, int positions) {
-                letGo = true;
+                releaseApplied = true;
                 store.readAgain(TakeOverRead.this);
             }
 
@@ -99,10 +99,11 @@ public final class TakeOverRead implements PendingRead {
     @Override
     public void failed(StoreFailure failure) {
         listener.failed(
-                letGo
+                releaseApplied
                         ? new StoreFailure(
                                 FailureKind.OUTCOME_UNKNOWN,
-                                "the positions were let go and could not be read after that; ask again: "
+                                "the held positions were released, but reading them afterwards failed;"
+                                        + " retry: "
                                         + failure.remark())
                         : failure);
     }

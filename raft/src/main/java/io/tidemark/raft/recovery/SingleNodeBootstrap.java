@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A cluster that a stopped node is about to found, alone, with offsets that are there already. */
+/** A prepared bootstrap of a single-node cluster on a stopped node, from existing offsets. */
 public final class SingleNodeBootstrap implements Founding {
 
     private final StoppedNode node;
@@ -22,12 +22,12 @@ public final class SingleNodeBootstrap implements Founding {
     private final String command;
 
     /**
-     * A founding that nothing was done for yet.
+     * Creates the plan without changing anything.
      *
-     * @param command the one that is carried out, as a {@link io.tidemark.raft.identity.FoundingRecord} has it
-     * @param clusterId the cluster that the offsets are of
-     * @param otherVoters the other voters that it had
-     * @param objection why it cannot be done as things stand and what to do, or ""
+     * @param command the command's name, for the {@link io.tidemark.raft.identity.FoundingRecord}
+     * @param clusterId the cluster that the offsets came from
+     * @param otherVoters that cluster's other voters
+     * @param objection why the bootstrap must not run and what to do, or ""
      */
     public SingleNodeBootstrap(
             String command,
@@ -56,13 +56,13 @@ public final class SingleNodeBootstrap implements Founding {
                 node.finishedFounding());
     }
 
-    /** Looks at what there is. */
+    /** Inspects a stopped node and plans its bootstrap. */
     @FunctionalInterface
     public interface Preparation {
         SingleNodeBootstrap prepare(StoppedNode node) throws StoreStartException, IOException;
     }
 
-    /** Prepares one for a node, whose directory is locked until it is closed; errors say what to do. */
+    /** Prepares a bootstrap. The node's directory stays locked until the result is closed. */
     public static Founding prepare(StoreSettings settings, boolean execute, Preparation preparation)
             throws IOException {
         try {
@@ -76,8 +76,8 @@ public final class SingleNodeBootstrap implements Founding {
         } catch (DamagedStorageException e) {
             throw new IOException(
                     e.file() + " cannot be used: " + e.damage()
-                            + ". Nothing was changed. A consumerOffset.json of any node that"
-                            + " 'tidemark verify' finds right can be restored as a backup.",
+                            + ". Nothing was changed. You can restore any node's consumerOffset.json as a"
+                                    + " backup if it passes 'tidemark verify'.",
                     e);
         } catch (StoreStartException e) {
             throw new IOException(e.getMessage(), e);

@@ -19,7 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A node whose process does not run, and cannot be started before this is closed. One thread uses it. */
+/** A stopped node. A lock keeps it from starting until this object is closed. Used by one thread. */
 public final class StoppedNode implements AutoCloseable {
 
     private final StoreSettings settings;
@@ -29,11 +29,10 @@ public final class StoppedNode implements AutoCloseable {
     private final boolean finishedFounding;
 
     /**
-     * Locks its directory, and finishes a founding that was interrupted there when all was made and only had to be put in its
-     * place.
+     * Locks the node's directory, and finishes a bootstrap that was interrupted while its storage was moved into place.
      *
-     * @param change whether it is going to be changed; else it is only looked at
-     * @throws IOException there is such a founding, and nothing may be changed
+     * @param change true to change the directory, false to only inspect it
+     * @throws IOException if there is an interrupted bootstrap and {@code change} is false
      */
     StoppedNode(StoreSettings settings, boolean change) throws StoreStartException, IOException {
         this.settings = settings;
@@ -58,13 +57,14 @@ public final class StoppedNode implements AutoCloseable {
     private void finishFounding(boolean change) throws StoreStartException, IOException {
         if (!change) {
             throw new IOException(
-                    "a cluster was being founded in " + directory.root()
-                            + " when that was interrupted. Start the node, or run the command with --execute: either finishes it.");
+                    "a cluster bootstrap in " + directory.root()
+                            + " was interrupted. To finish it, start the node or run the command with"
+                                    + " --execute.");
         }
         directory.adoptSuccessor();
     }
 
-    /** Whether there was a founding to finish. */
+    /** Whether an interrupted bootstrap was finished. */
     boolean finishedFounding() {
         return finishedFounding;
     }
@@ -85,7 +85,7 @@ public final class StoppedNode implements AutoCloseable {
         return new LoneFounder(identity, directory);
     }
 
-    /** Which others run and belong to a cluster, of these voters and of the nodes that the settings name. */
+    /** Returns the running cluster members among these voters and the configured peers. */
     public List<Present> running(Collection<Endpoint> voters) throws IOException {
         Set<Endpoint> nodes = new LinkedHashSet<>(identity.peers().values());
         nodes.addAll(voters);

@@ -1,25 +1,25 @@
 package io.tidemark.raft.rpc;
 
 /**
- * The system properties that bolt and JRaft read once, when their classes are loaded; so they have to be
- * set before that. A value that the operator gave on the command line stays.
+ * Sets system properties for bolt and JRaft. Must run before their classes are loaded, because they read the properties
+ * only once. Values from the command line take precedence.
  */
 final class BoltProperties {
 
     private BoltProperties() {}
 
     static void set() {
-        // Above JRaft's largest message (maxBodySize, maxByteCountPerRpc): at bolt's own 512 KiB a healthy but busy
-        // connection counts as overflowing, and JRaft stops sending on it.
+        // Larger than JRaft's largest message (maxBodySize, maxByteCountPerRpc). With a limit of 512 KiB, a busy but
+        // healthy connection counts as overflowing, and JRaft stops sending on it.
         setDefault("bolt.channel_write_buf_low_water_mark", "4194304");
         setDefault("bolt.channel_write_buf_high_water_mark", "8388608");
-        // JRaft's replication pipeline needs a connection's messages in their order.
+        // JRaft's replication pipeline needs each connection's messages in order.
         setDefault("bolt.rpc.dispatch-msg-list-in-default-executor", "false");
-        // JRaft keeps the buffers of requests that are over: 256 for each thread that sends, which grow to the
-        // largest entries they ever held. After half an hour of full load that was 130 MB of a leader's heap, and
-        // making new ones costs nothing that can be measured.
+        // Disables JRaft's buffer pool. It keeps 256 buffers per sending thread, each as large as the largest entries
+        // it has held: 130 MB of a leader's heap after 30 minutes of full load. Allocating new buffers has no
+        // measurable cost.
         setDefault("jraft.max_collector_size_per_thread", "0");
-        // bolt would write log files of its own under the home directory; this way it logs where we do.
+        // Sends bolt's log to the node's logger instead of to files under the home directory.
         setDefault("sofa.middleware.log.disable", "true");
     }
 

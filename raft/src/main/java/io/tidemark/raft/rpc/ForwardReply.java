@@ -1,6 +1,6 @@
 package io.tidemark.raft.rpc;
 
-/** What the leader did with a forwarded batch. */
+/** The leader's response to a forwarded batch. */
 public final class ForwardReply {
 
     private static final int APPLIED = 0;
@@ -26,27 +26,27 @@ public final class ForwardReply {
         this.remark = remark;
     }
 
-    /** It is applied at this index, and changed so many positions. */
+    /** The batch was applied at {@code revision} and changed {@code changed} positions. */
     public static ForwardReply applied(long revision, int changed) {
         return new ForwardReply(APPLIED, revision, changed, "", "");
     }
 
-    /** It was not proposed and may be sent again, in its order. */
+    /** The batch was not proposed, and may be retried in its original order. */
     public static ForwardReply returned(String remark) {
         return new ForwardReply(RETURNED, 0, 0, "", remark);
     }
 
-    /** It was not proposed: the leader has seen a stream of this sender with the epoch {@code latest}. */
+    /** The batch was not proposed, because the leader has seen the higher epoch {@code latest} from this sender. */
     public static ForwardReply staleEpoch(long latest) {
         return new ForwardReply(STALE_EPOCH, latest, 0, "", "");
     }
 
-    /** It was refused for good, or its outcome is unknown, as the failure kind's name says. */
+    /** The batch was permanently rejected or its outcome is unknown, depending on the failure kind. */
     public static ForwardReply refused(String failureKind, String remark) {
         return new ForwardReply(REFUSED, 0, 0, failureKind, remark);
     }
 
-    /** It was refused because of some of its positions; without the commits to those it may be sent again. */
+    /** The batch was rejected because of some of its positions. Its other commits may be retried. */
     public static ForwardReply refusedInPart(String failureKind, String remark) {
         return new ForwardReply(REFUSED_IN_PART, 0, 0, failureKind, remark);
     }
@@ -67,12 +67,12 @@ public final class ForwardReply {
         return kind == REFUSED_IN_PART;
     }
 
-    /** The index of an applied batch's entry, or the latest epoch of a stale one. */
+    /** Returns the log index of an applied batch, or the latest epoch in a stale-epoch response. */
     public long number() {
         return number;
     }
 
-    /** How many positions an applied entry changed. */
+    /** Returns the number of positions that the applied entry changed. */
     public int changed() {
         return changed;
     }

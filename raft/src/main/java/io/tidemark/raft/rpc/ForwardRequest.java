@@ -1,9 +1,9 @@
 package io.tidemark.raft.rpc;
 
 /**
- * A follower's batch on its way to the leader: one command, to become part of one log entry.
+ * A batch that a follower forwards to the leader. Its command becomes part of one log entry.
  *
- * <p>{@link MessageSerializer} writes its fields, so they are primitives, strings and bytes only.
+ * <p>{@link MessageSerializer} writes the fields, so they must be primitives, strings or byte arrays.
  */
 public final class ForwardRequest {
 
@@ -18,11 +18,13 @@ public final class ForwardRequest {
     ForwardRequest() {}
 
     /**
-     * @param groupId the Raft group, which holds the cluster's id
+     * Creates a request.
+     *
+     * @param groupId the Raft group's id, which contains the cluster id
      * @param sender the follower's node id
-     * @param epoch which of the sender's streams this is; a higher one ends all lower ones
-     * @param sequence the batch's place in its stream, from 0
-     * @param term the term in which the sender knows the receiver to lead
+     * @param epoch identifies the sender's stream; a higher epoch ends all lower ones
+     * @param sequence the batch's number in its stream, from 0
+     * @param term the term in which the sender knows the receiver as the leader
      * @param command an encoded command
      */
     public ForwardRequest(String groupId, String sender, long epoch, long sequence, long term, byte[] command) {

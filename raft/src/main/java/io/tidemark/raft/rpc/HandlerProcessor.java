@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.rpc.RpcContext;
 import com.alipay.sofa.jraft.rpc.RpcProcessor;
 import java.util.concurrent.Executor;
 
-/** A handler as JRaft's server wants it. */
+/** Adapts an {@link RpcHandler} to JRaft's processor interface. */
 final class HandlerProcessor<Q, R> implements RpcProcessor<Object> {
 
     private final Class<Q> request;
@@ -19,7 +19,7 @@ final class HandlerProcessor<Q, R> implements RpcProcessor<Object> {
 
     @Override
     public void handleRequest(RpcContext context, Object message) {
-        // The frame names the class that chose this processor; what is in the frame may be another message.
+        // The class name in the frame selected this processor, but the body may be another message, so cast it.
         handler.handle(request.cast(message), context::sendResponse);
     }
 

@@ -6,16 +6,16 @@ import io.tidemark.core.offset.FormatLevel;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Who a node is. Fields that do not apply are empty. */
+/** A node's identity, in response to a hello request. Fields that do not apply are empty. */
 public final class HelloReply {
 
-    /** It belongs to no cluster and is not forming one: it waits to learn of a cluster itself. */
+    /** The node has no cluster, is not bootstrapping one, and is looking for one to join. */
     public static final int WAITING = 0;
-    /** It belongs to no cluster and is ready to form one with the asking node. */
+    /** The node has no cluster and is ready to bootstrap one with the requesting node. */
     public static final int FREE = 1;
-    /** It belongs to a cluster. */
+    /** The node belongs to a cluster. */
     public static final int FORMED = 2;
-    /** It is ready to form a cluster, but not with the members that the asking node names. */
+    /** The node is ready to bootstrap, but its member list differs from the requesting node's. */
     public static final int WRONG = 3;
 
     private int kind;
@@ -44,17 +44,17 @@ public final class HelloReply {
         this.formatLevel = formatLevel;
     }
 
-    /** A node without a cluster. */
+    /** Returns the response of a node without a cluster. */
     public static HelloReply unformed(int kind, String nodeId, String incarnation, String members) {
         return new HelloReply(kind, nodeId, incarnation, members, FormatLevel.NEWEST);
     }
 
     /**
-     * A node with a cluster.
+     * Returns the response of a node that belongs to a cluster.
      *
-     * @param founders the founding nodes, each as "n1=incarnation@host:port", comma separated; empty when this node joined
-     *     later and was never told
-     * @param replaced the ids of the clusters that this one took the place of, comma separated
+     * @param founders the nodes that bootstrapped it, each as "n1=incarnation@host:port", comma separated; empty if
+     *     unknown
+     * @param replaced the ids of the clusters that it replaced, comma separated
      * @param formatLevel the format level at which the cluster started
      */
     public static HelloReply formed(
@@ -67,7 +67,7 @@ public final class HelloReply {
     }
 
     /**
-     * The same node as its cluster's leader, with the configuration that is committed.
+     * Returns a copy for the leader, with the committed configuration.
      *
      * @param voters raft addresses, comma separated
      * @param learners raft addresses, comma separated
@@ -81,7 +81,7 @@ public final class HelloReply {
     }
 
     /**
-     * The same node, which does not lead, with the members that it knows of.
+     * Returns a copy for a node that is not the leader, with the members that it knows.
      *
      * @param addresses raft addresses, comma separated
      */
@@ -115,7 +115,7 @@ public final class HelloReply {
         return founders;
     }
 
-    /** The ids of the clusters that the answering node's took the place of, comma separated. */
+    /** Returns the ids of the clusters that the node's cluster replaced, comma separated. */
     public String replaced() {
         return replaced;
     }
@@ -125,12 +125,12 @@ public final class HelloReply {
         return formatLevel;
     }
 
-    /** Whether the answering node leads its cluster, so that its word on the membership counts. */
+    /** Whether the node is its cluster's leader, which makes its member list authoritative. */
     public boolean leading() {
         return leading;
     }
 
-    /** Where the members are that the answering node knows of; those that cannot be read are left out. */
+    /** Returns the member addresses that the node knows. Skips addresses that cannot be parsed. */
     public List<Endpoint> addresses() {
         List<Endpoint> addresses = new ArrayList<>();
         for (String address : String.join(",", voters, learners, known).split(",", -1)) {

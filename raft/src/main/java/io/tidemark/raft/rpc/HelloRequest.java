@@ -1,6 +1,6 @@
 package io.tidemark.raft.rpc;
 
-/** A starting node asks a peer who it is, which cluster it belongs to, and who votes there. */
+/** A request for a peer's identity, cluster and voters. */
 public final class HelloRequest {
 
     private String nodeId = "";
@@ -10,9 +10,7 @@ public final class HelloRequest {
     /** For {@link MessageSerializer}. */
     HelloRequest() {}
 
-    /**
-     * @param members the members that the asking node's settings name, in the form "n1=host:port,n2=host:port"
-     */
+    /** Creates a request; {@code members} is the sender's configured member list, as "n1=host:port,n2=host:port". */
     public HelloRequest(String nodeId, String incarnation, String members) {
         this.nodeId = nodeId;
         this.incarnation = incarnation;

@@ -13,17 +13,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How the messages of one class are written: the name and the value of one field after the other, as plain values of
- * Hessian. None is read as an object, a list or a map, which Hessian makes as long as the bytes say: seven of them
- * could end a node for want of memory.
+ * The wire format of one message class: each field's name and value, as plain Hessian values. No value is read as an
+ * object, list or map. Hessian allocates those at the length given in the input, so seven bytes could make a node run
+ * out of memory.
  *
- * <p>A message is a final class with a constructor without parameters, whose fields are int, long, boolean, String and
- * byte[]. New ones are declared last: a node that does not know a field reads no further, and one that is not sent
- * keeps its first value.
+ * <p>A message class has a no-argument constructor, and fields of type int, long, boolean, String or byte[]. Declare
+ * new fields last: a reader stops at the first unknown field, and a missing field keeps its initial value.
  */
 final class MessageFormat {
 
-    /** Costly to make, and each output makes its own unless it has one. */
+    /** Shared because it is expensive to create, and each output would otherwise create its own. */
     private static final SerializerFactory VALUES = new SerializerFactory();
 
     private final Constructor<?> constructor;
@@ -33,7 +32,7 @@ final class MessageFormat {
         try {
             constructor = message.getDeclaredConstructor();
         } catch (NoSuchMethodException e) {
-            throw new IllegalArgumentException(message + " has no constructor without parameters", e);
+            throw new IllegalArgumentException(message + " has no no-argument constructor", e);
         }
         constructor.setAccessible(true);
         for (Field field : message.getDeclaredFields()) {
@@ -69,7 +68,7 @@ final class MessageFormat {
             field.set(message, value(field, input));
         }
         if (field == null) {
-            throw new IOException("there is no field of " + message.getClass().getName());
+            throw new IOException("the message has no field of " + message.getClass().getName());
         }
         return message;
     }
@@ -90,7 +89,7 @@ final class MessageFormat {
         return value;
     }
 
-    /** Tells of an unexpected value without reading it as an object, which Hessian does to name it. */
+    /** Reports an unexpected value without decoding it. Hessian would read it as an object for the error message. */
     private static final class PlainInput extends Hessian2Input {
 
         PlainInput(byte[] bytes) {
@@ -99,7 +98,7 @@ final class MessageFormat {
 
         @Override
         protected IOException expect(String expected, int code) {
-            return new IOException("expected " + expected + ", and there is code=" + code);
+            return new IOException("expected " + expected + ", but found code=" + code);
         }
     }
 }

@@ -9,24 +9,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the messages of the node-to-node port, and nothing else. The frame around a message names its class,
- * which has to be on a list; the message itself names none, see {@link MessageFormat}. Any thread.
+ * Serializes the messages of the Raft port, and no other classes. The frame names the message's class, which must be on
+ * an allow-list. The body names no class; see {@link MessageFormat}. Thread-safe.
  *
- * <p>It takes the place of bolt's own serializer, which is the process's default for every class without a custom one,
- * and makes objects of whatever class the bytes name. That matters most where one does not expect it: a bolt
- * <em>client</em> decodes the exception that a server answers with, whatever class that is. Ours are answered without a
- * body, and none is decoded.
+ * <p>It replaces bolt's default serializer, which instantiates any class that the input names. That affects clients
+ * too: a bolt <em>client</em> decodes any exception that a server responds with. This serializer sends exceptions
+ * without a body and never decodes them.
  */
 final class MessageSerializer implements Serializer {
 
     private static final byte[] NO_BODY = new byte[0];
 
-    /** By their names. */
+    /** The allowed messages, by class name. */
     private final Map<String, MessageFormat> allowed = new ConcurrentHashMap<>();
 
     /**
-     * The process's serializer; puts one of these in the place of bolt's when that was not done yet. bolt keeps it in a
-     * static table, so all nodes of one process share it.
+     * Returns the process's serializer, and installs it on the first call. bolt keeps it in a static table, so all
+     * nodes in a process share it.
      */
     static synchronized MessageSerializer installed() {
         if (SerializerManager.getSerializer(SerializerManager.Hessian2) instanceof MessageSerializer present) {
@@ -37,7 +36,7 @@ final class MessageSerializer implements Serializer {
         return fresh;
     }
 
-    /** Puts a message's class on the list. */
+    /** Adds a message class to the allow-list. */
     void allow(Class<?> message) {
         allowed.computeIfAbsent(message.getName(), name -> new MessageFormat(message));
     }
@@ -48,7 +47,7 @@ final class MessageSerializer implements Serializer {
             return NO_BODY;
         }
         if (message == null) {
-            throw new CodecException("null is no message");
+            throw new CodecException("cannot serialize a null message");
         }
         MessageFormat format = format(message.getClass().getName());
         try {
@@ -59,7 +58,7 @@ final class MessageSerializer implements Serializer {
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // bolt's signature; the class is that of the list
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // required by bolt's signature
     public <T> T deserialize(byte[] bytes, @Nullable String className) throws CodecException {
         MessageFormat format = format(className);
         try {

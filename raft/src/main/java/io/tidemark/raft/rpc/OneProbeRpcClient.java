@@ -17,23 +17,24 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that keeps a leader from probing a follower twice at a time. Any thread.
+ * An RPC client that keeps a leader from sending concurrent probes to one follower. Thread-safe.
  *
- * <p>A leader that finds out where a follower's log ends sends it a probe, and after a failure one more at each heartbeat
- * interval. JRaft 1.4.1 sends another for each heartbeat that the follower rejects. When a snapshot of the leader's
- * shortens its log between two that are under way, the second is no probe but {@code InstallSnapshot}; then the first
- * one's rejection closes that snapshot, and the leader takes the follower to be installing it forever: it is sent
- * heartbeats and nothing else, until there is another leader or it starts once more ({@code Replicator}: {@code
- * onAppendEntriesReturned} resets what is under way but not the state, which {@code installSnapshot} then finds to be
- * {@code Snapshot}).
+ * <p>A leader sends a probe to find the end of a follower's log, and repeats a failed probe every heartbeat interval.
+ * JRaft 1.4.1 also sends a probe for every rejected heartbeat. If a snapshot truncates the leader's log between two
+ * concurrent probes, the second becomes {@code InstallSnapshot}. The rejection of the first probe then closes that
+ * snapshot, but the leader still considers the installation in progress. The follower gets only heartbeats until it
+ * restarts or the leader changes. (In {@code Replicator}, {@code onAppendEntriesReturned} resets the requests in flight
+ * but not the state, which {@code installSnapshot} then finds to be {@code Snapshot}.)
  *
- * <p>So a heartbeat tells the leader where a follower's log ends only when the leader has sent that follower no probe
- * and no entries for {@link #IDLE_NANOS}: it is idle then, and nothing else would have it look. A heartbeat that is
- * rejected sooner only shows that the follower is alive.
+ * <p>So this client removes the follower's last log index from a rejected heartbeat, which prevents the extra probe. It
+ * keeps the index if the follower was sent no probe or entries for {@link #IDLE_NANOS}, because nothing else would make
+ * an idle leader probe.
  */
 final class OneProbeRpcClient implements RpcClient {
 
-    /** Many times the heartbeat interval, a tenth of the election timeout, after which a failed probe is repeated. */
+    /**
+     * Much longer than the heartbeat interval (a tenth of the election timeout), at which failed probes are repeated.
+     */
     static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final RpcClient client;
@@ -47,7 +48,7 @@ final class OneProbeRpcClient implements RpcClient {
         this.nanoTime = nanoTime;
     }
 
-    /** The client that does the work. */
+    /** Returns the wrapped client. */
     RpcClient delegate() {
         return client;
     }
@@ -60,18 +61,18 @@ final class OneProbeRpcClient implements RpcClient {
             InvokeCallback callback,
             long timeoutMillis)
             throws InterruptedException, RemotingException {
-        InvokeCallback told = callback;
+        InvokeCallback effective = callback;
         if (request instanceof AppendEntriesRequest append) {
             if (isHeartbeat(append)) {
-                told = new HeartbeatAnswer(endpoint, callback);
+                effective = new HeartbeatAnswer(endpoint, callback);
             } else {
                 appendedNanos.put(endpoint, nanoTime.getAsLong());
             }
         }
-        client.invokeAsync(endpoint, request, context, told, timeoutMillis);
+        client.invokeAsync(endpoint, request, context, effective, timeoutMillis);
     }
 
-    /** As JRaft tells them apart: a probe has data, of no bytes. */
+    /** Distinguishes heartbeats from probes as JRaft does: a probe has a data field of zero bytes. */
     private static boolean isHeartbeat(AppendEntriesRequest request) {
         return request.getEntriesCount() == 0 && !request.hasData();
     }
@@ -117,7 +118,7 @@ final class OneProbeRpcClient implements RpcClient {
         client.shutdown();
     }
 
-    /** Tells of the answer to a heartbeat. */
+    /** Filters the response to a heartbeat. */
     private final class HeartbeatAnswer implements InvokeCallback {
 
         private final Endpoint follower;
@@ -133,7 +134,7 @@ final class OneProbeRpcClient implements RpcClient {
             callback.complete(isIdle(follower) ? result : withoutLogEnd(result), failure);
         }
 
-        /** The same without the end of the follower's log, if it is a rejection. */
+        /** Removes the follower's last log index from a rejection. */
         private @Nullable Object withoutLogEnd(@Nullable Object result) {
             return result instanceof AppendEntriesResponse answer && !answer.getSuccess()
                     ? answer.toBuilder().clearLastLogIndex().build()

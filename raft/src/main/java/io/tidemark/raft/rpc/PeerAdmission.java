@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says which requests are served on a connection with TLS. The nodes' authority issued every certificate that gets so far,
- * but a node that was removed keeps its own: only those for a member's host may ask for more than a {@link HelloReply}, which a
- * node needs before it can join. Any thread.
+ * Authorizes requests on a TLS connection. The certificate authority (CA) has issued every certificate that gets this
+ * far, but a removed node still has its certificate. So the certificate must also match a member's host. Any node may
+ * request a {@link HelloReply}, which it needs before it can join. Thread-safe.
  */
 final class PeerAdmission {
 
@@ -20,12 +20,12 @@ final class PeerAdmission {
 
     private final Supplier<? extends Collection<Endpoint>> members;
 
-    /** @param members where the nodes are that may speak Raft with this one at present */
+    /** Creates the check; {@code members} supplies the addresses of the nodes that are currently allowed. */
     PeerAdmission(Supplier<? extends Collection<Endpoint>> members) {
         this.members = members;
     }
 
-    /** @param request the class of what is asked */
+    /** Whether to serve a request; {@code request} is its class name. */
     boolean admits(Channel connection, String request) {
         if (request.equals(HelloRequest.class.getName())) {
             return true;
@@ -35,7 +35,7 @@ final class PeerAdmission {
             return true;
         }
         LOG.warn(
-                "the node at {} is refused: its certificate, of {}, is for no member that this node knows",
+                "rejected the node at {}: its certificate ({}) matches the host of no known member",
                 connection.remoteAddress(),
                 shown.getSubjectX500Principal().getName());
         return false;

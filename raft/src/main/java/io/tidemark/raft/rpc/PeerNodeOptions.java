@@ -4,14 +4,14 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Options of a JRaft node with what JRaft has none for: how it speaks TLS with the others. JRaft hands them to {@link
- * PeerRpcFactory}, which makes the node's client.
+ * JRaft's node options plus the TLS setup. JRaft passes them to {@link PeerRpcFactory}, which creates the node's
+ * client.
  */
 public final class PeerNodeOptions extends NodeOptions {
 
     private final @Nullable PeerTls tls;
 
-    /** @param tls null for a node that speaks none */
+    /** Creates the options; {@code tls} is null for plain connections. */
     public PeerNodeOptions(@Nullable PeerTls tls) {
         this.tls = tls;
     }

@@ -14,22 +14,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the clients through which nodes reach each other, JRaft's and ours: {@link OneProbeRpcClient} around bolt's.
- * Their connections end when the other side's kernel acknowledges nothing for {@link #UNACKNOWLEDGED_MILLIS_MAX}.
+ * Creates the RPC clients of JRaft and of Tidemark: an {@link OneProbeRpcClient} around bolt's client. A connection
+ * closes if sent data stays unacknowledged for {@link #UNACKNOWLEDGED_MILLIS_MAX}.
  *
- * <p>Otherwise a connection lives on through a cut of the network, and TCP sends what is left on it again at intervals
- * that double each time: after a cut of 15 s the nodes may stay silent to each other for as long again. A new
- * connection works as soon as the network does. A process that is slow or stopped keeps its connections, since its
- * kernel goes on acknowledging, until more waits for it than the kernel takes.
+ * <p>Without this timeout, a connection survives a network partition, and TCP retransmits with exponential backoff.
+ * After a 15 s partition, the nodes could stay silent for another 15 s, whereas a new connection works immediately. A
+ * slow or paused process keeps its connections until its receive buffer is full, because its kernel still acknowledges.
  *
- * <p>JRaft finds it as a service; of several such factories it takes the one with the highest priority.
+ * <p>JRaft loads this factory as a service, and picks the one with the highest priority.
  */
 @SPI(priority = 1)
 public final class PeerRpcFactory extends BoltRaftRpcFactory {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerRpcFactory.class);
 
-    /** Four transmissions on a near network: at 0, 200, 600 and 1,400 ms. */
+    /** Allows four transmissions on a local network: at 0, 200, 600 and 1,400 ms. */
     static final int UNACKNOWLEDGED_MILLIS_MAX = 1_500;
 
     @Override
@@ -40,7 +39,7 @@ public final class PeerRpcFactory extends BoltRaftRpcFactory {
         return new OneProbeRpcClient(client, System::nanoTime);
     }
 
-    /** What JRaft does to the client of a node before it starts it. */
+    /** Returns the TLS setup that JRaft applies to a node's client before starting it; null without TLS. */
     @Override
     public @Nullable ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions options) {
         PeerTls tls = options instanceof PeerNodeOptions node ? node.tls() : null;
@@ -48,12 +47,12 @@ public final class PeerRpcFactory extends BoltRaftRpcFactory {
     }
 
     private static void bound(Connection connection) {
-        // Only Linux has the option, through epoll; elsewhere the system's own time counts.
+        // TCP_USER_TIMEOUT requires Linux and epoll. Elsewhere, the system's default applies.
         if (connection.getChannel() instanceof EpollSocketChannel channel) {
             try {
                 channel.config().setTcpUserTimeout(UNACKNOWLEDGED_MILLIS_MAX);
             } catch (ChannelException e) {
-                LOG.debug("the connection to {} ended as soon as it began", channel.remoteAddress(), e);
+                LOG.debug("the connection to {} closed immediately after it was opened", channel.remoteAddress(), e);
             }
         }
     }

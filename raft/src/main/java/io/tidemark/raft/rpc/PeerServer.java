@@ -15,18 +15,19 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * bolt's server, which hands over every request that came on a connection where it is admitted; a connection on which it is
- * not ends.
+ * bolt's server with admission control. It closes a connection that sends an unauthorized request, and never discards
+ * an admitted request.
  *
- * <p>By itself bolt drops a request unseen that has waited longer than its sender does, and tells that by the wall clock: when
- * this is set forward, whatever waits at that moment is lost, and all that the same node sent after it waits in vain for its turn.
+ * <p>By default, bolt silently drops a request that has waited longer than its sender's timeout, measured by the wall
+ * clock. A forward clock step would drop all waiting requests, and later requests from the same node would wait for
+ * them forever.
  */
 final class PeerServer extends RpcServer {
 
     private final Admission admission;
     private final PeerConnectionLimit connections = new PeerConnectionLimit();
 
-    /** Decides who may ask what. Any thread. */
+    /** Authorizes requests. Thread-safe. */
     @FunctionalInterface
     interface Admission {
 
@@ -78,12 +79,12 @@ final class PeerServer extends RpcServer {
         super.registerUserProcessor(new Admitting(processor));
     }
 
-    /** The same processor, as far as JRaft's server makes any use of one. */
+    /** Wraps a processor with the admission check. Delegates only the methods that JRaft's server uses. */
     private final class Admitting extends AsyncUserProcessor<Object> {
 
         private final UserProcessor<Object> processor;
 
-        @SuppressWarnings("unchecked") // bolt hands it what its interest names, as it would without this one
+        @SuppressWarnings("unchecked") // bolt passes only requests of the class that interest() names
         Admitting(UserProcessor<?> processor) {
             this.processor = (UserProcessor<Object>) processor;
         }

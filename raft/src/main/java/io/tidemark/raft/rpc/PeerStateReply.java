@@ -2,7 +2,7 @@ package io.tidemark.raft.rpc;
 
 import io.tidemark.core.offset.FormatLevel;
 
-/** Who a node is, how far it is, and where its clients reach it. */
+/** A node's state: its name, addresses, role and applied index. */
 public final class PeerStateReply {
 
     private String groupId = "";
@@ -11,7 +11,10 @@ public final class PeerStateReply {
     private String clientAddress = "";
     private long appliedIndex;
 
-    /** Whether it lacks an election timer. Earlier builds know the field by this name, and tell no more by it. */
+    /**
+     * Whether the node lacks an election timer. The name is part of the wire format. Older builds report only whether
+     * the node started as a learner.
+     */
     private boolean startedAsLearner;
 
     private String role = "";
@@ -25,15 +28,17 @@ public final class PeerStateReply {
     PeerStateReply() {}
 
     /**
-     * @param groupId the group it belongs to, whichever was asked for
+     * Creates a response.
+     *
+     * @param groupId the node's own group, whichever group the request named
      * @param nodeId its name
-     * @param raftAddress how it names its own Raft's address, host:port
+     * @param raftAddress its Raft address according to its own settings, host:port
      * @param clientAddress host:port
-     * @param appliedIndex the last index that it applied, of any kind of entry
-     * @param lacksElectionTimer whether it will not stand for election before a term begins in which it is a voter
-     * @param role what it does in its cluster
-     * @param term the term it last heard of through a leader
-     * @param troubles what of it needs a person's eye, a line each
+     * @param appliedIndex its last applied index, of any entry type
+     * @param lacksElectionTimer whether it cannot stand for election until a new term begins in which it is a voter
+     * @param role its Raft role
+     * @param term the term of its last known leader
+     * @param troubles its active warnings, one line each
      * @param formatLevelMax the highest format level that its build supports
      */
     public PeerStateReply(

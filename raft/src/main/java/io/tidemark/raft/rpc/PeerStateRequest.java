@@ -1,6 +1,6 @@
 package io.tidemark.raft.rpc;
 
-/** Asks a node of the same group how far it is. */
+/** A request for the state of another node in the same group. */
 public final class PeerStateRequest {
 
     private String groupId = "";

@@ -39,12 +39,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * TLS between nodes. Each side of a connection shows a certificate, which has to come from the nodes' authority; the side
- * that connects also wants it to be for the host that the other is a member under. Nothing reaches JRaft before that.
- * Any thread.
+ * Mutual TLS for the Raft port. Both certificates must be issued by the nodes' certificate authority (CA). The
+ * connecting side also checks that the certificate matches the member's host. No data reaches JRaft before the
+ * handshake succeeds. Thread-safe.
  *
- * <p>bolt's own TLS is not used: it takes one keystore for the whole process, trusts whatever is in it, reads it for each
- * connection and looks at no host. This stands before bolt's handlers instead.
+ * <p>bolt's own TLS is not used. It has one keystore per process, trusts everything in it, reads it for every
+ * connection and does not verify host names. This class adds a handler in front of bolt's handlers instead.
  */
 public final class PeerTls {
 
@@ -52,15 +52,15 @@ public final class PeerTls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-    /** A node that does nothing at all is given up by JRaft much sooner; this ends what strangers leave open. */
+    /** Closes idle connections of unauthenticated clients. JRaft gives up on an unresponsive node much sooner. */
     private static final long HANDSHAKE_MILLIS_MAX = 5_000;
 
-    /** How long the end of a connection waits for the network to take the notice of it. */
+    /** How long closing a connection waits to flush the TLS close_notify message. */
     private static final long CLOSE_NOTICE_MILLIS_MAX = 100;
 
     private static final String SUBJECT = "tls.raft";
 
-    /** On each connection that was accepted. */
+    /** The TLS handler of an accepted connection. */
     private static final AttributeKey<SslHandler> ACCEPTED = AttributeKey.valueOf(PeerTls.class, "accepted");
 
     private final FileBacked<Contexts, PemException> contexts;
@@ -83,10 +83,10 @@ public final class PeerTls {
     }
 
     /**
-     * Reads the files; {@link #refresh} does so again.
+     * Loads the certificate files. {@link #refresh} reloads them.
      *
-     * @param files the node's certificate and key, and the authority that issues certificates to nodes and to nobody else
-     * @param troubles told when the files cannot be used any more, or should be renewed
+     * @param files the node's certificate and key, and a CA that issues certificates only to nodes
+     * @param troubles receives a warning if the files become unusable or the certificate needs renewal
      */
     public static PeerTls load(TlsFiles files, Troubles troubles) throws PemException {
         return new PeerTls(FileBacked.read(files.paths(), () -> contexts(files)), troubles);
@@ -112,7 +112,7 @@ public final class PeerTls {
                             .endpointIdentificationAlgorithm("HTTPS")
                             .build());
             LOG.info(
-                    "{}: other nodes are shown the certificate of {}, valid until {}",
+                    "{}: presenting the certificate of {} to other nodes, valid until {}",
                     files.own().certificate(),
                     own,
                     own.validUntil());
@@ -129,14 +129,14 @@ public final class PeerTls {
         begin(channel, handler, channel.remoteAddress(), HANDSHAKE_MILLIS_MAX);
     }
 
-    /** Has a client connect with TLS alone; before it is started. */
+    /** Makes a client use TLS for all connections. Call before the client is started. */
     void secure(RpcClient client) {
         ((BoltRpcClient) client)
                 .getRpcClient()
                 .option(BoltClientOption.EXTENDED_NETTY_CHANNEL_HANDLER, new First(Connecting::new));
     }
 
-    /** What the node that opened this connection showed; known from its first request on. */
+    /** Returns the certificate of the node that opened this connection. Available from its first request on. */
     static X509Certificate certificate(Channel accepted) {
         try {
             return (X509Certificate)
@@ -147,14 +147,14 @@ public final class PeerTls {
     }
 
     /**
-     * Reads the files anew if they have changed, and says whether a person should look at them. Connections that are opened
-     * do it too, but a cluster at peace opens none for months.
+     * Reloads the files if they have changed, and updates the TLS warning. New connections do this too, but a stable
+     * cluster may open none for months.
      */
     void refresh() {
         try {
             contexts.refresh();
         } catch (PemException e) {
-            LOG.warn("{}. Other nodes are shown the certificate that was read before", e.getMessage());
+            LOG.warn("{}. The Raft port keeps using the previously loaded certificate", e.getMessage());
         }
         contexts.problem()
                 .or(() -> contexts.current().own().expiry(Instant.now()))
@@ -173,22 +173,25 @@ public final class PeerTls {
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         handler.handshakeFuture().addListener(done -> {
             if (done.cause() instanceof NotSslRecordException) {
-                LOG.warn("no TLS with the node at {}: it speaks none", node); // Netty's message has all its bytes
+                // Netty's message would dump all received bytes.
+                LOG.warn("cannot establish TLS with the node at {}: it does not use TLS", node);
             } else if (done.cause() instanceof SslHandshakeTimeoutException) {
                 LOG.warn(
-                        "the node at {} did not agree on TLS within {} ms: it may be starting, or busy",
+                        "TLS handshake with the node at {} timed out after {} ms: it may be starting, or"
+                                + " busy",
                         node,
                         handshakeMillisMax);
             } else if (done.cause() instanceof SSLException refusal) {
-                LOG.warn("no TLS with the node at {}: {}", node, refusal.getMessage());
+                LOG.warn("cannot establish TLS with the node at {}: {}", node, refusal.getMessage());
             }
         });
         channel.pipeline().addFirst(handler);
     }
 
     /**
-     * A connection that is opened; TLS begins when it is known to which host. bolt hears that it is open when both sides have
-     * agreed on TLS, and sends nothing before: what it sends to a node that then turns out to be refused is in doubt.
+     * Starts TLS on an outgoing connection once its host is known. Reports the connection to bolt as open only after
+     * the handshake. Otherwise bolt would send requests earlier, and a failed handshake would leave their outcome
+     * unknown.
      */
     private final class Connecting extends ChannelOutboundHandlerAdapter {
 

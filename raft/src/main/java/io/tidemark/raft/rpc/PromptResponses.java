@@ -11,8 +11,8 @@ import com.alipay.remoting.rpc.protocol.RpcResponseProcessor;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Gives the answers of other nodes to the threads of those who asked, on the event loop that reads them. bolt gives each to a pool of
- * its own first, which does the same: one more thread to wake up for every entry and follower.
+ * Dispatches RPC responses to their callers' executors directly from the event loop. By default bolt goes through its
+ * own pool first, which costs one more thread wake-up per entry and follower.
  */
 final class PromptResponses extends RpcResponseProcessor {
 
@@ -20,7 +20,7 @@ final class PromptResponses extends RpcResponseProcessor {
 
     private PromptResponses() {}
 
-    /** Takes the place of bolt's, for all clients of this process; once one of them was started. */
+    /** Replaces bolt's processor for all clients in this process. Call after a client has started. */
     static void install() {
         for (byte protocol : new byte[] {RpcProtocol.PROTOCOL_CODE, RpcProtocolV2.PROTOCOL_CODE}) {
             ProtocolManager.getProtocol(ProtocolCode.fromBytes(protocol))

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's port for other nodes: JRaft's requests and our own messages over one bolt server, and a client for our own
- * calls. The server listens on the configured address and no other. Any thread.
+ * A node's Raft port: one bolt server for JRaft's requests and Tidemark's own messages, and a client for Tidemark's
+ * calls. The server listens only on the configured address. Thread-safe.
  *
- * <p>Its pools have a fixed number of threads and a queue without a bound, so that a request waits and is never
- * rejected: JRaft loses a replicator when a pool of its rejects. What bounds the queues is the peers' own windows.
+ * <p>The pools have a fixed size and unbounded queues, because JRaft loses a replicator if a pool rejects a task. The
+ * peers' own windows bound the queues.
  */
 public final class RaftRpc implements AutoCloseable {
 
@@ -82,16 +82,16 @@ public final class RaftRpc implements AutoCloseable {
     }
 
     /**
-     * With TLS, serves those alone whose certificate is for one of these hosts; others are told who this node is. Before it is
-     * called nobody else is served.
+     * Restricts TLS connections to certificates for these hosts. Other nodes may send only hello requests, and so may
+     * all nodes until this is called.
      *
-     * @param present where the nodes are that may ask at present; called for each request
+     * @param present the addresses of the nodes that are currently allowed; called for each request
      */
     public void admit(Supplier<? extends Collection<Endpoint>> present) {
         members = present;
     }
 
-    /** Begins to listen. Everything that is served should be registered before. */
+    /** Starts listening. Register all handlers first. */
     public synchronized void start() throws IOException {
         client.init(new RpcOptions());
         clientStarted = true;
@@ -107,7 +107,7 @@ public final class RaftRpc implements AutoCloseable {
         }
     }
 
-    /** Looks whether the certificate that other nodes are shown was renewed, or should be. */
+    /** Reloads the TLS certificate if it has changed, and warns if it needs renewal. */
     public void refreshTls() {
         if (tls != null) {
             tls.refresh();
@@ -125,12 +125,11 @@ public final class RaftRpc implements AutoCloseable {
     }
 
     /**
-     * Answers a kind of request.
+     * Registers the handler for a request type.
      *
-     * @param request a final class whose fields are primitives, strings and byte arrays, with a constructor without
-     *     parameters
+     * @param request a class whose fields are primitives, strings and byte arrays, with a no-argument constructor
      * @param reply a class of the same kind
-     * @param executor where the handler runs; it must not reject
+     * @param executor runs the handler; must not reject tasks
      */
     public <Q, R> void serve(Class<Q> request, Class<R> reply, Executor executor, RpcHandler<Q, R> handler) {
         messages.allow(request);
@@ -139,14 +138,13 @@ public final class RaftRpc implements AutoCloseable {
     }
 
     /**
-     * Asks another node. The request is on its way when this returns, and requests to one node leave in the order of
-     * the calls; a call that has to connect first blocks its thread for as long as that takes, {@code timeout} at most
-     * (see {@link #connected}).
+     * Sends a request to another node. Requests to one node are sent in call order. If there is no connection, the call
+     * blocks for up to {@code timeout} while it connects; see {@link #connected}.
      *
-     * @return the reply, or the exception of a call that failed; completed on a thread of this class, which must not be
-     *     blocked. After an exception it is not known whether the other node saw the request, unless the cause is a
-     *     {@link com.alipay.sofa.jraft.error.ConnectionFailureException}. Who waits needs a bound of his
-     *     own: bolt tells nobody of a reply that it cannot read
+     * @return the response or the failure, completed on a thread of this class, which must not be blocked. After a
+     *     failure, the other node may or may not have received the request, unless the cause is a
+     *     {@link com.alipay.sofa.jraft.error.ConnectionFailureException}. The caller needs its own timeout, because
+     *     bolt does not report a response that it cannot decode
      */
     public <R> CompletableFuture<R> call(Endpoint to, Object request, Class<R> reply, Duration timeout) {
         messages.allow(request.getClass());
@@ -163,10 +161,7 @@ public final class RaftRpc implements AutoCloseable {
         return answer;
     }
 
-    /**
-     * Whether there is a connection to this node. If not, one is opened in the background, so that a thread which must
-     * not block can ask again.
-     */
+    /** Whether there is a connection to this node. If not, starts connecting in the background. Never blocks. */
     public boolean connected(Endpoint to) {
         if (client.checkConnection(to)) {
             return true;

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Completes a call's future with a reply of the expected class, or with why there is none. */
+/** Completes a call's future with a response of the expected class, or with the failure. */
 final class ReplyCallback<R> implements InvokeCallback {
 
     private final Class<R> expected;

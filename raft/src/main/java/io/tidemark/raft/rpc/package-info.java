@@ -1,4 +1,7 @@
-/** The node-to-node port: bolt, with messages of our own that it cannot take for anything else. */
+/**
+ * The Raft port: the bolt server and client, TLS, and Tidemark's own messages between nodes. May use {@code start} and
+ * {@code thread}. Internal: types are public only for the other packages of this module.
+ */
 @NullMarked
 package io.tidemark.raft.rpc;
 

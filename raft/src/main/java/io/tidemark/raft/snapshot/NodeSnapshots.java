@@ -48,17 +48,19 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeSnapshots.class);
 
-    /** How long an orderly stop waits for its last snapshot; without it the next start replays some log. */
+    /**
+     * How long a graceful shutdown waits for its final snapshot. Without it, the next start replays more of the log.
+     */
     private static final Duration LAST_SNAPSHOT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long a snapshot may take that somebody waits for. */
+    /** The timeout of a requested snapshot. */
     private static final Duration REQUESTED_SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
 
-    /** How many may wait for a snapshot at a time. */
+    /** The maximum number of waiting snapshot requests. */
     private static final int REQUESTS_MAX = 4;
 
     private final OffsetTable table;
-    private final Semaphore places = new Semaphore(REQUESTS_MAX);
+    private final Semaphore permits = new Semaphore(REQUESTS_MAX);
     private final StartFault startFault;
     private final TidemarkServiceFactory serviceFactory;
     private final OffsetSnapshotStore store;
@@ -66,7 +68,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
     private final SnapshotScheduler scheduler;
     private final SnapshotCopies copies;
 
-    /** Waits for snapshots that were asked for, one after another. */
+    /** Serves snapshot requests, one at a time. */
     private final ExecutorService requests;
 
     public NodeSnapshots(
@@ -106,8 +108,8 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
     }
 
     /**
-     * How far a snapshot taken now would go. Never beyond JRaft's own applied index: with nothing new to save, as JRaft
-     * sees it, a snapshot empties the log. 0 once JRaft has failed, when nothing can be saved.
+     * Returns the index that a snapshot taken now would reach, or 0 after JRaft has failed. Never exceeds JRaft's
+     * applied index, because JRaft empties the log if it sees nothing new to save.
      */
     private static long savableIndex(OffsetTable table, Node node) {
         try {
@@ -118,12 +120,12 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         }
     }
 
-    /** Reads their files for who copies them. */
+    /** Returns the reader for clients that copy snapshots. */
     public SnapshotCopies copies() {
         return copies;
     }
 
-    /** Makes the storage that these snapshots live in. */
+    /** Returns the factory for the node's Raft storage. */
     public TidemarkServiceFactory serviceFactory() {
         return serviceFactory;
     }
@@ -149,7 +151,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         try {
             frozen = table.freeze();
         } catch (RuntimeException e) {
-            LOG.error("The table could not be frozen for a snapshot", e);
+            LOG.error("cannot freeze the table for a snapshot", e);
             done.run(new Status(RaftError.EINTERNAL, "the table could not be frozen: %s", e));
             return;
         }
@@ -169,11 +171,11 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
             startFault.report(e);
             return false;
         } catch (RuntimeException e) {
-            // An exception would leave JRaft waiting for this snapshot for ever.
-            LOG.error("The snapshot in {} could not be loaded", reader.getPath(), e);
+            // An exception would leave JRaft waiting for this snapshot forever.
+            LOG.error("cannot load the snapshot in {}", reader.getPath(), e);
             return false;
         } finally {
-            // A snapshot stays on the disk for as long as somebody reads it.
+            // An open reader keeps JRaft from deleting the snapshot.
             Utils.closeQuietly(reader);
         }
     }
@@ -192,11 +194,11 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         return configuration;
     }
 
-    /** Saves and publishes what is applied by now, on a thread of its own; one snapshot serves all who wait for it. */
+    /** Saves and publishes all writes applied so far, in the background. One snapshot can serve several requests. */
     public void save(SnapshotListener listener) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             listener.failed(
-                    new StoreFailure(FailureKind.BUSY, REQUESTS_MAX + " snapshots are waited for already, ask again"));
+                    new StoreFailure(FailureKind.BUSY, REQUESTS_MAX + " snapshot requests are already waiting; try again"));
             return;
         }
         long wanted = table.summary().index();
@@ -205,12 +207,12 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
                 try {
                     save(wanted, listener);
                 } finally {
-                    places.release();
+                    permits.release();
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("A snapshot was asked for of a node that stops", e);
-            places.release();
+            LOG.debug("snapshot request rejected: the node is stopping", e);
+            permits.release();
             listener.failed(stopping());
         }
     }
@@ -224,11 +226,11 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         try {
             saved = scheduler.saveRequested(wanted, REQUESTED_SNAPSHOT_TIMEOUT);
         } catch (IOException | RuntimeException e) {
-            LOG.warn("A snapshot that was asked for was not taken", e);
+            LOG.warn("a requested snapshot failed", e);
             listener.failed(new StoreFailure(FailureKind.REFUSED, "no snapshot was taken: " + e.getMessage()));
             return;
         } catch (InterruptedException e) {
-            LOG.debug("A snapshot that was asked for was not taken", e);
+            LOG.debug("a requested snapshot was interrupted", e);
             listener.failed(stopping());
             return;
         }
@@ -239,11 +241,12 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         return new StoreFailure(FailureKind.UNAVAILABLE, "this node is stopping, no snapshot was taken");
     }
 
-    /** Takes a last snapshot and ends the schedule; before the node is shut down. */
+    /** Takes a final snapshot and stops the schedule. Call before the Raft node shuts down. */
     public void saveLast() {
         try {
             if (!scheduler.saveNow(LAST_SNAPSHOT_TIMEOUT)) {
-                LOG.warn("The last snapshot was not taken; the next start replays the log from the one before");
+                LOG.warn("the final snapshot was not taken; the next start replays the log from the previous"
+                        + " snapshot");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -253,7 +256,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
 
     @Override
     public void close() {
-        requests.shutdownNow().forEach(Runnable::run); // each tells who waits that the node is stopping
+        requests.shutdownNow().forEach(Runnable::run); // each task fails its request with "this node is stopping"
         scheduler.close();
         store.close();
         copies.close();

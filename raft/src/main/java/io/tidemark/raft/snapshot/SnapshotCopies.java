@@ -12,12 +12,12 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads snapshots' files for those who copy them, on a thread of its own. Any thread asks. */
+/** Reads snapshot files for clients that copy them, on a dedicated thread. Thread-safe. */
 public final class SnapshotCopies implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotCopies.class);
 
-    /** The thread's alone. */
+    /** Accessed only by that thread. */
     private final OpenSnapshots snapshots;
 
     private final ScheduledExecutorService thread = Threads.scheduler("snapshot-copies");
@@ -30,10 +30,10 @@ public final class SnapshotCopies implements AutoCloseable {
 
     /** Begins to copy the newest snapshot. */
     public void begin(SnapshotPartListener listener) {
-        run(listener, () -> tell(snapshots.begin(), listener));
+        run(listener, () -> deliver(snapshots.begin(), listener));
     }
 
-    /** Goes on with one that was begun. */
+    /** Reads another part of a copy in progress. */
     public void read(long revision, long from, SnapshotPartListener listener) {
         run(listener, () -> {
             OpenSnapshots.Part part = snapshots.read(revision, from);
@@ -41,14 +41,14 @@ public final class SnapshotCopies implements AutoCloseable {
                 listener.failed(new StoreFailure(
                         FailureKind.REFUSED,
                         "no snapshot of revision=" + revision + " is being copied, or it ends before from=" + from
-                                + "; begin with a new one"));
+                                + "; start a new copy"));
             } else {
-                tell(part, listener);
+                deliver(part, listener);
             }
         });
     }
 
-    private static void tell(OpenSnapshots.Part part, SnapshotPartListener listener) {
+    private static void deliver(OpenSnapshots.Part part, SnapshotPartListener listener) {
         listener.read(part.revision(), part.fileBytes(), part.content());
     }
 
@@ -58,12 +58,12 @@ public final class SnapshotCopies implements AutoCloseable {
                 try {
                     reading.run();
                 } catch (IOException | RuntimeException e) {
-                    LOG.warn("A snapshot cannot be copied", e);
+                    LOG.warn("cannot copy a snapshot", e);
                     listener.failed(new StoreFailure(FailureKind.REFUSED, "the snapshot cannot be read: " + e));
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("A snapshot was to be copied from a node that stops", e);
+            LOG.debug("snapshot copy rejected: the node is stopping", e);
             listener.failed(new StoreFailure(FailureKind.UNAVAILABLE, "this node is stopping"));
         }
     }
@@ -72,7 +72,7 @@ public final class SnapshotCopies implements AutoCloseable {
         try {
             snapshots.closeIdle();
         } catch (IOException e) {
-            LOG.warn("A snapshot that nobody copies any more cannot be closed", e);
+            LOG.warn("cannot close the snapshot file of an abandoned copy", e);
         }
     }
 
@@ -86,7 +86,7 @@ public final class SnapshotCopies implements AutoCloseable {
         try {
             snapshots.close();
         } catch (IOException e) {
-            LOG.warn("A snapshot that was being copied cannot be closed", e);
+            LOG.warn("cannot close a snapshot file that was being copied", e);
         }
     }
 

@@ -2,7 +2,7 @@ package io.tidemark.raft.start;
 
 import java.nio.file.Path;
 
-/** A file of the data directory fails its checks. Nothing of it was used, and nothing was changed. */
+/** Thrown when a file in the data directory is corrupt. Its content was not used, and nothing was changed. */
 public final class DamagedStorageException extends StoreStartException {
 
     private static final long serialVersionUID = 1L;
@@ -11,28 +11,30 @@ public final class DamagedStorageException extends StoreStartException {
     private final String damage;
 
     /**
-     * @param damage what is wrong with it, with the index where there is one
-     * @param remedy what to do about it
+     * Creates the exception.
+     *
+     * @param damage a description of the corruption, with the log index if there is one
+     * @param remedy what the operator should do
      */
     public DamagedStorageException(Path file, String damage, String remedy) {
-        super("damaged storage: file=" + file + ", " + damage + ". " + remedy);
+        super("corrupt storage: file=" + file + ", " + damage + ". " + remedy);
         this.file = file.toString();
         this.damage = damage;
     }
 
-    /** As {@link #DamagedStorageException(Path, String, String)}, because of another exception. */
+    /** Like {@link #DamagedStorageException(Path, String, String)}, with a cause. */
     public DamagedStorageException(Path file, String damage, String remedy, Throwable cause) {
-        super("damaged storage: file=" + file + ", " + damage + ". " + remedy, cause);
+        super("corrupt storage: file=" + file + ", " + damage + ". " + remedy, cause);
         this.file = file.toString();
         this.damage = damage;
     }
 
-    /** The damaged file or directory. */
+    /** Returns the corrupt file or directory. */
     public Path file() {
         return Path.of(file);
     }
 
-    /** What is wrong with it. */
+    /** Returns a description of the corruption. */
     public String damage() {
         return damage;
     }

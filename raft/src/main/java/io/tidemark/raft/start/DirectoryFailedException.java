@@ -3,12 +3,12 @@ package io.tidemark.raft.start;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The file system refused what a start needs: no permission, no space, a lock that is held, a broken disk. */
+/** Thrown when a file operation fails at startup: a missing permission, a full or broken disk, or a held lock. */
 public final class DirectoryFailedException extends StoreStartException {
 
     private static final long serialVersionUID = 1L;
 
-    /** @param attempt what was to be done with the path, as in "cannot ATTEMPT PATH" */
+    /** Creates the exception; {@code attempt} is the verb in the message "cannot ATTEMPT PATH". */
     public DirectoryFailedException(String attempt, Path path, IOException cause) {
         super(
                 "cannot " + attempt + " " + path + ": " + cause

@@ -2,24 +2,25 @@ package io.tidemark.raft.start;
 
 import java.nio.file.Path;
 
-/** Another process holds the data directory, or another node's log lies in the log's. */
+/** Thrown when another process has locked the data directory, or the log directory belongs to another node. */
 public final class DirectoryInUseException extends StoreStartException {
 
     private static final long serialVersionUID = 1L;
 
     public DirectoryInUseException(Path lockFile) {
         super("data directory in use: another process holds the lock lockFile=" + lockFile
-                + ". Stop that process, or give this node a directory of its own.");
+                + ". Stop that process, or give this node its own directory.");
     }
 
     /**
-     * The log's directory is another node's, be that running or not.
+     * Reports that the log directory belongs to another node, whether or not that node is running.
      *
-     * @param link says whose it is
-     * @param owner the data directory of that node
+     * @param link the symbolic link that identifies the owner
+     * @param owner the owner's data directory
      */
     public DirectoryInUseException(Path link, Path owner) {
-        super("log directory in use: link=" + link + " says that it belongs to storePathRootDir=" + owner
-                + ". Give this node a logPath of its own; if its data was moved from there, delete the link.");
+        super("log directory in use: link=" + link + " shows that it belongs to storePathRootDir=" + owner
+                + ". Give this node its own logPath. If this node's data was moved from that directory,"
+                        + " delete the link.");
     }
 }

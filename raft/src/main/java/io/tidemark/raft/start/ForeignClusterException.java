@@ -2,7 +2,7 @@ package io.tidemark.raft.start;
 
 import java.nio.file.Path;
 
-/** The data directory belongs to another cluster than the peers that the settings name. */
+/** Thrown when the data directory and the configured peers belong to different clusters. */
 public final class ForeignClusterException extends StoreStartException {
 
     private static final long serialVersionUID = 1L;
@@ -13,19 +13,20 @@ public final class ForeignClusterException extends StoreStartException {
                 + " belongs to clusterId=" + peerClusterId + relation.advice);
     }
 
-    /** What the peer's cluster is to the directory's. */
+    /** How the peer's cluster relates to the directory's cluster. */
     public enum Relation {
-        /** Nothing that is known of. */
+        /** The clusters have no known relation. */
         STRANGER(". Correct the peers in the settings, or give this node its own directory."),
 
-        /** It was founded with the offsets of this one, when a majority or all of it was lost. */
-        SUCCESSOR(", which took the place of that one. What this node has is out of date. Move its data directory away,"
-                + " start it again with an empty one, and run tidemark member add for it."),
+        /** The peer's cluster replaced the directory's cluster, by a restore or a recovery. */
+        SUCCESSOR(", which replaced this node's cluster. This node's data is out of date. Move its data directory"
+                + " away, start it again with an empty one, and run tidemark member add for it."),
 
-        /** This one was founded to take its place, and yet it lives. */
+        /** The directory's cluster was created to replace the peer's cluster, but that cluster still has a leader. */
         LIVING_PREDECESSOR(
-                ", whose place this one took, and leads it: a majority of it is there after all. Decide which of the"
-                        + " two is to go on, stop all nodes of the other one, and move their data directories away.");
+                " and is its leader. This node's cluster was created to replace that cluster, but a"
+                        + " majority of that cluster is still running. Decide which cluster to keep, stop all nodes"
+                        + " of the other, and move their data directories away.");
 
         private final String advice;
 

@@ -1,6 +1,6 @@
 package io.tidemark.raft.start;
 
-/** The start was waiting for other nodes when it was told to stop. */
+/** Thrown when a node is stopped while its startup is waiting for other nodes. */
 public final class StartCancelledException extends StoreStartException {
 
     private static final long serialVersionUID = 1L;

@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Keeps why a start failed. JRaft's storages can only answer "false" when they are initialised; they leave the reason
- * here for whoever starts the node. Any thread.
+ * Holds the reason why startup failed. JRaft's storage interfaces can only return false from {@code init}, so they
+ * leave the reason here for the code that starts the node. Thread-safe.
  */
 public final class StartFault {
 
     private final AtomicReference<StoreStartException> first = new AtomicReference<>();
 
-    /** Keeps the reason, unless there is one already: what failed later mostly failed because of the first. */
+    /** Records the reason unless one is already recorded. Later failures are usually consequences of the first. */
     public void report(StoreStartException reason) {
         first.compareAndSet(null, reason);
     }

@@ -1,9 +1,6 @@
 package io.tidemark.raft.start;
 
-/**
- * A node cannot start, and starting it again will not help until a person did something. The message is for that
- * person: what is wrong, where, and what to do.
- */
+/** Thrown when a node cannot start until an operator acts. The message says what is wrong, where, and what to do. */
 public abstract sealed class StoreStartException extends Exception
         permits BuildTooOldException,
                 DamagedStorageException,

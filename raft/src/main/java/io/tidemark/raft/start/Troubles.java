@@ -4,28 +4,29 @@ import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * What needs a person's eye at present: one line for each subject, until its owner withdraws it. Any thread.
+ * A node's active warnings, shown to users as {@code trouble}. Each subject has one line until its owner withdraws it.
+ * Thread-safe.
  */
 public final class Troubles {
 
     private final ConcurrentSkipListMap<String, String> lines = new ConcurrentSkipListMap<>();
 
-    /** Says what is wrong with a subject; a later line about it replaces this one. */
+    /** Raises a warning, replacing any earlier warning for this subject. */
     public void report(String subject, String line) {
         lines.put(subject, line);
     }
 
-    /** Says that nothing is wrong with a subject any more. */
+    /** Clears the warning for this subject. */
     public void withdraw(String subject) {
         lines.remove(subject);
     }
 
-    /** Whether something is wrong with a subject. */
+    /** Whether this subject has an active warning. */
     public boolean isReported(String subject) {
         return lines.containsKey(subject);
     }
 
-    /** All lines, ordered by subject. */
+    /** Returns all warnings, ordered by subject. */
     public List<String> lines() {
         return List.copyOf(lines.values());
     }

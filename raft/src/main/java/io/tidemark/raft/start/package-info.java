@@ -1,4 +1,7 @@
-/** Why a node refuses to start, and what needs a person's eye while it runs. */
+/**
+ * The exceptions that stop a node from starting, and the active warnings of a running node. Uses no other package of
+ * this module.
+ */
 @NullMarked
 package io.tidemark.raft.start;
 

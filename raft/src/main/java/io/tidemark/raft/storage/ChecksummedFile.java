@@ -6,13 +6,18 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A small file that is one {@link ChecksummedText}: written whole, fsynced, and read back whole or not at all. */
+/**
+ * A small file that contains one {@link ChecksummedText}. It is replaced atomically, fsynced, and verified on every
+ * read.
+ */
 public final class ChecksummedFile {
 
     private final Path path;
     private final ChecksummedText text;
 
-    /** @param kind what the file is; part of its first line, so that one file cannot stand in for another */
+    /**
+     * Creates a handle. {@code kind} goes into the first line, so that one type of file cannot be mistaken for another.
+     */
     public ChecksummedFile(Path path, String kind) {
         this.path = path;
         this.text = new ChecksummedText(kind);
@@ -27,7 +32,7 @@ public final class ChecksummedFile {
     }
 
     /**
-     * Puts these fields in the place of what is there, durably.
+     * Replaces the file's content with these fields, durably.
      *
      * @param fields without line breaks, and without '=' in a name
      */

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Term and vote, fsynced at every change and never guessed: a file that is missing or damaged is a reason not to start,
- * since a node that forgot its vote may vote twice. JRaft calls it under the node's lock.
+ * Stores the term and vote, and fsyncs every change. A missing or corrupt file prevents the start, because a node that
+ * forgot its vote could vote twice. JRaft calls this class under the node's lock.
  */
 final class ChecksummedRaftMetaStorage implements RaftMetaStorage {
 
@@ -30,13 +30,13 @@ final class ChecksummedRaftMetaStorage implements RaftMetaStorage {
     private @Nullable NodeImpl node;
 
     /**
-     * Set for good when a change could not be written. JRaft only logs that a new term was not, and asks for the vote in it
-     * to be written next; that one must not succeed, or the file would have the vote of one term with the number of another,
-     * and the node would vote again in the term it voted in.
+     * Set permanently after a failed write. JRaft only logs a failure to write a new term, and then writes its vote for
+     * that term. That second write must fail too. Otherwise the file would pair the new vote with the old term, and the
+     * node could vote twice in the new term.
      */
     private boolean failed;
 
-    /** What the file says. A change that could not be written is not made here either, so that nothing acts on it. */
+    /** The file's content. Unchanged after a failed write, so that the node never acts on state that is not durable. */
     private RaftMetaFile.@Nullable Promise promise;
 
     ChecksummedRaftMetaStorage(DataDirectory directory, StartFault fault) {
@@ -94,7 +94,7 @@ final class ChecksummedRaftMetaStorage implements RaftMetaStorage {
 
     @Override
     public void shutdown() {
-        // Every change is on the disk already.
+        // Every change is already on disk.
     }
 
     private boolean write(RaftMetaFile.Promise next) {

@@ -9,8 +9,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JRaft's writer of a snapshot, be it the node's own or one of the leader's, which adds the checksum of {@link
- * SnapshotMetaFile}. One thread at a time uses it.
+ * JRaft's snapshot writer, extended with the checksum of {@link SnapshotMetaFile}. Used for local snapshots and for
+ * those installed from the leader, by one thread at a time.
  */
 final class ChecksummedSnapshotWriter extends LocalSnapshotWriter {
 
@@ -26,7 +26,9 @@ final class ChecksummedSnapshotWriter extends LocalSnapshotWriter {
         return super.saveMeta(saved);
     }
 
-    /** Called when all files are there, right before the snapshot gets its name. */
+    /**
+     * Adds the checksum. JRaft calls this after all files are written, just before it renames the snapshot directory.
+     */
     @Override
     public boolean sync() throws IOException {
         if (meta != null && getFileMeta(DataDirectory.OFFSETS_FILE) instanceof LocalFileMeta file) {

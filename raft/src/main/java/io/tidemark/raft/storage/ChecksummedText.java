@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * A few fields as text that is believed only when every byte of it is as it was written.
+ * A checksummed text format for a few fields.
  *
  * <pre>
  * tidemark raft-meta 1
@@ -17,14 +17,16 @@ import java.util.zip.CRC32C;
  * crc32c=0a1b2c3d
  * </pre>
  *
- * The checksum covers all bytes before its line. Reading renders what was read once more and compares it with what is there,
- * so that not even another spelling of the same content passes.
+ * <p>The checksum covers all bytes before its line. The parser renders the fields again and compares the result with
+ * the input, so it also rejects a different spelling of the same content.
  */
 final class ChecksummedText {
 
     private final String title;
 
-    /** @param kind what the text is; part of its first line, so that one cannot stand in for another */
+    /**
+     * Creates a format. {@code kind} goes into the first line, so that one type of text cannot be mistaken for another.
+     */
     ChecksummedText(String kind) {
         this.title = "tidemark " + kind + " 1";
     }
@@ -46,10 +48,10 @@ final class ChecksummedText {
     }
 
     /**
-     * The fields in the order in which they were written.
+     * Returns the fields in the order in which they were written.
      *
-     * @param path where the text was read, for the message
-     * @throws DamagedFileException when it is not exactly what was written
+     * @param path the source of the text, for error messages
+     * @throws DamagedFileException if the text is corrupt
      */
     Map<String, String> parse(Path path, byte[] content) throws DamagedFileException {
         Map<String, String> fields = new LinkedHashMap<>();

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The configurations in the log and the one in the newest snapshot. JRaft tells its state machine of joint changes
- * only, and not of learners, so this is kept beside the log. Any thread.
+ * Tracks the configurations in the log and in the newest snapshot. JRaft notifies its state machine only of joint
+ * changes, and not of learners, so the log storage maintains this history instead. Thread-safe.
  */
 public final class ConfigurationHistory {
 
@@ -21,12 +21,12 @@ public final class ConfigurationHistory {
     /**
      * One configuration.
      *
-     * @param index where in the log it stands, or the index of the snapshot that it came with
-     * @param configuration during a joint change with the voters of both sides
+     * @param index its log index, or the index of the snapshot that contained it
+     * @param configuration the members; during a joint change, includes the old and the new voters
      */
     public record Entry(long index, Configuration configuration) {}
 
-    /** The configuration that Raft goes by at present, committed or not; empty before there was any. */
+    /** Returns Raft's current configuration, committed or not; empty before the first one. */
     public synchronized Optional<Entry> latest() {
         return entry(byIndex.lastEntry());
     }
@@ -39,13 +39,13 @@ public final class ConfigurationHistory {
         put(entry.getId().getIndex(), both);
     }
 
-    /** A snapshot with this configuration was loaded: what stood before it is of no more use. */
+    /** Records the configuration of a loaded snapshot, and discards earlier configurations. */
     public synchronized void snapshotLoaded(long index, Configuration configuration) {
         byIndex.headMap(index, true).clear();
         byIndex.put(index, configuration);
     }
 
-    /** Entries behind this index are taken from the log. */
+    /** Discards the configurations after this index, because the log was truncated. */
     synchronized void suffixDropped(long lastIndexKept) {
         byIndex.tailMap(lastIndexKept, false).clear();
     }

@@ -3,7 +3,7 @@ package io.tidemark.raft.storage;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A file is there but is not what was written. */
+/** Thrown when a file exists but is corrupt. */
 public final class DamagedFileException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -11,11 +11,11 @@ public final class DamagedFileException extends IOException {
     private final String damage;
 
     DamagedFileException(Path file, String damage) {
-        super("file=" + file + " is damaged: " + damage);
+        super("file=" + file + " is corrupt: " + damage);
         this.damage = damage;
     }
 
-    /** What is wrong with it. */
+    /** Returns a description of the corruption. */
     public String damage() {
         return damage;
     }

@@ -7,31 +7,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where a node keeps what.
+ * The layout of a node's files.
  *
  * <pre>
  * root/                        storePathRootDir
  *   lock                       held while a process uses the directory
- *   incarnation                this directory's random name, until the identity has it
- *   identity                   the cluster and node it belongs to, the last file of a first start
- *   founding                   who founded a cluster here while the node was stopped, until it has told that
- *   successor/                 a storage that is to take the place of what is here, see {@link #successor}
- *   config/consumerOffset.json the published snapshot, and .bak, the one before it
+ *   incarnation                this directory's random id; deleted once the identity contains it
+ *   identity                   its cluster and node; a first start writes this file last
+ *   founding                   the record of a restore or recovery; deleted once it is reported
+ *   successor/                 staged storage that will replace this one, see {@link #successor}
+ *   config/consumerOffset.json the published snapshot, and .bak, the previous one
  *   raft/meta/raft-meta        term and vote
  *   raft/meta/log-end          how far the log was fsynced
  *   raft/snapshot/             JRaft's snapshots
  * logPath/                     raft/ unless it is set
- *   owner                      a link to the root whose log this is, if logPath is set
- *   successor/                 where the successor's log is made, if logPath is set
+ *   owner                      a link to the root that owns this log, if logPath is set
+ *   successor/                 the successor's log, if logPath is set
  *   log/                       the log; below logPath, so that it can be renamed when logPath is a disk of its own
  * </pre>
  *
  * @param root storePathRootDir
- * @param logPath the directory that the log's directory lies in
+ * @param logPath the parent of the log's directory
  */
 public record DataDirectory(Path root, Path logPath) {
 
-    /** The name of the table's file, in a snapshot and where it is published. */
+    /** The name of the table's file, both in a snapshot and where it is published. */
     static final String OFFSETS_FILE = "consumerOffset.json";
 
     private static final String SUCCESSOR = "successor";
@@ -41,7 +41,7 @@ public record DataDirectory(Path root, Path logPath) {
         logPath = logPath.toAbsolutePath().normalize();
     }
 
-    /** A data directory with the log inside. */
+    /** Returns a data directory with the log in its default location. */
     public static DataDirectory at(Path root) {
         return new DataDirectory(root, root.resolve("raft"));
     }
@@ -93,19 +93,19 @@ public record DataDirectory(Path root, Path logPath) {
         return snapshots().resolve("ballast");
     }
 
-    /** Where the newest snapshot is published. */
+    /** Returns the path at which the newest snapshot is published. */
     public Path publishedFile() {
         return root.resolve("config").resolve(OFFSETS_FILE);
     }
 
-    /** How many bytes the log takes on its disk at present. */
+    /** Returns the log's current size on disk. */
     public long logBytes() {
         return DiskSpace.usedBytes(log());
     }
 
     /**
-     * Has a logPath that is set belong to this root, for good. A lock would not do: while its holder is stopped,
-     * another node with the same logPath would take the log for remains of its own, and move it aside.
+     * Permanently marks a separate logPath as owned by this root. A lock is not enough: while the owner is stopped,
+     * another node with the same logPath would treat the log as its own leftover and move it aside.
      */
     void claimLog() throws DirectoryInUseException, DirectoryFailedException {
         if (logIsInside()) {
@@ -116,19 +116,19 @@ public record DataDirectory(Path root, Path logPath) {
         try {
             if (!Files.isSymbolicLink(link)) {
                 DurableFiles.createDirectories(logPath);
-                Files.createSymbolicLink(link, root); // fails where another node was quicker
+                Files.createSymbolicLink(link, root); // fails if another node created the link first
                 DurableFiles.syncDirectory(logPath);
             }
             owner = Files.readSymbolicLink(link);
         } catch (IOException e) {
-            throw new DirectoryFailedException("make or read", link, e);
+            throw new DirectoryFailedException("create or read", link, e);
         }
         if (!owner.equals(root)) {
             throw new DirectoryInUseException(link, owner);
         }
     }
 
-    /** Makes the directories that JRaft expects to exist. */
+    /** Creates the directories that JRaft expects to exist. */
     void create() throws IOException {
         DurableFiles.createDirectories(meta());
         DurableFiles.createDirectories(snapshots());
@@ -136,8 +136,8 @@ public record DataDirectory(Path root, Path logPath) {
     }
 
     /**
-     * Renames everything that belongs to Raft, so that the node can start empty. Nothing is deleted: the old
-     * directories end in {@code .lost-N}. The identity goes first, and the published file stays.
+     * Renames all Raft state with the suffix {@code .lost-N}, so that the node can start empty without deleting it. The
+     * identity file is renamed first. The published file stays.
      */
     public void moveRaftAside() throws DirectoryFailedException {
         try {
@@ -166,8 +166,8 @@ public record DataDirectory(Path root, Path logPath) {
     }
 
     /**
-     * A directory on the same disks in which a storage is made that is to take the place of this one. Its identity is
-     * written last, as in any: with it the successor is whole, and {@link #adoptSuccessor} has something to do.
+     * Returns a staging directory, on the same disks, for storage that will replace this directory's. Its identity file
+     * is written last and marks it as complete, ready for {@link #adoptSuccessor}.
      */
     public DataDirectory successor() {
         Path next = root.resolve(SUCCESSOR);
@@ -175,14 +175,14 @@ public record DataDirectory(Path root, Path logPath) {
                 next, logIsInside() ? next.resolve(root.relativize(logPath)) : logPath.resolve(SUCCESSOR));
     }
 
-    /** Whether there is a successor that has not taken the place of what is here, or not with all of its parts. */
+    /** Whether a complete successor exists that has not been fully moved into place. */
     public boolean hasSuccessor() {
         return Files.exists(successor().identityFile());
     }
 
     /**
-     * Puts the successor in the place of what is here, which is moved aside; goes on where that was interrupted. A
-     * successor that was never finished is deleted.
+     * Moves the current state aside and the successor into its place. Resumes an interrupted move. Deletes an
+     * incomplete successor.
      */
     public void adoptSuccessor() throws DirectoryFailedException {
         if (!hasSuccessor()) {
@@ -191,7 +191,7 @@ public record DataDirectory(Path root, Path logPath) {
         }
         DataDirectory next = successor();
         if (Files.exists(next.log())) {
-            // None of its parts is here yet.
+            // No part of the successor has been moved yet.
             moveRaftAside();
         }
         try {
@@ -202,16 +202,16 @@ public record DataDirectory(Path root, Path logPath) {
             DurableFiles.moveIfThere(next.foundingFile(), foundingFile());
             DurableFiles.moveIfThere(next.identityFile(), identityFile());
         } catch (IOException e) {
-            throw new DirectoryFailedException("put in its place", next.root(), e);
+            throw new DirectoryFailedException("move into place", next.root(), e);
         }
         dropSuccessor();
     }
 
-    /** Deletes what is left of a successor: one that was not finished, or the directories of one that has moved. */
+    /** Deletes an incomplete successor, or the empty directories of one that has been moved. */
     public void dropSuccessor() throws DirectoryFailedException {
         DataDirectory next = successor();
         try {
-            // First, or one that is deleted in part would pass for one that has moved in part.
+            // Delete the identity first. Otherwise a partly deleted successor would look like a partly moved one.
             if (Files.deleteIfExists(next.identityFile())) {
                 DurableFiles.syncDirectory(next.root());
             }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The right to use a data directory, held by one process at a time until it is closed or the process ends. The lock file
- * stays: deleting it would let two processes lock two files of one name.
+ * A lock on a data directory, held until it is closed or the process exits. The lock file is never deleted, because two
+ * processes could then lock two different files with the same name.
  */
 public final class DirectoryLock implements AutoCloseable {
 
@@ -25,12 +25,12 @@ public final class DirectoryLock implements AutoCloseable {
         this.channel = channel;
     }
 
-    /** Takes the lock of a directory, which is made if need be, and claims that of the log. */
+    /** Locks a data directory, creating it if necessary, and claims its log directory. */
     public static DirectoryLock acquire(DataDirectory directory)
             throws DirectoryInUseException, DirectoryFailedException {
         DirectoryLock lock = lockRoot(directory);
         try {
-            directory.claimLog(); // for good, so not for a root that is another node's
+            directory.claimLog(); // the claim is permanent, so make it only after the root is locked
             return lock;
         } catch (DirectoryInUseException | DirectoryFailedException e) {
             lock.close();
@@ -55,8 +55,8 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Keeps nodes away from a directory that is only looked at, without changing it. One that no node ever used has no lock
-     * file, and nothing to keep away from it.
+     * Takes a shared lock, so that no node starts while the directory is inspected. Changes nothing. Returns empty if
+     * there is no lock file, which means that no node has used the directory.
      */
     public static Optional<DirectoryLock> share(DataDirectory directory) throws DirectoryInUseException, IOException {
         Path file = directory.lockFile();
@@ -75,7 +75,7 @@ public final class DirectoryLock implements AutoCloseable {
         try {
             return channel.tryLock(0, Long.MAX_VALUE, shared);
         } catch (OverlappingFileLockException e) {
-            // Another node of this same process holds it.
+            // Another node in this process holds the lock.
             return null;
         }
     }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How large the log is, and whether its disk is about to be full. A thread of its own looks each second; the answers are
- * cached, so that every commit can ask.
+ * Monitors the log's size and the free space on its disk. A dedicated thread polls every second and caches the values,
+ * so that every commit can check them.
  */
 public final class DiskSpace implements AutoCloseable {
 
@@ -29,7 +29,7 @@ public final class DiskSpace implements AutoCloseable {
     private volatile long freeBytes;
     private volatile long logBytes;
 
-    /** @param reserveBytes how much must be free on the disk of the log, or no more is proposed */
+    /** Creates the monitor. Nothing is proposed while the log's disk has less than {@code reserveBytes} free. */
     public DiskSpace(Path directory, long reserveBytes) {
         this(directory, reserveBytes, DiskSpace::usableBytes);
     }
@@ -41,28 +41,28 @@ public final class DiskSpace implements AutoCloseable {
         this.thread = Threads.scheduler("disk-space");
     }
 
-    /** Looks once, and from then on each second. */
+    /** Checks the disk now, and then every second. */
     public void start() {
-        look();
-        Future<?> unused = thread.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+        check();
+        Future<?> unused = thread.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** Whether less than the reserve was free when this was last looked at. */
+    /** Whether less than the reserve was free at the last check. */
     public boolean logDiskLow() {
         return low;
     }
 
-    /** What was free on the log's disk when it was last looked at. */
+    /** Returns the free space on the log's disk at the last check. */
     public long freeBytes() {
         return freeBytes;
     }
 
-    /** What the log took on it. */
+    /** Returns the log's size at the last check. */
     public long logBytes() {
         return logBytes;
     }
 
-    void look() {
+    void check() {
         logBytes = usedBytes(directory);
         try {
             long free = probe.freeBytes(directory);
@@ -70,7 +70,7 @@ public final class DiskSpace implements AutoCloseable {
             if (nowLow != low) {
                 LOG.warn(
                         "the log's disk {}: free={} reserve={} directory={}",
-                        nowLow ? "is nearly full, commits are refused" : "has room again",
+                        nowLow ? "is nearly full, commits are rejected" : "has enough free space again",
                         free,
                         reserveBytes,
                         directory);
@@ -78,16 +78,16 @@ public final class DiskSpace implements AutoCloseable {
             low = nowLow;
             freeBytes = free;
         } catch (IOException e) {
-            LOG.warn("cannot tell how much is free directory={}", directory, e);
+            LOG.warn("cannot determine the free space of directory={}", directory, e);
         }
     }
 
-    /** What the files of a directory take; 0 when there is none. */
+    /** Returns the total size of a directory's files; 0 if it cannot be listed. */
     static long usedBytes(Path directory) {
         try (Stream<Path> files = Files.list(directory)) {
             return files.mapToLong(file -> file.toFile().length()).sum();
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("cannot tell how large the log is directory={}", directory, e);
+            LOG.debug("cannot determine the size of the log directory={}", directory, e);
             return 0;
         }
     }
@@ -101,7 +101,7 @@ public final class DiskSpace implements AutoCloseable {
         thread.shutdownNow();
     }
 
-    /** Tells how many bytes are free on a directory's disk. */
+    /** Returns the free bytes on a directory's disk. */
     interface Probe {
 
         long freeBytes(Path directory) throws IOException;

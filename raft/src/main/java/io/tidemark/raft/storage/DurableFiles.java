@@ -10,12 +10,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Changes to files that are on the disk when the call returns, and that are whole or not there after a crash. */
+/** File operations that are fsynced before they return. Replacing and moving are atomic across a crash. */
 final class DurableFiles {
 
     private DurableFiles() {}
 
-    /** Puts a file of this content in the place of what is there: a temporary file, fsync, rename, fsync. */
+    /** Replaces a file atomically: writes a temporary file, fsyncs it, renames it and fsyncs the directory. */
     static void replace(Path file, byte[] content) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(
@@ -30,7 +30,9 @@ final class DurableFiles {
         syncDirectory(directoryOf(file));
     }
 
-    /** Gives a file or directory another place on the same disk; one that is not there has it already. */
+    /**
+     * Moves a file or directory within a disk. Does nothing if the source is missing, so that a move can be repeated.
+     */
     static void moveIfThere(Path from, Path to) throws IOException {
         if (Files.exists(from)) {
             createDirectories(directoryOf(to));
@@ -40,7 +42,7 @@ final class DurableFiles {
         }
     }
 
-    /** Deletes a directory with all that is in it, if it is there. */
+    /** Deletes a directory recursively, if it exists. */
     static void deleteTree(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
@@ -66,14 +68,14 @@ final class DurableFiles {
         }
     }
 
-    /** The directory in which a file or directory lies; the root lies in itself. */
+    /** Returns the parent directory, or the root itself for the root. */
     static Path directoryOf(Path file) {
         Path absolute = file.toAbsolutePath();
         Path parent = absolute.getParent();
         return parent == null ? absolute : parent;
     }
 
-    /** Makes a directory and all that lead to it. */
+    /** Creates a directory and its missing parents. */
     static void createDirectories(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             return;

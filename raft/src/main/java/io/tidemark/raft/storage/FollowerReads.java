@@ -3,8 +3,8 @@ package io.tidemark.raft.storage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * How many followers are copying a snapshot of this node at present. Taking a new snapshot meanwhile drops the log
- * entries that such a follower will need next, and it would have to begin again. Any thread.
+ * Counts the followers that are copying a snapshot from this node. A new snapshot during a copy would drop the log
+ * entries that the follower needs next, and it would have to start again. Thread-safe.
  */
 public final class FollowerReads {
 

@@ -19,24 +19,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * All that a stopped node knows of the offsets: its newest snapshot, with every entry of its log behind that applied.
- * Whether a majority had the last of them nobody can tell who is left; so they count, as those do that a new leader
- * finds in its log.
+ * The latest table of a stopped node: its newest snapshot plus every later log entry. A lone survivor cannot know
+ * whether the last entries were committed. They are included, just as a new leader keeps the entries in its log.
  *
- * @param index the last entry's, of whatever kind
- * @param term the last entry's
- * @param voters where the cluster's voters were, by the newest configuration
+ * @param index the index of the last entry, of any type
+ * @param term the term of the last entry
+ * @param voters the voters' addresses in the newest configuration
  */
 public record LastTable(OffsetTable table, long index, long term, List<Endpoint> voters) {
 
     private static final Logger LOG = LoggerFactory.getLogger(LastTable.class);
 
     /**
-     * Reads it, and changes nothing.
+     * Reads the table without changing any file.
      *
      * @param initialFormatLevel the table's format level if there is no snapshot
-     * @throws DamagedStorageException a part is missing or damaged, or the parts do not fit together
-     * @throws DirectoryFailedException this user may not read a part
+     * @throws DamagedStorageException if the files are missing, corrupt or inconsistent
+     * @throws DirectoryFailedException if this user may not read a file
      */
     public static LastTable read(DataDirectory directory, int initialFormatLevel)
             throws DamagedStorageException, DirectoryFailedException {
@@ -67,7 +66,7 @@ public record LastTable(OffsetTable table, long index, long term, List<Endpoint>
         }
     }
 
-    /** Does with an entry that was verified what the state machine does with it. */
+    /** Applies a verified entry in the same way as the state machine. */
     private static void apply(long index, byte[] stored, OffsetTable table, DataDirectory directory)
             throws DamagedStorageException {
         LogEntry entry = StoredEntry.decode(index, stored, 0).entry();
@@ -84,8 +83,8 @@ public record LastTable(OffsetTable table, long index, long term, List<Endpoint>
                     StorageInspection.REMEDY,
                     e);
         } catch (RuntimeException e) {
-            boolean whole = table.read(view -> true); // throws when the entry was applied in part
-            LOG.error("Entry index={} could not be applied and is skipped, whole={}", index, whole, e);
+            boolean whole = table.read(view -> true); // throws if the entry was only partly applied
+            LOG.error("cannot apply entry index={}, skipping it; whole={}", index, whole, e);
         }
     }
 }

@@ -5,38 +5,38 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How far the Raft log was fsynced: the last entry that is known to be on the disk, and the last one of which that is
- * <em>recorded</em>, in a file that is not part of the log and may lie on another disk. A log that ends before the
- * record has lost entries which this node acknowledged, so a node with such a log must not vote.
+ * Detects a Raft log that has lost its tail. Tracks the last fsynced entry, and <em>records</em> it from time to time
+ * in a separate file, which may be on another disk. A log that ends before the record has lost entries that this node
+ * acknowledged, so the node must not vote.
  *
- * <p>Any thread: the log's thread moves the end, the snapshot's thread records it.
+ * <p>Thread-safe: the log thread advances the end, and the snapshot thread records it.
  *
- * <h2>Why the comparison is right</h2>
+ * <h2>Why the check is correct</h2>
  *
- * The record may be behind the log at any time, never ahead of it.
+ * <p>The record may lag behind the log, but is never ahead of it.
  *
  * <ul>
- *   <li>It is taken from what the log itself has fsynced, never from the applied index or a snapshot's index: a leader
- *       applies an entry as soon as a majority of <em>others</em> has it, possibly before its own disk does.
- *   <li>Each snapshot and each shutdown writes it, and so does the first entry of a log that was empty. So an empty log
- *       with a record of 0 never acknowledged anything, while an empty log with another record was lost.
- *   <li>Where the log legitimately gets shorter (a suffix that a new leader overrules; a reset after a snapshot was
- *       installed over a diverging log), the record is lowered durably <em>before</em> the log is touched. A crash in
- *       between leaves a record that is too low, which is harmless. When it cannot be lowered, the log is not touched
- *       and the node halts.
- *   <li>A prefix that is dropped behind a snapshot does not move the end, unless the snapshot is ahead of the log (an
- *       installed one): then the log is empty, its first index is the snapshot's plus one, and its end counts as
- *       first - 1. What is before the first index is no part of the log, removed or not. That the snapshot itself is
- *       there is checked when the node starts.
- *   <li>The term tells an older copy of the log, or another node's, from this node's own: an entry that is still in the
- *       log must have the recorded term, since replacing it would have lowered the record first. Term 0 means that the
- *       term is not known, because the entry is behind a snapshot.
+ *   <li>The record comes from what the log has fsynced, never from the applied index or a snapshot's index. A leader
+ *       can apply an entry that a majority of <em>other</em> nodes has stored before its own disk has it.
+ *   <li>The record is written at every snapshot, at shutdown, and for the first entry of an empty log. So an empty log
+ *       with a record of 0 never acknowledged an entry, and an empty log with any other record was lost.
+ *   <li>The log can legitimately shrink: a new leader overwrites a suffix, or an installed snapshot replaces a
+ *       diverging log. The record is then lowered durably <em>before</em> the log changes. A crash in between leaves
+ *       the record too low, which is harmless. If the record cannot be lowered, the log is unchanged and the node
+ *       halts.
+ *   <li>Dropping a prefix after a snapshot does not move the end, unless an installed snapshot is ahead of the log. The
+ *       log is then empty, its first index is the snapshot's index plus one, and its end counts as first - 1. Entries
+ *       before the first index are not part of the log, even if they are still on disk. Startup checks that the
+ *       snapshot exists.
+ *   <li>The term distinguishes this node's log from an older copy or another node's log. If the recorded entry is still
+ *       in the log, it must have the recorded term, because replacing it would have lowered the record first. Term 0
+ *       means that the term is unknown, because a snapshot covers the entry.
  * </ul>
  */
 final class LogEnd {
 
     /**
-     * A place in the log.
+     * The index and term of a log entry.
      *
      * @param index 0 before the first entry
      * @param term 0 when it is not known
@@ -45,20 +45,22 @@ final class LogEnd {
 
         static final Place NONE = new Place(0, 0);
 
-        /** What is wrong with an entry that has this term, to follow "the entry with index=N", or "". */
+        /**
+         * Returns how an entry contradicts this record, as text to follow "the entry with index=N"; "" if it does not.
+         */
         String contradiction(long entryIndex, long entryTerm) {
             return entryIndex == index && term != 0 && entryTerm != term
-                    ? "has term=" + entryTerm + ", but one with term=" + term + " was acknowledged"
+                    ? "has term=" + entryTerm + ", but an entry with term=" + term + " was acknowledged"
                     : "";
         }
     }
 
     private final TwoBlockFile file;
 
-    /** What the file says. Invariant: {@code recorded.index() <= fsynced.index()} once the log was opened. */
+    /** The file's content. Invariant: {@code recorded.index() <= fsynced.index()} once the log is open. */
     private Place recorded;
 
-    /** Whether a write has failed since: the file may say {@code recorded}, or what was to be written. */
+    /** Whether the last write failed, so that the file may contain either {@code recorded} or the attempted value. */
     private boolean unsure;
 
     private Place fsynced;
@@ -80,7 +82,7 @@ final class LogEnd {
         }
     }
 
-    /** Makes the file of a log that has no entry yet, and begins behind this place. */
+    /** Creates the file for an empty log whose first entry will follow {@code begin}. */
     static void create(DataDirectory directory, Place begin) throws IOException {
         write(file(directory), begin);
     }
@@ -89,7 +91,7 @@ final class LogEnd {
         return new TwoBlockFile(directory.logEndFile(), "log-end");
     }
 
-    /** Has the record on the disk, as {@link TwoBlockFile#settle} does; before the log is changed. */
+    /** Makes the record durable; see {@link TwoBlockFile#settle}. Call before the log is changed. */
     void settle() throws IOException {
         file.settle();
     }
@@ -98,7 +100,7 @@ final class LogEnd {
         return recorded;
     }
 
-    /** Takes note that the log is on the disk up to this place. The first time ever, that is recorded at once. */
+    /** Notes that the log is fsynced up to this entry. If the record is still 0, also writes it immediately. */
     synchronized void reached(Place place) throws IOException {
         fsynced = place;
         if (recorded.index() == 0 && place.index() > 0) {
@@ -106,14 +108,14 @@ final class LogEnd {
         }
     }
 
-    /** Records the present end, durably. */
+    /** Records the current end, durably. */
     synchronized void record() throws IOException {
         if (unsure || !recorded.equals(fsynced)) {
             record(fsynced);
         }
     }
 
-    /** To be called before entries behind this place are taken from the log: lowers the record, durably. */
+    /** Lowers the record to this entry, durably. Call before later entries are removed from the log. */
     synchronized void lowerTo(Place place) throws IOException {
         if (unsure || recorded.index() > place.index()) {
             record(place.index() < fsynced.index() ? place : fsynced);

@@ -14,13 +14,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** One pass over a range of a log, which goes on behind whatever is wrong in it. */
+/** One scan over a range of a log. It reports each problem and continues after it. */
 final class LogReading {
 
     private final long to;
     private final Visitor visitor;
 
-    /** How far the log must reach at least, and the term of the entry there. */
+    /** The recorded end, which the log must reach. */
     private LogEnd.Place recorded = LogEnd.Place.NONE;
 
     /** The index that is expected next. */
@@ -28,8 +28,8 @@ final class LogReading {
 
     private long termBefore;
 
-    /** Whether the visitor has enough. */
-    private boolean enough;
+    /** Whether the visitor has asked to stop. */
+    private boolean stopped;
 
     LogReading(long from, long to, Visitor visitor) {
         this.next = from;
@@ -41,60 +41,60 @@ final class LogReading {
         return next;
     }
 
-    /** The log was recorded to have this entry. */
+    /** Sets the recorded end, which the log must reach. */
     void mustReach(LogEnd.Place place) {
         recorded = place;
     }
 
-    /** Nothing is expected before this index: it is in a snapshot. */
+    /** Skips to this index, because a snapshot covers the earlier entries. */
     void beginAt(long firstIndex) {
         next = Math.max(next, firstIndex);
     }
 
-    void tell(LoggedEntry entry) throws IOException {
-        enough |= !visitor.entry(entry);
+    void report(LoggedEntry entry) throws IOException {
+        stopped |= !visitor.entry(entry);
     }
 
-    /** Takes what lies in the log; whether to go on. */
+    /** Reports one stored entry and any gap before it. Returns whether to continue. */
     boolean take(byte[] key, byte[] value) throws IOException {
         if (key.length != Long.BYTES) {
-            tell(LoggedEntry.problem(null, "a key of " + key.length + " bytes stands before index=" + next));
-            return !enough;
+            report(LoggedEntry.problem(null, "a key of " + key.length + " bytes precedes index=" + next));
+            return !stopped;
         }
         long index = RocksLog.indexOf(key);
-        if (!enough && index > next && next <= to) {
-            tell(LoggedEntry.problem(next, "missing" + upTo(index)));
+        if (!stopped && index > next && next <= to) {
+            report(LoggedEntry.problem(next, "missing" + upTo(index)));
         }
-        if (index > to || enough) {
+        if (index > to || stopped) {
             next = Math.max(next, to + 1);
             return false;
         }
-        tell(describe(index, value));
+        report(describe(index, value));
         next = index + 1;
-        return !enough;
+        return !stopped;
     }
 
-    /** Entries that cannot be read are told as one; whether to go on behind them. */
+    /** Reports the unreadable entries before {@code behind} as one problem. Returns whether to continue. */
     boolean passOver(long behind, String problem) throws IOException {
-        if (!enough && next <= to) {
-            tell(LoggedEntry.problem(next, problem + upTo(behind)));
+        if (!stopped && next <= to) {
+            report(LoggedEntry.problem(next, problem + upTo(behind)));
         }
         next = behind;
-        return !enough && next <= to;
+        return !stopped && next <= to;
     }
 
-    /** Says how far a gap goes that begins with the next entry, unless it is that one alone. */
+    /** Describes the end of a gap that starts at the next index; "" if the gap is a single entry. */
     private String upTo(long behind) {
         long last = Math.min(behind - 1, to);
         return last > next ? " up to index=" + last : "";
     }
 
-    /** Nothing more is in the log. */
+    /** Finishes the scan, and reports a problem if the log ended before its recorded end. */
     void end() throws IOException {
-        if (!enough && next <= recorded.index() && next <= to) {
-            tell(LoggedEntry.problem(
+        if (!stopped && next <= recorded.index() && next <= to) {
+            report(LoggedEntry.problem(
                     next,
-                    "the log ends before it, but entries up to index=" + recorded.index() + " were acknowledged"));
+                    "the log ends before this entry, but entries up to index=" + recorded.index() + " were acknowledged"));
         }
     }
 
@@ -128,7 +128,7 @@ final class LogReading {
         }
     }
 
-    /** How many positions a command names one by one; null when it names them by their group or topic. */
+    /** Returns the number of positions that a command lists; null if it selects them by group or topic. */
     private static @Nullable Integer positions(Command command) {
         if (command instanceof CommitOffsets commit) {
             return commit.positions();
@@ -140,7 +140,7 @@ final class LogReading {
                 : null;
     }
 
-    /** What a command's entry carries; a copy. */
+    /** Returns a copy of an entry's data. */
     static byte[] data(LogEntry entry) {
         ByteBuffer data = entry.getData().duplicate();
         byte[] bytes = new byte[data.remaining()];

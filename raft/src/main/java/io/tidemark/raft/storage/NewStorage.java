@@ -12,21 +12,21 @@ import io.tidemark.raft.start.DirectoryFailedException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Makes, durably, what a node keeps for Raft and has not kept yet. */
+/** Creates a node's initial Raft storage, durably. */
 public final class NewStorage {
 
     private NewStorage() {}
 
-    /** Makes it for a node that has nothing: no term, no vote, an empty log. */
+    /** Creates empty storage: no term, no vote and an empty log. */
     public static void create(DataDirectory directory) throws DirectoryFailedException {
         try {
             create(directory, LogEnd.Place.NONE);
         } catch (IOException e) {
-            throw new DirectoryFailedException("make the storage in", directory.raft(), e);
+            throw new DirectoryFailedException("create the storage in", directory.raft(), e);
         }
     }
 
-    /** Makes it for a node whose log begins behind this place, in a term that is not before that of the place. */
+    /** Creates storage whose log starts after {@code begin}, and whose current term is that of {@code begin}. */
     static void create(DataDirectory directory, LogEnd.Place begin) throws IOException {
         directory.create();
         new RaftMetaFile(directory).write(new RaftMetaFile.Promise(begin.term(), PeerId.emptyPeer()));
@@ -35,14 +35,14 @@ public final class NewStorage {
     }
 
     /**
-     * Makes it for a node that begins with a table, as that of a follower which has just taken over its leader's first
-     * snapshot: the snapshot, and an empty log that begins behind it.
+     * Creates storage that starts with a table, as if the node had just installed a snapshot: the snapshot, and an
+     * empty log that starts after it.
      *
-     * @param directory has no storage yet
-     * @param origin the cluster that the storage is for, and the node
-     * @param index the place in the log that the table stands for, 1 or more
-     * @param term the last one before that; the next is greater
-     * @param voter the one member that the log begins with
+     * @param directory must have no storage yet
+     * @param origin the cluster and node that the storage is for
+     * @param index the snapshot's log index, at least 1
+     * @param term the snapshot's term; the first election uses a higher one
+     * @param voter the only member of the initial configuration
      */
     public static void create(
             DataDirectory directory, SnapshotOrigin origin, FrozenOffsets table, long index, long term, Endpoint voter)
@@ -61,15 +61,15 @@ public final class NewStorage {
                 new SnapshotBallast(directory));
         SnapshotWriter writer = snapshots.init(null) ? snapshots.create() : null;
         if (writer == null) {
-            throw new IOException("cannot begin a snapshot in " + directory.snapshots());
+            throw new IOException("cannot create a snapshot in " + directory.snapshots());
         }
         Path written = Path.of(writer.getPath());
         var unused = new OffsetSnapshotWriter().write(table, origin, written.resolve(DataDirectory.OFFSETS_FILE));
         if (!writer.addFile(DataDirectory.OFFSETS_FILE, TableMark.of(table.summary())) || !writer.saveMeta(meta)) {
-            throw new IOException("JRaft did not take " + written);
+            throw new IOException("JRaft rejected the snapshot in " + written);
         }
         DurableFiles.syncDirectory(written);
-        writer.close(); // which gives it its name
+        writer.close(); // renames the directory to its final name
         snapshots.shutdown();
         DurableFiles.syncDirectory(directory.snapshots());
     }

@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The newest Raft snapshot on the disk, whether this node saved it or a leader installed it.
+ * The newest Raft snapshot on disk, whether this node saved it or a leader installed it.
  *
- * @param index the log index it stands for
+ * @param index its last log index
  * @param offsets its consumerOffset.json
  */
 record NewestSnapshot(long index, Path offsets) {
 
     private static final Pattern DIRECTORY = Pattern.compile("snapshot_(\\d{1,18})");
 
-    /** Looks; empty when there is none. */
+    /** Finds the newest snapshot; empty if there is none. */
     static Optional<NewestSnapshot> find(DataDirectory directory) throws IOException {
         if (!Files.isDirectory(directory.snapshots())) {
             return Optional.empty();

@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.util.Set;
 
 /**
- * A snapshot reader that counts itself while a follower copies through it: from the moment it is given a URI until it is
- * closed. Everything else is done by the reader inside. (JRaft wants this very subclass, so it cannot simply be wrapped.)
+ * A snapshot reader that counts as a follower's copy from the time it generates a URI until it is closed. It delegates
+ * all other work. JRaft requires a {@code LocalSnapshotReader}, so a plain wrapper would not work.
  */
 final class ObservedSnapshotReader extends LocalSnapshotReader {
 
@@ -38,7 +38,9 @@ final class ObservedSnapshotReader extends LocalSnapshotReader {
         return uri;
     }
 
-    /** May be called again: JRaft closes the reader of a start's snapshot, and not that of one which was taken over. */
+    /**
+     * Closes the reader. Idempotent, because JRaft closes the reader at startup but not after it installs a snapshot.
+     */
     @Override
     public synchronized void close() throws IOException {
         if (closed) {

@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * JRaft's snapshot storage, which also tells whether a follower is copying from it, has a checksum written to JRaft's own
- * file, and gives the ballast up when the disk has no room for so much as a directory: to JRaft that is an error which
- * halts the node.
+ * JRaft's snapshot storage, with three additions. It tracks whether a follower is copying a snapshot. It adds a
+ * checksum to JRaft's meta file. It deletes the ballast file if the disk is too full to create a directory, because
+ * JRaft would halt the node on that error.
  */
 final class ObservedSnapshotStorage extends LocalSnapshotStorage {
 
@@ -43,14 +43,17 @@ final class ObservedSnapshotStorage extends LocalSnapshotStorage {
     public @Nullable SnapshotWriter create(boolean fromEmpty) {
         SnapshotWriter writer = super.create(fromEmpty);
         if (writer == null) {
-            LOG.warn("cannot make a snapshot directory; trying once more without the ballast");
+            LOG.warn("cannot create a snapshot directory; deleting the ballast file and retrying");
             ballast.drop();
             writer = super.create(fromEmpty);
         }
         return writer == null ? null : checksummed(writer);
     }
 
-    /** In the same directory. JRaft's own is let go; it holds nothing open. */
+    /**
+     * Replaces JRaft's writer with one for the same directory. JRaft's writer holds no resources, so it is just
+     * dropped.
+     */
     private @Nullable SnapshotWriter checksummed(SnapshotWriter writer) {
         ChecksummedSnapshotWriter checksummed = new ChecksummedSnapshotWriter(writer.getPath(), this, raftOptions);
         return checksummed.init(null) ? checksummed : null;

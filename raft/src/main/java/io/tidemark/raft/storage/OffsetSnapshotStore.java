@@ -22,12 +22,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves frozen tables as Raft snapshots and loads them again. Saving is done by a thread of its own, one snapshot after
- * the other; loading by the caller's.
+ * Saves frozen tables as Raft snapshots and loads them. A dedicated thread saves one snapshot at a time. Loading runs
+ * on the caller's thread.
  *
- * <p>A snapshot that could not be saved is no reason to halt the node: the one before it is still there, and the log
- * behind it. But JRaft halts on an EIO, and hangs for ever on a closure that is not run. So the closure is always run,
- * and never with an EIO.
+ * <p>A failed save should not halt the node, because the previous snapshot and the log are intact. But JRaft halts on
+ * EIO, and hangs forever if the closure is not run. So the closure always runs, and never with EIO.
  */
 public final class OffsetSnapshotStore implements AutoCloseable {
 
@@ -41,9 +40,9 @@ public final class OffsetSnapshotStore implements AutoCloseable {
     private final ExecutorService thread;
 
     /**
-     * A store of one node's snapshots.
+     * Creates the snapshot store of one node.
      *
-     * @param loader may have the table that JRaft asks for first
+     * @param loader may have cached the first table that JRaft loads
      * @param recordLogEnd see {@link TidemarkServiceFactory#recordLogEnd}
      */
     public OffsetSnapshotStore(
@@ -74,16 +73,16 @@ public final class OffsetSnapshotStore implements AutoCloseable {
             SnapshotFile file = tables.write(offsets, origin, path);
             DurableFiles.syncDirectory(directory);
             if (!writer.addFile(DataDirectory.OFFSETS_FILE, TableMark.of(offsets.summary()))) {
-                return new Status(RaftError.EINTERNAL, "JRaft did not take %s", path);
+                return new Status(RaftError.EINTERNAL, "JRaft rejected the snapshot file %s", path);
             }
             recordLogEnd.run();
             LOG.debug("snapshot written {} summary={}", file, offsets.summary());
             return Status.OK();
         } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            LOG.warn("cannot write a snapshot directory={}; the one before it stays", directory, e);
+            LOG.warn("cannot write a snapshot directory={}; the previous snapshot is kept", directory, e);
             return new Status(RaftError.EINTERNAL, "cannot write a snapshot in %s: %s", directory, e);
         } finally {
-            // JRaft writes its own file next, and that must not fail.
+            // Free the reserved space: JRaft writes its meta file next, and halts the node if that fails.
             ballast.drop();
         }
     }
@@ -91,7 +90,8 @@ public final class OffsetSnapshotStore implements AutoCloseable {
     /**
      * Loads a snapshot.
      *
-     * @throws DamagedStorageException when it is not whole, not of this cluster, or not the table that was saved there
+     * @throws DamagedStorageException if it is corrupt, is from another cluster, or is not the table that was saved
+     *     there
      */
     public LoadedSnapshot load(SnapshotReader reader) throws DamagedStorageException {
         Path file = Path.of(reader.getPath()).resolve(DataDirectory.OFFSETS_FILE);
@@ -112,7 +112,7 @@ public final class OffsetSnapshotStore implements AutoCloseable {
         if (meta == null || loaded.summary().index() > meta.getLastIncludedIndex()) {
             throw new DamagedStorageException(
                     file,
-                    "it says index=" + loaded.summary().index() + ", but its directory is of index="
+                    "it has index=" + loaded.summary().index() + ", but its snapshot directory is for index="
                             + (meta == null ? "?" : meta.getLastIncludedIndex()),
                     StorageInspection.REMEDY);
         }
@@ -124,7 +124,7 @@ public final class OffsetSnapshotStore implements AutoCloseable {
         return loaded;
     }
 
-    /** Saves no more; what is being saved is finished. */
+    /** Rejects further saves. A save in progress still completes. */
     @Override
     public void close() {
         thread.shutdown();

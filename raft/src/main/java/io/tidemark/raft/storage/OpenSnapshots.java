@@ -14,24 +14,22 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Snapshots whose files are being copied part by part. Each is kept open, and so whole, while newer ones take its place
- * on the disk, until everybody who began to copy it has had its last part, or nobody has asked for one for a minute, or
- * too many others are copied. One thread uses it.
+ * The snapshot files that clients are copying in parts. An open file stays readable after a newer snapshot replaces it
+ * on disk. A file is closed when all its copies finish, after a minute without a request, or when too many are open.
+ * Used by one thread.
  */
 public final class OpenSnapshots implements AutoCloseable {
 
-    /** How long nobody may ask for a part until a copy counts as given up. */
+    /** A copy with no request for this long counts as abandoned. */
     public static final int IDLE_SECONDS = 60;
 
-    /** Enough that copying is as fast as the network, and little beside what a node holds. */
+    /** Large enough to copy at network speed, and small compared with a node's heap. */
     static final int PART_BYTES_MAX = 1 << 20;
 
-    /** How many are kept from being deleted; each may take as much of the disk as the newest one. */
+    /** The maximum number of open files. Each can occupy as much disk space as the newest snapshot. */
     static final int OPEN_MAX = 4;
 
-    /**
-     * JRaft deletes a snapshot as soon as there is a newer one; so many in a row cannot vanish before they are opened.
-     */
+    /** Attempts to open the newest snapshot. JRaft can delete it in between, when a newer one appears. */
     private static final int TRIES = 5;
 
     private final DataDirectory directory;
@@ -60,12 +58,12 @@ public final class OpenSnapshots implements AutoCloseable {
             this.content = content;
         }
 
-        /** The log index that the snapshot stands for. */
+        /** Returns the snapshot's last log index. */
         public long revision() {
             return revision;
         }
 
-        /** How long the whole file is. */
+        /** Returns the length of the whole file. */
         public long fileBytes() {
             return fileBytes;
         }
@@ -80,13 +78,13 @@ public final class OpenSnapshots implements AutoCloseable {
         long revision = openNewest();
         Part first = read(revision, 0);
         if (first == null) {
-            throw new IllegalStateException("the snapshot revision=" + revision + " was opened and is not open");
+            throw new IllegalStateException("the snapshot revision=" + revision + " is not open although it was just opened");
         }
         return first;
     }
 
     /**
-     * The part that begins with a byte; null when no copy of this snapshot is under way, or the file ends before it.
+     * Reads the part at a byte offset. Returns null if this snapshot is not being copied or the offset is past its end.
      */
     public @Nullable Part read(long revision, long from) throws IOException {
         OpenFile file = byRevision.get(revision);
@@ -106,7 +104,7 @@ public final class OpenSnapshots implements AutoCloseable {
         return new Part(revision, file.bytes, part.array());
     }
 
-    /** How many are open. */
+    /** Returns the number of open files. */
     int count() {
         return byRevision.size();
     }
@@ -119,7 +117,7 @@ public final class OpenSnapshots implements AutoCloseable {
                 OpenFile file = byRevision.get(newest.index());
                 if (file == null) {
                     file = new OpenFile(FileChannel.open(newest.offsets()));
-                    makeRoom();
+                    evictIfFull();
                     byRevision.put(newest.index(), file);
                 }
                 file.copies++;
@@ -132,8 +130,8 @@ public final class OpenSnapshots implements AutoCloseable {
         }
     }
 
-    /** Lets go of the one that nobody has read for the longest time, when there are as many as may be. */
-    private void makeRoom() throws IOException {
+    /** Closes the least recently read file if the limit is reached. */
+    private void evictIfFull() throws IOException {
         if (byRevision.size() < OPEN_MAX) {
             return;
         }
@@ -143,7 +141,7 @@ public final class OpenSnapshots implements AutoCloseable {
         close(idlest.getKey(), idlest.getValue());
     }
 
-    /** Lets go of copies that were given up. */
+    /** Closes the files of abandoned copies. */
     public void closeIdle() throws IOException {
         List<Long> idle = new ArrayList<>();
         byRevision.forEach((revision, file) -> {
@@ -172,7 +170,7 @@ public final class OpenSnapshots implements AutoCloseable {
         byRevision.clear();
     }
 
-    /** One that is copied at least once at present. */
+    /** A snapshot file with at least one copy in progress. */
     private final class OpenFile {
 
         private final FileChannel channel;

@@ -5,13 +5,13 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The file that keeps what a node promised in elections. */
+/** The file that stores a node's current term and vote. */
 final class RaftMetaFile {
 
     /**
-     * What a node promised: it has seen this term, and it votes for nobody else in it.
+     * A term and the node's vote in it.
      *
-     * @param votedFor the empty peer when it has not voted in this term
+     * @param votedFor the empty peer if the node has not voted in this term
      */
     record Promise(long term, PeerId votedFor) {
 

@@ -25,15 +25,16 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The log's entries in a RocksDB, as bytes by index. Any thread; whoever closes it makes sure that nobody uses it.
+ * Stores log entries in RocksDB, as bytes by index. Thread-safe, but must not be closed while it is in use.
  *
  * <pre>
  * key: the index, 8 bytes, big-endian          value: the entry, see StoredEntry
  * key: 0, an index that no entry has           value: the first index, 8 bytes, big-endian
  * </pre>
  *
- * <p>Everything is in one column family, and each change is one write batch: a suffix is gone whole, and a prefix with
- * the change of the first index. What is before that is no part of the log, whether it is removed or not.
+ * <p>There is one column family, and each change is one write batch. So a suffix is removed atomically, and a prefix is
+ * dropped by changing the first index. Entries before the first index are not part of the log, even if they are still
+ * stored.
  */
 final class RocksLog implements AutoCloseable {
 
@@ -52,7 +53,7 @@ final class RocksLog implements AutoCloseable {
     private final WriteOptions writes;
     private final RocksDB db;
 
-    /** Nothing is left before this index, as far as this process has removed it; guarded by this. */
+    /** This process has removed all entries before this index. Guarded by this. */
     private long removedBefore = 1;
 
     private RocksLog(Path directory, LRUCache cache, Options options, WriteOptions writes, RocksDB db) {
@@ -67,24 +68,24 @@ final class RocksLog implements AutoCloseable {
         return Files.exists(directory.resolve(CURRENT));
     }
 
-    /** Makes an empty log that begins with this index. One that is there already, and empty, is left as it is. */
+    /** Creates an empty log that starts at this index. Leaves an existing empty log unchanged. */
     static void create(Path directory, long firstIndex) throws IOException {
         try (RocksLog log = open(directory, true, true)) {
             if (log.db.get(key(FIRST_INDEX_KEY)) == null) {
                 log.db.put(log.writes, key(FIRST_INDEX_KEY), key(firstIndex));
             }
         } catch (RocksDBException e) {
-            throw new IOException("cannot make a log in " + directory, e);
+            throw new IOException("cannot create a log in " + directory, e);
         }
         DurableFiles.syncDirectory(directory);
     }
 
     /**
-     * Opens a log that is there.
+     * Opens an existing log.
      *
-     * @param sync whether a write is on the disk when it returns
-     * @throws DamagedStorageException when there is none, or RocksDB finds it damaged
-     * @throws DirectoryFailedException when it cannot be written or locked, as opening does
+     * @param sync whether every write is fsynced
+     * @throws DamagedStorageException if the log is missing, or RocksDB finds it corrupt
+     * @throws DirectoryFailedException if the disk is full or the log cannot be locked
      */
     static RocksLog open(Path directory, boolean sync) throws DamagedStorageException, DirectoryFailedException {
         if (!exists(directory)) {
@@ -94,7 +95,7 @@ final class RocksLog implements AutoCloseable {
             return open(directory, sync, false);
         } catch (RocksDBException e) {
             if (isRefused(directory, e)) {
-                // Nothing is wrong with the log, and nobody should replace this member for it.
+                // The log is intact, so the error must not advise replacing this member.
                 throw new DirectoryFailedException("open the log in", directory, new IOException(e));
             }
             throw new DamagedStorageException(
@@ -103,9 +104,9 @@ final class RocksLog implements AutoCloseable {
     }
 
     /**
-     * Opens a log to look at it: nothing in its directory changes, and nothing may be written.
+     * Opens a log read-only, without changing its directory.
      *
-     * @param damaged whether to pass over damaged records of RocksDB's own log, which otherwise are a reason to refuse it
+     * @param damaged whether to skip corrupt records in RocksDB's write-ahead log instead of failing
      */
     static RocksLog openReadOnly(Path directory, boolean damaged) throws RocksDBException {
         RocksDB.loadLibrary();
@@ -125,8 +126,8 @@ final class RocksLog implements AutoCloseable {
     }
 
     /**
-     * Whether a log was not opened for want of space, or of its lock: another process holds that, or another user made
-     * it. RocksDB has no code for the latter and names the file.
+     * Whether opening failed because the disk is full or the lock is unavailable (held by another process, or created
+     * by another user). RocksDB has no error code for the lock, but its message names the lock file.
      */
     private static boolean isRefused(Path directory, RocksDBException failure) {
         Status status = failure.getStatus();
@@ -149,11 +150,11 @@ final class RocksLog implements AutoCloseable {
     }
 
     /**
-     * Small buffers, since a snapshot every few seconds keeps the log short.
+     * Returns the RocksDB options. Buffers are small, because a snapshot every few seconds keeps the log short.
      *
-     * <p>The recovery mode matters most. RocksDB's default takes the log up to the first damaged record and silently
-     * forgets all after it. This one opens the log only when nothing but its last record is torn, as a power cut
-     * leaves it; what a torn tail may take away is then told by the {@link LogEnd}.
+     * <p>The recovery mode matters most. RocksDB's default recovers up to the first corrupt record and silently drops
+     * the rest. This mode tolerates only a torn last record, as a power cut leaves it. {@link LogEnd} then checks
+     * whether the log still reaches its recorded end.
      */
     private static Options options(LRUCache cache, boolean create) {
         return new Options()
@@ -188,7 +189,7 @@ final class RocksLog implements AutoCloseable {
         return value == null || value.length != Long.BYTES ? null : indexOf(value);
     }
 
-    /** Whether nothing was ever put in it, not even a first index: {@link #create} was interrupted. */
+    /** Whether the database lacks even a first index, which means that {@link #create} was interrupted. */
     boolean isUnfinished() throws RocksDBException {
         try (RocksIterator all = db.newIterator()) {
             all.seekToFirst();
@@ -202,7 +203,7 @@ final class RocksLog implements AutoCloseable {
         return db.get(key(index));
     }
 
-    /** Adds entries, the first of which has this index. */
+    /** Appends entries, starting at this index. */
     void append(long firstIndex, List<byte[]> entries) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
             long index = firstIndex;
@@ -214,10 +215,10 @@ final class RocksLog implements AutoCloseable {
     }
 
     /**
-     * Takes away a range and sets the first index, both or neither.
+     * Deletes a range and sets the first index, atomically.
      *
-     * @param from the first index to take away
-     * @param to one past the last
+     * @param from the first index to delete
+     * @param to one past the last index to delete
      */
     void delete(long from, long to, long firstIndex) throws RocksDBException {
         try (WriteBatch batch = new WriteBatch()) {
@@ -235,8 +236,8 @@ final class RocksLog implements AutoCloseable {
     }
 
     /**
-     * Removes all entries before an index, which is not behind the first one, and gives back the space of whole files. Each
-     * time only what has come since the last time: RocksDB keeps what overlapping ranges delete once for each pair of them.
+     * Removes the entries before {@code index}, which must not exceed the first index, and frees whole files. Deletes
+     * only the range added since the last call, because RocksDB's cost for overlapping range deletions is quadratic.
      */
     synchronized void removeBefore(long index) throws RocksDBException {
         if (index > removedBefore) {
@@ -246,7 +247,7 @@ final class RocksLog implements AutoCloseable {
         }
     }
 
-    /** Visits the entries from an index on, in the order of their indexes, until the visitor has enough. */
+    /** Visits the entries from this index on, in order, until the visitor returns false. */
     <E extends Exception> void forEachFrom(long index, EntryVisitor<E> visitor) throws E, RocksDBException {
         try (ReadOptions reads = new ReadOptions().setFillCache(false).setVerifyChecksums(true);
                 RocksIterator entries = db.newIterator(reads)) {
@@ -259,9 +260,8 @@ final class RocksLog implements AutoCloseable {
     }
 
     /**
-     * Where entries can be read again behind one that RocksDB cannot read, because the block or the file that holds it is
-     * damaged; empty when nothing can be read behind it. Tries one index after the other, since nothing else tells where
-     * the damage ends.
+     * Returns the first readable index after an entry in a corrupt block or file; empty if there is none. Tries every
+     * index, because RocksDB does not report where the corruption ends.
      */
     OptionalLong firstReadableAfter(long damaged) {
         long last = damaged;
@@ -270,7 +270,7 @@ final class RocksLog implements AutoCloseable {
                 last = Math.max(last, indexOf(file.largestKey()));
             }
         }
-        // Behind the last file there may be entries that are in no file yet.
+        // Entries after the last table file may exist only in the write-ahead log.
         for (long index = damaged + 1; index <= last + 1; index++) {
             if (isReadable(index)) {
                 return OptionalLong.of(index);
@@ -279,7 +279,7 @@ final class RocksLog implements AutoCloseable {
         return OptionalLong.empty();
     }
 
-    /** Whether an entry can be read at this index or behind it, or it is the end. */
+    /** Whether seeking to this index succeeds, by reaching either an entry or the end of the log. */
     private boolean isReadable(long index) {
         try (ReadOptions reads = new ReadOptions().setFillCache(false).setVerifyChecksums(true);
                 RocksIterator entries = db.newIterator(reads)) {
@@ -311,10 +311,10 @@ final class RocksLog implements AutoCloseable {
         return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
     }
 
-    /** Takes one stored entry after another. */
+    /** Receives stored entries in order. */
     interface EntryVisitor<E extends Exception> {
 
-        /** Takes an entry; whether another one is wanted. */
+        /** Receives an entry, and returns whether to continue. */
         boolean entry(byte[] key, byte[] value) throws E;
     }
 }

@@ -12,11 +12,10 @@ import java.util.OptionalLong;
 import org.rocksdb.RocksDBException;
 
 /**
- * Reads the log of a node that is stopped. The directory's lock is shared meanwhile, so that no node starts on it, and
- * RocksDB is opened for reading only.
+ * Reads the log of a stopped node. Takes a shared lock on the directory, so that no node starts on it, and opens
+ * RocksDB read-only.
  *
- * <p>A node refuses a log for the first thing that is wrong with it. Here the rest is read too: whoever looks wants to know
- * what is left.
+ * <p>A starting node rejects a log at the first problem. This reader continues, to show which entries are intact.
  */
 public final class RocksStoppedLog implements StoppedLog {
 
@@ -26,7 +25,7 @@ public final class RocksStoppedLog implements StoppedLog {
         DataDirectory data = logPath.isEmpty() ? DataDirectory.at(root) : new DataDirectory(root, Path.of(logPath));
         if (!RocksLog.exists(data.log())) {
             throw new IOException("there is no Raft log in " + data.log()
-                    + ". Name a node's storePathRootDir, and its logPath if that is set.");
+                    + ". Specify a node's storePathRootDir, and its logPath if that is set.");
         }
         Optional<DirectoryLock> shared = share(data);
         try {
@@ -41,7 +40,7 @@ public final class RocksStoppedLog implements StoppedLog {
             return DirectoryLock.share(data);
         } catch (DirectoryInUseException e) {
             throw new IOException(
-                    "a running process uses " + data.root() + ". Stop the node, or look at a copy of the directory.",
+                    "a running process uses " + data.root() + ". Stop the node, or inspect a copy of the directory.",
                     e);
         }
     }
@@ -55,14 +54,14 @@ public final class RocksStoppedLog implements StoppedLog {
                 more = readUntilDamaged(log, reading);
             }
         } catch (RocksDBException e) {
-            reading.tell(LoggedEntry.problem(
-                    null, "RocksDB cannot read on at index=" + reading.next() + ": " + e.getMessage()));
+            reading.report(LoggedEntry.problem(
+                    null, "RocksDB cannot continue reading at index=" + reading.next() + ": " + e.getMessage()));
             return;
         }
         reading.end();
     }
 
-    /** Reads up to the end, or to a part that RocksDB finds damaged, which is told and passed over; whether to read on there. */
+    /** Reads to the end of the log, or to a corrupt range, which it reports and skips. Returns whether to continue. */
     private static boolean readUntilDamaged(RocksLog log, LogReading reading) throws IOException, RocksDBException {
         try {
             log.forEachFrom(reading.next(), reading::take);
@@ -80,10 +79,10 @@ public final class RocksStoppedLog implements StoppedLog {
         try {
             return RocksLog.openReadOnly(data.log(), false);
         } catch (RocksDBException e) {
-            reading.tell(LoggedEntry.problem(
+            reading.report(LoggedEntry.problem(
                     null,
-                    "RocksDB refuses the log, so that a node does too: " + e.getMessage()
-                            + "; what follows is what can be read all the same"));
+                    "RocksDB cannot open the log, so a node cannot start on it: " + e.getMessage()
+                            + "; the entries that are still readable follow"));
             return RocksLog.openReadOnly(data.log(), true);
         }
     }
@@ -98,17 +97,17 @@ public final class RocksStoppedLog implements StoppedLog {
         } catch (RocksDBException e) {
             problem = "the log's first index cannot be read: " + e.getMessage();
         }
-        reading.tell(LoggedEntry.problem(null, problem));
+        reading.report(LoggedEntry.problem(null, problem));
         return 1;
     }
 
-    /** How far the log must reach, or {@link LogEnd.Place#NONE} when nothing says so. */
+    /** Returns the log's recorded end, or {@link LogEnd.Place#NONE} if the record is missing or corrupt. */
     private static LogEnd.Place recordedEnd(DataDirectory data, LogReading reading) throws IOException {
         try {
             return StorageInspection.readLogEnd(data).recorded();
         } catch (DamagedStorageException e) {
-            reading.tell(LoggedEntry.problem(
-                    null, "how far the log must reach is not known: " + e.file() + ": " + e.damage()));
+            reading.report(LoggedEntry.problem(
+                    null, "the recorded end of the log is unknown: " + e.file() + ": " + e.damage()));
             return LogEnd.Place.NONE;
         } catch (DirectoryFailedException e) {
             throw new IOException(e.getMessage(), e);

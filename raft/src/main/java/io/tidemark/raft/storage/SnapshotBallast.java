@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file that holds a little space on the snapshots' disk, to be given back just before JRaft writes something of its
- * own there: when that fails JRaft halts the node, while our own file may fail to be written. Any thread.
+ * A file that reserves a little space on the snapshots' disk. It is deleted just before JRaft writes there, because
+ * JRaft halts the node if its own write fails. A failure to write the table's file is tolerated. Thread-safe.
  */
 public final class SnapshotBallast {
 
@@ -24,7 +24,7 @@ public final class SnapshotBallast {
         this.file = directory.snapshotBallastFile();
     }
 
-    /** Takes the space, unless it is held already. */
+    /** Reserves the space, unless it is already reserved. */
     public synchronized void hold() throws IOException {
         if (Files.exists(file) && Files.size(file) == BYTES) {
             return;
@@ -38,11 +38,11 @@ public final class SnapshotBallast {
             channel.force(true);
         } catch (IOException e) {
             drop();
-            throw new IOException("cannot hold bytes=" + BYTES + " file=" + file + ": " + e.getMessage(), e);
+            throw new IOException("cannot reserve bytes=" + BYTES + " file=" + file + ": " + e.getMessage(), e);
         }
     }
 
-    /** Gives the space back. */
+    /** Frees the space. */
     public synchronized void drop() {
         try {
             Files.deleteIfExists(file);

@@ -15,10 +15,9 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
 /**
- * JRaft's own file of a snapshot, {@code __raft_snapshot_meta}: its index and term, and the members as they were then, whom
- * a node follows once its log begins behind the snapshot. JRaft believes whatever it reads there. So a checksum of all that
- * goes with the entry of the table's file, behind its {@link TableMark}, in the place that JRaft has for what a user knows
- * of a file:
+ * JRaft's meta file of a snapshot, {@code __raft_snapshot_meta}. It contains the index, the term and the members, which
+ * a node uses once its log starts after the snapshot. JRaft does not verify the file. So Tidemark stores a checksum
+ * after the {@link TableMark}, in the user metadata of the table's file:
  *
  * <pre>
  * length of the name, 4 bytes      "jraft.LocalSnapshotPbMeta"
@@ -27,25 +26,25 @@ import java.util.zip.CRC32C;
  *     files                        consumerOffset.json, with user_meta = its TableMark and "crc32c=xxxxxxxx" of the bytes of meta and mark
  * </pre>
  *
- * A file without a checksum is one of before there were any, and is believed.
+ * <p>A file without a checksum is in an older format and is accepted.
  */
 final class SnapshotMetaFile {
 
     private static final String NAME = LocalSnapshotPbMeta.getDescriptor().getFullName();
 
-    /** What stands before the checksum, at the end. */
+    /** The prefix of the checksum, which ends the user metadata. */
     static final String CHECKSUM = "crc32c=";
 
     private SnapshotMetaFile() {}
 
     /**
-     * What the file says.
+     * The file's content.
      *
-     * @param table JRaft's entry of the table's file, with its mark
+     * @param table JRaft's metadata for the table's file, including its mark
      */
     record Content(SnapshotMeta meta, LocalFileMeta table) {}
 
-    /** The entry of the table's file with the checksum of its mark and of the snapshot's meta. */
+    /** Returns the table file's metadata with a checksum over its mark and the snapshot's meta. */
     static LocalFileMeta sealed(SnapshotMeta meta, LocalFileMeta table) {
         String mark = TableMark.text(table);
         String seal = CHECKSUM + checksum(meta, mark);
@@ -55,14 +54,14 @@ final class SnapshotMetaFile {
     }
 
     /**
-     * Reads one.
+     * Reads and verifies a meta file.
      *
-     * @throws DamagedFileException when it is not what was written
+     * @throws DamagedFileException if the file is corrupt
      */
     static Content read(Path path) throws IOException {
         LocalSnapshotPbMeta content = content(path);
         if (content.getFilesCount() != 1 || !content.getFiles(0).getName().equals(DataDirectory.OFFSETS_FILE)) {
-            throw new DamagedFileException(path, "it does not name " + DataDirectory.OFFSETS_FILE + " alone");
+            throw new DamagedFileException(path, "it must list " + DataDirectory.OFFSETS_FILE + " and no other file");
         }
         LocalFileMeta table = content.getFiles(0).getMeta();
         String userMeta = table.getUserMeta().toStringUtf8();
@@ -82,11 +81,11 @@ final class SnapshotMetaFile {
     private static LocalSnapshotPbMeta content(Path path) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(path));
         if (!nextPart(path, bytes).toString(US_ASCII).equals(NAME)) {
-            throw new DamagedFileException(path, "it is no " + NAME);
+            throw new DamagedFileException(path, "it is not a " + NAME);
         }
         ByteString message = nextPart(path, bytes);
         if (bytes.hasRemaining()) {
-            throw new DamagedFileException(path, "there is something behind its end");
+            throw new DamagedFileException(path, "it has trailing bytes");
         }
         try {
             return LocalSnapshotPbMeta.parseFrom(message);
@@ -98,7 +97,7 @@ final class SnapshotMetaFile {
     private static ByteString nextPart(Path path, ByteBuffer bytes) throws DamagedFileException {
         int length = bytes.remaining() < Integer.BYTES ? -1 : bytes.getInt();
         if (length < 0 || length > bytes.remaining()) {
-            throw new DamagedFileException(path, "it ends too early");
+            throw new DamagedFileException(path, "it is truncated");
         }
         ByteString part = ByteString.copyFrom(bytes.slice().limit(length));
         bytes.position(bytes.position() + length);

@@ -22,20 +22,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes the newest snapshot's file as config/consumerOffset.json, and keeps the one before it as .bak. They are
- * copies: whoever edits them does not touch Raft's own. A thread of its own does the work.
+ * Publishes the newest snapshot as config/consumerOffset.json, and keeps the previous one as .bak. Both are copies, so
+ * editing them does not affect Raft's snapshot. Runs on its own thread.
  *
- * <p>At every moment, also after a crash between any two steps, each of the two is a whole file once it was there:
+ * <p>Once either file exists, it is always complete, even after a crash between any two of these steps:
  *
  * <ol>
- *   <li>the new content is copied to .tmp and fsynced; a .tmp that was left behind is overwritten
- *   <li>the present file gets a second name, which then takes the place of .bak: both are the present file now
- *   <li>.tmp takes the place of the present file
- *   <li>the directory is fsynced
+ *   <li>Copy the new content to .tmp, overwriting any leftover, and fsync it.
+ *   <li>Create a hard link to the current file, and rename the link to .bak.
+ *   <li>Rename .tmp to the current file.
+ *   <li>Fsync the directory.
  * </ol>
  *
- * <p>A present file that this process did not publish, or that was changed since, is not trusted to be whole: it is
- * replaced, but does not become .bak.
+ * <p>A current file that this process did not publish, or that was modified since, may be incomplete. It is replaced,
+ * but does not become .bak.
  */
 public final class SnapshotPublisher implements AutoCloseable {
 
@@ -54,7 +54,7 @@ public final class SnapshotPublisher implements AutoCloseable {
     private final AtomicBoolean queued = new AtomicBoolean();
     private final ExecutorService thread;
 
-    /** How the file looks that was published last; null before. Used by the one thread that publishes. */
+    /** The fingerprint of the last published file, or null. Accessed only by the publishing thread. */
     private @Nullable Trace last;
 
     public SnapshotPublisher(DataDirectory directory, Troubles troubles) {
@@ -73,7 +73,7 @@ public final class SnapshotPublisher implements AutoCloseable {
         this.thread = Threads.pool("snapshot-publish", 1);
     }
 
-    /** Publishes the newest snapshot soon; to be called when one was saved, loaded or installed. */
+    /** Publishes the newest snapshot in the background. Call after a snapshot is saved, loaded or installed. */
     public void publishSoon() {
         if (!queued.compareAndSet(false, true)) {
             return;
@@ -89,27 +89,27 @@ public final class SnapshotPublisher implements AutoCloseable {
     }
 
     /**
-     * Publishes the newest snapshot and waits for that.
+     * Publishes the newest snapshot and waits for the result.
      *
-     * @throws IOException it is not published
+     * @throws IOException if publishing fails or times out
      */
     public void publishNow(Duration longest) throws IOException, InterruptedException {
         try {
             Callable<Boolean> publishing = this::publish;
             if (!thread.submit(publishing).get(longest.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException("it was taken, but cannot be published; see the node's trouble");
+                throw new IOException("it was saved, but cannot be published; see the node's warnings (trouble)");
             }
         } catch (RejectedExecutionException e) {
-            throw new IOException("it was taken, but not published: the node is stopping", e);
+            throw new IOException("it was saved, but not published: the node is stopping", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("it was taken, but not published", e);
+            throw new IOException("it was saved, but not published", e);
         }
     }
 
     /**
-     * Publishes the newest snapshot now; one caller at a time. What goes wrong is reported as a trouble.
+     * Publishes the newest snapshot, and raises a warning on failure. Not thread-safe.
      *
-     * @return whether it is published
+     * @return whether the snapshot is published
      */
     boolean publish() {
         try {
@@ -135,14 +135,13 @@ public final class SnapshotPublisher implements AutoCloseable {
         DurableFiles.createDirectories(DurableFiles.directoryOf(published));
         Files.deleteIfExists(secondName);
         Files.deleteIfExists(source);
-        // JRaft deletes a snapshot as soon as there is a newer one; a name of our own keeps the file while it is
-        // copied.
+        // JRaft deletes a snapshot as soon as a newer one exists. The hard link keeps the file during the copy.
         Files.createLink(source, snapshot.offsets());
         if (trusted || !sameAsSource(published)) {
             replacePublished(trusted);
         }
         if (!Files.exists(backup)) {
-            // The first file ever, or the backup was deleted: until the next one, both have the same content.
+            // This is the first file, or the backup was deleted. Both files are identical until the next snapshot.
             beforeStep.before("copy the backup");
             Files.copy(source, secondName);
             DurableFiles.sync(secondName);
@@ -178,7 +177,7 @@ public final class SnapshotPublisher implements AutoCloseable {
         return published.resolveSibling(published.getFileName() + suffix);
     }
 
-    /** Publishes no more; what is being published is finished, and waited for a while. */
+    /** Stops publishing, and waits a bounded time for a publication in progress. */
     @Override
     public void close() {
         thread.shutdown();
@@ -191,13 +190,13 @@ public final class SnapshotPublisher implements AutoCloseable {
         }
     }
 
-    /** Called before each step; a test makes it fail there. */
+    /** Called before each step, so that tests can inject a failure. */
     interface StepHook {
 
         void before(String step) throws IOException;
     }
 
-    /** What tells the published file from another, or from itself after a change, without reading it. */
+    /** A fingerprint that detects a replaced or modified file without reading it. */
     private record Trace(
             long index,
             long bytes,

@@ -3,10 +3,10 @@ package io.tidemark.raft.storage;
 import java.time.Duration;
 
 /**
- * When snapshots are taken.
+ * The settings that control when snapshots are taken.
  *
- * @param interval the least time between two, flushConsumerOffsetInterval
- * @param reserveBytes how much must stay free on the snapshots' disk beside one and a half times the last file
- * @param logBytesMax the size of the log past which a snapshot no longer waits for a follower that copies one
+ * @param interval the minimum time between two snapshots, flushConsumerOffsetInterval
+ * @param reserveBytes the free space required on the snapshots' disk, in addition to 1.5 times the last snapshot's size
+ * @param logBytesMax the log size above which a snapshot does not wait for a follower that is copying the previous one
  */
 public record SnapshotSchedule(Duration interval, long reserveBytes, long logBytesMax) {}

@@ -24,19 +24,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes a snapshot every few seconds, when there is something to save and it can be saved. A thread of its own; {@link
- * #saveNow} from any.
+ * Takes a snapshot every few seconds, if there are new writes and enough disk space. Runs on its own thread; any thread
+ * may call {@link #saveNow}.
  *
- * <p>JRaft's own timer is not used: with nothing new to save it drops all of the log, and then a follower that misses
- * one entry needs the whole snapshot; it does not wait for a follower that copies one; and on a full disk it halts the
- * node.
+ * <p>JRaft's snapshot timer is not used, for three reasons. With nothing new to save it drops the whole log, so a
+ * follower that misses one entry needs a full snapshot. It does not wait for a follower that is copying a snapshot. It
+ * halts the node on a full disk.
  */
 public final class SnapshotScheduler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
     private static final String TROUBLE = "snapshot";
 
-    /** Between two looks at whether a snapshot that was asked for may begin. */
+    /** The delay between checks whether a requested snapshot may start. */
     private static final long PAUSE_MILLIS = 10;
 
     private final SnapshotSchedule schedule;
@@ -56,17 +56,17 @@ public final class SnapshotScheduler implements AutoCloseable {
     /** The snapshot that is being taken, or null. Guarded by this. */
     private @Nullable CompletableFuture<Status> inFlight;
 
-    /** When the last one was begun, when it ended, and how long it took. Guarded by this. */
+    /** The start, end and duration of the last snapshot. Guarded by this. */
     private long begunNanos;
 
     private long endedNanos;
 
     private long tookNanos;
 
-    /** How long the one before it took; 0 when there was none. Guarded by this. */
+    /** The duration of the snapshot before the last; 0 if there was none. Guarded by this. */
     private long tookBeforeNanos;
 
-    // What is told of snapshots, apart from the lock, which is held while files are looked at.
+    // Statistics. They are read without the lock, because the lock is held during file I/O.
 
     private final AtomicLong failures = new AtomicLong();
     private volatile long newestIndex;
@@ -74,22 +74,24 @@ public final class SnapshotScheduler implements AutoCloseable {
     private volatile long freeBytes;
     private volatile long writingNanos;
 
-    /** The last moment at which all that was applied was saved, as far as this process has looked. */
+    /** The last time at which all applied writes were known to be in a snapshot. */
     private volatile long savedNanos;
 
     /**
-     * What is known of the snapshots.
+     * Snapshot statistics.
      *
-     * @param index where the newest ends
-     * @param bytes its size
-     * @param took how long the last one took
-     * @param age how long ago everything that was applied was saved
-     * @param failures how often none was taken, for want of space too, or it failed
-     * @param freeBytes what was free on its disk
+     * @param index the last log index in the newest snapshot
+     * @param bytes the size of the newest snapshot
+     * @param took the duration of the last snapshot
+     * @param age the time since a snapshot last included all applied writes
+     * @param failures snapshots that failed or could not start, for example on a full disk
+     * @param freeBytes free space on the snapshots' disk
      */
     public record Figures(long index, long bytes, Duration took, Duration age, long failures, long freeBytes) {}
 
     /**
+     * Creates the scheduler.
+     *
      * @param appliedIndex the index of the last entry that is applied to the table
      * @param takeSnapshot {@code Node::snapshot}
      * @param followers see {@link TidemarkServiceFactory#followerReads}
@@ -142,23 +144,23 @@ public final class SnapshotScheduler implements AutoCloseable {
         this.savedNanos = begunNanos;
     }
 
-    /** Begins; the first snapshot comes within an interval. */
+    /** Starts the schedule. The first snapshot is due within one interval. */
     public void start() {
         synchronized (this) {
-            // Nodes that were started together would write theirs at once for ever, and a commit needs the disks of
-            // two.
+            // Randomize the phase. Nodes that start together would otherwise always write snapshots at the same time,
+            // and a commit needs the disks of a majority.
             begunNanos -=
                     ThreadLocalRandom.current().nextLong(schedule.interval().toNanos());
         }
         try {
-            requireSpace(NewestSnapshot.find(directory)); // so that there is something to tell
+            requireSpace(NewestSnapshot.find(directory)); // initializes the statistics
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("the first interval tells of it", e);
+            LOG.debug("the initial free space check failed; the first interval will report it", e);
         }
         thread.start();
     }
 
-    /** What is known of the snapshots; waits for nothing. */
+    /** Returns the statistics. Never blocks. */
     public Figures figures() {
         return new Figures(
                 newestIndex,
@@ -169,7 +171,7 @@ public final class SnapshotScheduler implements AutoCloseable {
                 freeBytes);
     }
 
-    /** What became of one look at the clock. */
+    /** The result of one attempt to start a snapshot. */
     enum Outcome {
         NOT_YET,
         IN_FLIGHT,
@@ -180,9 +182,9 @@ public final class SnapshotScheduler implements AutoCloseable {
     }
 
     /**
-     * Takes a snapshot now, if there is anything to save, and waits for it: for an ordered stop.
+     * Takes a snapshot if there are new writes, and waits for it. Used for a graceful shutdown.
      *
-     * @return whether everything is saved that was applied before; the node may apply more meanwhile
+     * @return whether all writes applied before the call are saved
      */
     public boolean saveNow(Duration longest) throws InterruptedException {
         long deadline = System.nanoTime() + longest.toNanos();
@@ -194,34 +196,34 @@ public final class SnapshotScheduler implements AutoCloseable {
     }
 
     /**
-     * Takes a snapshot that goes as far as {@code wanted}, unless there is one, waits for it, and publishes it. It begins
-     * when the last one is over for as long as it took, so that whoever asks again and again fills half of the time at most;
-     * or for a quarter of {@code longest}, so that the rest leaves time for a large one.
+     * Takes a snapshot that includes {@code wanted}, unless one exists, then waits for it and publishes it. The
+     * snapshot starts after a pause as long as the previous one took, so repeated requests use at most half of the
+     * time. The pause is capped at a quarter of {@code longest}, to leave time for a large snapshot.
      *
-     * @param wanted an index that is applied
-     * @return the index that is saved
-     * @throws IOException tells why it was not taken, or is not published
+     * @param wanted an applied index
+     * @return the saved index
+     * @throws IOException with the reason why the snapshot was not taken or not published
      */
     public long saveRequested(long wanted, Duration longest) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + longest.toNanos();
         await(deadline);
         for (long saved = savedIndex(); saved < wanted; saved = savedIndex()) {
-            // JRaft hears a moment after the table that an entry is applied, or never when it has failed.
+            // JRaft's applied index trails the table's briefly, or forever if JRaft has failed.
             boolean savable = appliedIndex.getAsLong() >= wanted;
             switch (savable && isRested(longest) ? begin(false) : Outcome.NOT_YET) {
                 case BEGUN -> {
                     await(deadline);
                     if (savedIndex() == saved) {
-                        throw new IOException("it failed or takes too long, see the node's log");
+                        throw new IOException("it failed or timed out, see the node's log");
                     }
                 }
                 case IN_FLIGHT -> await(deadline);
-                case FOLLOWER_COPIES -> throw new IOException("a follower copies the one before; ask again");
-                case NO_SPACE -> throw new IOException("the disk is nearly full, see the node's trouble");
+                case FOLLOWER_COPIES -> throw new IOException("a follower is copying the previous snapshot; try again");
+                case NO_SPACE -> throw new IOException("the disk is nearly full, see the node's warnings (trouble)");
                 case NOTHING_NEW, NOT_YET -> pause();
             }
             if (System.nanoTime() >= deadline) {
-                throw new IOException("it did not end within " + longest.toSeconds() + " s, see the node's log");
+                throw new IOException("it did not finish within " + longest.toSeconds() + " s, see the node's log");
             }
         }
         publisher.publishNow(longest);
@@ -238,10 +240,10 @@ public final class SnapshotScheduler implements AutoCloseable {
         }
     }
 
-    /** Looks once whether it is time, and begins. */
+    /** Starts a snapshot if one is due. */
     Outcome tick() {
         synchronized (this) {
-            // A large table makes every snapshot slow, a disk that hung or code that is cold only one.
+            // Use the shorter of two durations: a large table slows every snapshot, a disk stall or cold code only one.
             long period = Math.max(schedule.interval().toNanos(), 10 * Math.min(tookNanos, tookBeforeNanos));
             if (nanoTime.getAsLong() - begunNanos < period) {
                 return Outcome.NOT_YET;
@@ -258,15 +260,15 @@ public final class SnapshotScheduler implements AutoCloseable {
             }
             try {
                 Optional<NewestSnapshot> newest = NewestSnapshot.find(directory);
-                // Before anything else: a follower with nothing to save may have to install a snapshot of the leader's,
-                // and JRaft ends it when that finds no room.
+                // Check space first, even with nothing to save. A follower may have to install the leader's snapshot,
+                // and JRaft halts the node if that does not fit.
                 requireSpace(newest);
                 if (appliedIndex.getAsLong()
                         <= newest.map(NewestSnapshot::index).orElse(0L)) {
                     troubles.withdraw(TROUBLE);
                     begunNanos = nanoTime.getAsLong();
                     savedNanos = begunNanos;
-                    // Its file may be missing, or not have been published for want of space.
+                    // The published file may be missing, or publishing may have failed on a full disk.
                     publisher.publishSoon();
                     return Outcome.NOTHING_NEW;
                 }
@@ -322,7 +324,7 @@ public final class SnapshotScheduler implements AutoCloseable {
             publisher.publishSoon();
         } else if (status.getCode() != RaftError.EBUSY.getNumber()
                 && status.getCode() != RaftError.ESTALE.getNumber()) {
-            // Those two mean that a snapshot of the leader's is being installed, or is newer than ours.
+            // EBUSY and ESTALE are harmless: the leader's snapshot is being installed, or is newer than this one.
             report("the snapshot failed: " + status.getErrorMsg());
         }
         result.complete(status);
@@ -332,13 +334,13 @@ public final class SnapshotScheduler implements AutoCloseable {
         try {
             note(NewestSnapshot.find(directory));
         } catch (IOException e) {
-            LOG.debug("cannot look at the snapshot that was taken, the next interval does", e);
+            LOG.debug("cannot read the size of the new snapshot; will retry in the next interval", e);
         }
     }
 
     private void report(String line) {
         failures.incrementAndGet();
-        LOG.warn("{}; the last one stays, and the next interval tries again", line);
+        LOG.warn("{}; keeping the previous snapshot and retrying in the next interval", line);
         troubles.report(TROUBLE, line);
     }
 
@@ -346,7 +348,7 @@ public final class SnapshotScheduler implements AutoCloseable {
         try {
             return index <= savedIndex();
         } catch (IOException e) {
-            LOG.warn("cannot tell what is saved directory={}", directory.snapshots(), e);
+            LOG.warn("cannot determine the newest snapshot in directory={}", directory.snapshots(), e);
             return false;
         }
     }
@@ -371,15 +373,15 @@ public final class SnapshotScheduler implements AutoCloseable {
     }
 
     private void run() {
-        // Fine enough for the shortest interval that makes sense; a look costs little.
+        // Often enough for the shortest useful interval. A check is cheap.
         long pauseMillis = Math.max(1, Math.min(100, schedule.interval().toMillis() / 4));
         try {
             while (!closed.await(pauseMillis, TimeUnit.MILLISECONDS)) {
                 try {
                     Outcome unused = tick();
                 } catch (RuntimeException e) {
-                    // Without snapshots the log grows without bound, so this goes on trying, and says so.
-                    LOG.error("the snapshot failed in an unforeseen way", e);
+                    // Without snapshots the log grows without bound, so report the failure and keep trying.
+                    LOG.error("the snapshot failed unexpectedly", e);
                     report("no snapshot was taken: " + e);
                 }
             }
@@ -388,7 +390,7 @@ public final class SnapshotScheduler implements AutoCloseable {
         }
     }
 
-    /** Takes no more snapshots; one that is being taken is not waited for. */
+    /** Stops the schedule without waiting for a snapshot in progress. */
     @Override
     public void close() {
         closed.countDown();

@@ -7,19 +7,19 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the tables of one node's snapshots. A start looks whether the newest one is whole before it lets JRaft ask for it;
- * that table is kept until then, since loading a large one is the longest part of a start. Any thread.
+ * Loads the tables of a node's snapshots. Startup verifies the newest snapshot before JRaft loads it. The verified
+ * table is cached until then, because loading a large table is the slowest part of startup. Thread-safe.
  */
 public final class SnapshotTables {
 
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
 
-    /** What was loaded to be checked, and from where; null when there is none. */
+    /** The table that was loaded for verification, or null. */
     private @Nullable LoadedSnapshot checked;
 
     private @Nullable Path checkedFile;
 
-    /** Loads a table, and keeps it for who loads the same file next. */
+    /** Loads a table and caches it for the next load of the same file. */
     synchronized LoadedSnapshot check(Path file) throws IOException {
         LoadedSnapshot loaded = load(file);
         checked = loaded;
@@ -27,14 +27,14 @@ public final class SnapshotTables {
         return loaded;
     }
 
-    /** Loads a table, or gives away the one that is kept of this file; another one is forgotten. */
+    /** Returns the cached table of this file, or loads the file. Clears the cache in both cases. */
     synchronized LoadedSnapshot load(Path file) throws IOException {
         LoadedSnapshot kept = file.equals(checkedFile) ? checked : null;
         forget();
         return kept == null ? loader.load(file) : kept;
     }
 
-    /** Lets go of what is kept: nobody asks for it any more. */
+    /** Clears the cache. */
     public synchronized void forget() {
         checked = null;
         checkedFile = null;

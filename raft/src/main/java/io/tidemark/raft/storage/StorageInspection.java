@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 
 /**
- * Looks at what a node keeps for Raft before JRaft opens it: whether it is all there, whole, and fits together. Changes
- * nothing but what RocksDB changes on any opening.
+ * Checks that a node's Raft storage is complete, intact and consistent before JRaft opens it. Changes nothing, except
+ * what RocksDB changes whenever it opens a database.
  */
 public final class StorageInspection {
 
@@ -31,10 +31,10 @@ public final class StorageInspection {
     private StorageInspection() {}
 
     /**
-     * What was found, and nothing of it is damaged.
+     * The result of an inspection that found no corruption.
      *
-     * @param missing which part is missing, or "" when all are there
-     * @param used whether a part was ever written to: a term, a vote, an entry, a snapshot
+     * @param missing a description of the missing part, or "" if the storage is complete
+     * @param used whether the storage contains a term, a vote, an entry or a snapshot
      */
     public record Finding(String missing, boolean used) {
 
@@ -44,16 +44,16 @@ public final class StorageInspection {
     }
 
     /**
-     * Looks at all of it.
+     * Inspects the whole storage.
      *
-     * @param tables keeps the snapshot's, for JRaft to load
-     * @throws DamagedStorageException when a part fails its checks, or the parts do not fit together
-     * @throws DirectoryFailedException when it is kept from looking: by a full disk, a lock or a missing permission
+     * @param tables caches the snapshot's table for JRaft to load
+     * @throws DamagedStorageException if a part is corrupt, or the parts are inconsistent
+     * @throws DirectoryFailedException if a full disk, a lock or a missing permission prevents the inspection
      */
     public static Finding inspect(DataDirectory directory, SnapshotTables tables)
             throws DamagedStorageException, DirectoryFailedException {
         List<Path> missing = new ArrayList<>();
-        // Loaded to see that it can be: JRaft would only say that it could not start.
+        // Load the snapshot to verify it. JRaft would report only that it could not start.
         long snapshotIndex =
                 readSnapshot(directory, tables).map(SavedTable::index).orElse(0L);
         boolean used = snapshotIndex > 0;
@@ -71,7 +71,8 @@ public final class StorageInspection {
         }
         if (RocksLog.exists(directory.log())) {
             try (RocksLog log = RocksLog.open(directory.log(), true)) {
-                if (recorded.index() == 0 && log.isUnfinished()) { // a first start goes on with making it
+                // An unfinished log means an interrupted first start, which creates the log again.
+                if (recorded.index() == 0 && log.isUnfinished()) {
                     missing.add(directory.log());
                 } else {
                     VerifiedLog.Extent extent = verify(log, recorded, directory, snapshotIndex, configuration -> {});
@@ -83,7 +84,7 @@ public final class StorageInspection {
         } else {
             missing.add(directory.log());
         }
-        return new Finding(missing.isEmpty() ? "" : "nothing is left of " + missing.get(0), used);
+        return new Finding(missing.isEmpty() ? "" : "there is no " + missing.get(0), used);
     }
 
     static RaftMetaFile.Promise readPromise(DataDirectory directory)
@@ -110,10 +111,10 @@ public final class StorageInspection {
     }
 
     /**
-     * Verifies a log, and that nothing is missing between it and the newest snapshot.
+     * Verifies a log, and that there is no gap between it and the newest snapshot.
      *
-     * @param recorded how far the log must reach at least
-     * @param configurations is given the configurations in it
+     * @param recorded the recorded end, which the log must reach
+     * @param configurations receives the configurations in the log
      */
     static VerifiedLog.Extent verify(
             RocksLog log,
@@ -126,7 +127,7 @@ public final class StorageInspection {
         if (snapshotIndex < extent.firstIndex() - 1) {
             throw new DamagedStorageException(
                     directory.snapshots(),
-                    "the log begins at index=" + extent.firstIndex() + ", but the newest snapshot is of index="
+                    "the log begins at index=" + extent.firstIndex() + ", but the newest snapshot ends at index="
                             + snapshotIndex,
                     REMEDY);
         }
@@ -134,9 +135,9 @@ public final class StorageInspection {
     }
 
     /**
-     * The newest snapshot as it was loaded from the disk, and passed its checks.
+     * The newest snapshot, loaded and verified.
      *
-     * @param meta what JRaft knows of it
+     * @param meta JRaft's metadata for it
      */
     record SavedTable(SnapshotMeta meta, OffsetTable table) {
 
@@ -159,7 +160,7 @@ public final class StorageInspection {
         try {
             content = SnapshotMetaFile.read(meta);
             if (content.meta().getLastIncludedIndex() != snapshot.index()) {
-                throw new DamagedStorageException(meta, "it is not of index=" + snapshot.index(), REMEDY);
+                throw new DamagedStorageException(meta, "it does not match its directory's index=" + snapshot.index(), REMEDY);
             }
         } catch (NoSuchFileException e) {
             throw missing(meta);
@@ -191,15 +192,15 @@ public final class StorageInspection {
         return new DamagedStorageException(file, "it is missing", REMEDY);
     }
 
-    /** A log that RocksDB opened and cannot read. */
+    /** Returns the exception for a log that RocksDB opened but cannot read. */
     static DamagedStorageException unreadable(Path log, RocksDBException cause) {
         return new DamagedStorageException(log, "the log cannot be read: " + cause.getMessage(), REMEDY, cause);
     }
 
     /**
-     * A part that cannot be read, with what is wrong and what to do.
+     * Returns the exception for an unreadable file, with the cause and the remedy.
      *
-     * @throws DirectoryFailedException when this user may not read it, which says nothing of what is in it
+     * @throws DirectoryFailedException if permission was denied, which does not imply corruption
      */
     public static DamagedStorageException damaged(Path file, IOException cause) throws DirectoryFailedException {
         if (cause instanceof AccessDeniedException) {

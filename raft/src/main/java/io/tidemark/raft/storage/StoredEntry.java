@@ -10,18 +10,18 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry as it lies in the log, and whether it is what was written there. Its bytes are those of JRaft's codec, version
- * 2, and behind them a CRC32C over them, big endian.
+ * A decoded log entry and the result of its verification. An entry is stored in JRaft's version 2 encoding, followed by
+ * a big-endian CRC32C of those bytes.
  *
- * <p>JRaft could have each entry carry a checksum of its own. That one is computed in Java, byte by byte, once by the leader
- * and twice by every follower; this one is an instruction of the processor.
+ * <p>JRaft's own entry checksum is not used. It is computed byte by byte in Java, once on the leader and twice on every
+ * follower, whereas CRC32C is a CPU instruction.
  *
- * @param entry null when nothing can be made of the bytes
- * @param problem what is wrong with it, to follow "the entry with index=N", or ""
+ * @param entry null if the bytes cannot be decoded
+ * @param problem the problem, as text to follow "the entry with index=N"; "" if there is none
  */
 record StoredEntry(@Nullable LogEntry entry, String problem) {
 
-    /** The bytes of an entry, as {@link #decode} reads them. */
+    /** Encodes an entry for {@link #decode}. */
     static byte[] encode(LogEntry entry) {
         byte[] encoded = LogEntryV2CodecFactory.getInstance().encoder().encode(entry);
         byte[] stored = Arrays.copyOf(encoded, encoded.length + Integer.BYTES);
@@ -30,10 +30,10 @@ record StoredEntry(@Nullable LogEntry entry, String problem) {
     }
 
     /**
-     * Reads an entry's bytes.
+     * Decodes and verifies an entry.
      *
-     * @param index the place at which they lie
-     * @param termBefore the term of the entry before, or 0
+     * @param index the index at which the bytes are stored
+     * @param termBefore the term of the previous entry, or 0
      */
     static StoredEntry decode(long index, byte[] stored, long termBefore) {
         int length = stored.length - Integer.BYTES;
@@ -50,14 +50,14 @@ record StoredEntry(@Nullable LogEntry entry, String problem) {
         }
         long term = entry.getId().getTerm();
         if (term < termBefore || term < 1) {
-            return new StoredEntry(entry, "has term=" + term + ", the one before it term=" + termBefore);
+            return new StoredEntry(entry, "has term=" + term + ", but the previous entry has term=" + termBefore);
         }
         return new StoredEntry(entry, "");
     }
 
     /**
-     * The entry, or null when the bytes are none or belong to another index. JRaft's factory would take damaged ones
-     * for its version 1 as well, which makes lists as long as they say.
+     * Returns the entry, or null if the bytes are invalid or belong to another index. Uses the version 2 decoder
+     * directly: JRaft's factory could parse corrupt bytes as version 1, which allocates lists of unchecked length.
      */
     private static @Nullable LogEntry decodeAt(long index, byte[] encoded) {
         try {
@@ -68,7 +68,7 @@ record StoredEntry(@Nullable LogEntry entry, String problem) {
             boolean withoutMembers = entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION && entry.getPeers() == null;
             return withoutMembers ? null : entry;
         } catch (RuntimeException e) {
-            // JRaft's decoder returns null for most damage, and throws for a member's address that is none.
+            // JRaft's decoder returns null for most corruption, but throws on an invalid member address.
             return null;
         }
     }

@@ -8,9 +8,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What JRaft's meta file of a snapshot says of the table beside it. A consumerOffset.json is whole by its own checksum; only
- * this tells that it is the one that belongs here and not, say, an older one that somebody put in its place. JRaft hands
- * it on to followers with the file.
+ * The table's index and hash, stored in JRaft's meta file of a snapshot. The checksum in consumerOffset.json shows that
+ * the file is intact. This mark shows that it belongs to this snapshot and is not, for example, an older copy. JRaft
+ * sends the mark to followers with the file.
  */
 final class TableMark {
 
@@ -23,19 +23,19 @@ final class TableMark {
     }
 
     /**
-     * Why this is not the table that was marked.
+     * Compares a table with the mark.
      *
-     * @param fileMeta JRaft's, as the meta file holds it
-     * @return empty when it is, and of snapshots that were taken before there were marks
+     * @param fileMeta JRaft's metadata for the table's file
+     * @return the mismatch; empty if the table matches or the snapshot has no mark
      */
     static Optional<String> contradiction(@Nullable Message fileMeta, TableSummary found) {
         String marked = fileMeta instanceof LocalFileMeta meta ? text(meta) : "";
         return marked.isEmpty() || marked.equals(text(found))
                 ? Optional.empty()
-                : Optional.of("it holds " + text(found) + ", but its directory is of " + marked);
+                : Optional.of("it holds " + text(found) + ", but its snapshot directory is for " + marked);
     }
 
-    /** The mark of an entry, without the checksum of {@link SnapshotMetaFile} behind it. */
+    /** Returns the mark without the trailing checksum of {@link SnapshotMetaFile}. */
     static String text(LocalFileMeta meta) {
         String text = meta.getUserMeta().toStringUtf8();
         int checksum = text.lastIndexOf(SnapshotMetaFile.CHECKSUM);

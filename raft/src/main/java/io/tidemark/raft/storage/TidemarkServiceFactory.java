@@ -14,9 +14,9 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the storages of one node: they verify what they find before the node may use it, and tell a {@link StartFault}
- * why they refuse it. Handed to {@code NodeOptions.setServiceFactory}; the storage must have been made (see {@link
- * NewStorage#create}).
+ * Creates a node's log, meta and snapshot storage for {@code NodeOptions.setServiceFactory}. The storage verifies its
+ * files before use, and reports a rejection to a {@link StartFault}. The files must exist; see
+ * {@link NewStorage#create}.
  */
 public final class TidemarkServiceFactory implements JRaftServiceFactory {
 
@@ -31,8 +31,10 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
     private volatile @Nullable VerifiedLogStorage log;
 
     /**
-     * @param logged told how many nanoseconds each write of entries to the log took
-     * @param onDamagedLog told when an entry of the log cannot be read any more: the node must not go on
+     * Creates the factory.
+     *
+     * @param logged receives the duration of each log append, in nanoseconds
+     * @param onDamagedLog called when a log entry has become unreadable; the node must then stop
      */
     public TidemarkServiceFactory(
             DataDirectory directory,
@@ -70,7 +72,7 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
         }
     }
 
-    /** The number of the write to the log that has not returned yet, from 1 on; 0 when there is none. Waits for nothing. */
+    /** Returns the number of the log write in progress, counted from 1, or 0 if there is none. Never blocks. */
     public long logWriteUnderWay() {
         VerifiedLogStorage present = log;
         return present == null ? 0 : present.writeUnderWay();

@@ -12,21 +12,20 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A small file that is written again and again, durably, for the price of one block forced to the disk: two blocks of
- * {@value #BLOCK_BYTES} bytes, which are written in turns and in place. One thread at a time.
+ * A small file that can be updated durably with a single block write. It has two blocks of {@value #BLOCK_BYTES} bytes,
+ * which are overwritten alternately. Not thread-safe.
  *
  * <pre>
  *  offset  bytes
- *       0    512  a {@link ChecksummedText} whose first field is sequence = 1, 3, 5, …, filled up with line feeds
- *     512    512  the same with sequence = 2, 4, 6, …; line feeds alone before the second write
+ *       0    512  a {@link ChecksummedText} whose first field is sequence = 1, 3, 5, …, padded with line feeds
+ *     512    512  the same with sequence = 2, 4, 6, …; only line feeds before the second write
  * </pre>
  *
- * A disk writes 512 bytes as a whole, so a crash leaves a block as it was or as it was to be. One that is neither is
- * damaged, and then the file is not believed, also when the other block is whole: what was lost may be the newest.
+ * <p>A disk writes 512 bytes atomically, so a crash leaves a block either old or new. Any other content is corruption.
+ * The file is then rejected even if the other block is intact, because the corrupt block may have been the newer one.
  *
- * <p>Putting a new file in the place of the old one would take two commits of the file system's journal, for which all
- * that write the log to the same disk wait as well, while nobody may vote; and it would need space, which a full disk
- * has not.
+ * <p>Replacing the file by a rename would take two commits of the file system's journal. Those would delay log writes
+ * on the same disk, and no vote could be cast meanwhile. It would also fail on a full disk.
  */
 final class TwoBlockFile {
 
@@ -39,10 +38,10 @@ final class TwoBlockFile {
     private final Path path;
     private final ChecksummedText text;
 
-    /** Of the newest block. */
+    /** The sequence number of the newest block. */
     private long sequence = NOT_READ;
 
-    /** @param kind what the file is; part of each block's first line */
+    /** Creates a handle; {@code kind} goes into the first line of each block. */
     TwoBlockFile(Path path, String kind) {
         this.path = path;
         this.text = new ChecksummedText(kind);
@@ -53,9 +52,9 @@ final class TwoBlockFile {
     }
 
     /**
-     * Writes these fields, durably; until this returns the file may have them or those before.
+     * Writes these fields durably. Until this returns, the file may contain the old or the new fields.
      *
-     * @param fields few enough for a block, none called sequence
+     * @param fields must fit in a block, and must not include "sequence"
      */
     void write(Map<String, String> fields) throws IOException {
         if (!Files.exists(path)) {
@@ -66,7 +65,7 @@ final class TwoBlockFile {
             return;
         }
         if (sequence == NOT_READ) {
-            settle(); // the block that is written over is then needed no more
+            settle(); // make the newest block durable before overwriting the other one
         }
         byte[] both = new byte[BLOCKS * BLOCK_BYTES];
         int at = offset(sequence + 1);
@@ -76,11 +75,11 @@ final class TwoBlockFile {
     }
 
     /**
-     * Has the newest fields on the disk: a process that was killed, or whose write failed, may have left them in the kernel's
-     * memory alone, and what is believed must not be forgotten later. They are written once more for that, since after a write
-     * that failed the kernel takes them for written.
+     * Makes the newest fields durable, so that state which the node acts on cannot be lost later. A killed process or a
+     * failed write may have left them only in the page cache. The block is rewritten and not just fsynced, because the
+     * kernel marks a page as clean after a failed write.
      *
-     * @throws IOException as {@link #read}, or they cannot be written
+     * @throws IOException if {@link #read} or the write fails
      */
     void settle() throws IOException {
         Map<String, String> unused = read();
@@ -113,25 +112,25 @@ final class TwoBlockFile {
             sequence = NOT_READ;
             throw new DamagedFileException(
                     path,
-                    "its blocks have sequence=%d and sequence=%d, which do not follow each other"
+                    "its blocks have sequence=%d and sequence=%d, which are not consecutive"
                             .formatted(firstSequence, secondSequence));
         }
         return firstSequence > secondSequence ? first : second;
     }
 
-    /** Where the block with this sequence stands. */
+    /** Returns the file offset of the block with this sequence number. */
     private static int offset(long sequence) {
         return (int) ((sequence - 1) % BLOCKS) * BLOCK_BYTES;
     }
 
-    /** Writes the block that begins there, durably. */
+    /** Writes and fsyncs the block at this offset. */
     private void force(byte[] content, int at) throws IOException {
         ByteBuffer block = ByteBuffer.wrap(content, at, BLOCK_BYTES);
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE)) {
             while (block.hasRemaining()) {
                 channel.write(block, block.position());
             }
-            channel.force(false); // neither its length nor where it lies has changed
+            channel.force(false); // no metadata to sync: the file's length and location are unchanged
         }
     }
 
@@ -141,7 +140,7 @@ final class TwoBlockFile {
         all.putAll(fields);
         byte[] rendered = text.render(all);
         if (rendered.length > BLOCK_BYTES) {
-            throw new IOException("file=%s: %d bytes are to be written, expected at most %d: %s"
+            throw new IOException("file=%s: cannot write %d bytes, expected at most %d: %s"
                     .formatted(path, rendered.length, BLOCK_BYTES, fields));
         }
         byte[] block = Arrays.copyOf(rendered, BLOCK_BYTES);
@@ -152,7 +151,7 @@ final class TwoBlockFile {
     private Map<String, String> parse(byte[] block) throws DamagedFileException {
         int end = block.length;
         while (end > 1 && block[end - 2] == FILLING && block[end - 1] == FILLING) {
-            end--; // the text ends with one line feed of its own
+            end--; // strip the padding, but keep the text's final line feed
         }
         return text.parse(path, Arrays.copyOf(block, end));
     }

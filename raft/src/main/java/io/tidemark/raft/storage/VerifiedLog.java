@@ -10,20 +10,20 @@ import java.util.function.Consumer;
 import org.rocksdb.RocksDBException;
 
 /**
- * Reads a log from its first entry to its last and finds it whole, or says at which index it is not. Along the way the
- * configurations in it are collected. The log holds a few snapshot intervals, so all of it is read at every start.
+ * Verifies a log from its first entry to its last, and collects its configurations. A failure names the bad index. The
+ * log covers only a few snapshot intervals, so every start reads all of it.
  */
 final class VerifiedLog {
 
     /**
-     * From where to where a log goes.
+     * The index range of a log.
      *
      * @param firstIndex the first index; there may be no entry yet
      * @param last the last entry, or {@link LogEnd.Place#NONE} when there is no entry
      */
     record Extent(long firstIndex, LogEnd.Place last) {
 
-        /** The index up to which the log, or the snapshot before it, has everything. */
+        /** Returns the last index that the log, or the snapshot before it, covers. */
         long end() {
             return Math.max(last.index(), firstIndex - 1);
         }
@@ -51,10 +51,10 @@ final class VerifiedLog {
     /**
      * Verifies a log.
      *
-     * @param recorded how far it must reach at least
-     * @param configurations is given the configurations in it
-     * @throws DamagedStorageException when an entry is missing, unreadable or fails its checksum, when terms go back,
-     *     or when the log ends before the record
+     * @param recorded the recorded end, which the log must reach
+     * @param configurations receives the configurations in the log
+     * @throws DamagedStorageException if an entry is missing or corrupt, a term decreases, or the log ends before the
+     *     record
      */
     static Extent verify(RocksLog log, LogEnd.Place recorded, Consumer<ConfigurationEntry> configurations)
             throws DamagedStorageException {

@@ -26,28 +26,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Raft log on RocksDB, verified from its first entry to its last before the node may use it. JRaft's log thread
- * writes; any thread reads.
+ * The Raft log on RocksDB, fully verified before the node may use it. JRaft's log thread writes, and any thread reads.
  *
- * <p>It is used in the place of JRaft's {@code RocksDBLogStorage}, which leaves open what a vote must not rest on:
+ * <p>It replaces JRaft's {@code RocksDBLogStorage}, which has these problems:
  *
  * <ul>
- *   <li>A log that RocksDB refuses to open, or an entry it cannot read, is a line in JRaft's own log and no reason that
- *       a caller could get hold of. Here the reason goes to the {@link StartFault}.
- *   <li>It keeps configurations in a second column family and removes a suffix from the two in two writes. A crash in
- *       between brings a configuration back that was never committed; a damaged one there is skipped with a warning.
- *       Here they are found in the log itself.
- *   <li>After an installed snapshot replaced a diverging log, {@code reset} leaves an entry of term 0, or of the
- *       overruled log, as the last one. A node that restarts then claims in elections to be less far, or further, than
- *       it is. Here a reset log is empty.
- *   <li>Its options are registered once per process, in a static table.
+ *   <li>If RocksDB cannot open the log or read an entry, JRaft only logs the reason, and the caller cannot get it. This
+ *       class reports the reason to the {@link StartFault}.
+ *   <li>JRaft keeps configurations in a second column family, and truncates the two in separate writes. A crash in
+ *       between revives an uncommitted configuration, and a corrupt configuration is skipped with a warning. This class
+ *       reads configurations from the log itself.
+ *   <li>When an installed snapshot replaces a diverging log, JRaft's {@code reset} leaves a last entry with term 0 or
+ *       from the discarded log. After a restart, the node misreports its progress in elections. This class empties the
+ *       log.
+ *   <li>JRaft registers its options once per process, in a static table.
  * </ul>
  */
 final class VerifiedLogStorage implements LogStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(VerifiedLogStorage.class);
 
-    /** How long a dropped entry can still be read: far longer than a thread stands between looking and reading. */
+    /** How long a dropped entry stays readable. Far longer than any pause between JRaft's index check and its read. */
     private static final int REMOVED_AFTER_SECONDS = 10;
 
     private final DataDirectory directory;
@@ -57,12 +56,12 @@ final class VerifiedLogStorage implements LogStorage {
     private final LongConsumer logged;
     private final Consumer<RuntimeException> onDamage;
 
-    /** Held for reading while the database is used, for writing while it is opened or closed. */
+    /** The read lock is held while the database is used, and the write lock while it is opened or closed. */
     private final ReadWriteLock open = new ReentrantReadWriteLock();
 
     /**
-     * Not JRaft's pool, which wakes the replicators: each removal waits behind a write that hangs, and four of them would leave
-     * the followers without the entries that they need to take over.
+     * Runs delayed removals. JRaft's pool is not used, because it also wakes the replicators. Four removals blocked
+     * behind a stalled write would exhaust it, and the followers would not get the entries that they need to take over.
      */
     private final ScheduledExecutorService removals = Threads.scheduler("log-removal");
 
@@ -71,18 +70,20 @@ final class VerifiedLogStorage implements LogStorage {
 
     private volatile long firstIndex = 1;
 
-    /** The last entry, or 0 when there is none. Written by the log's thread. */
+    /** The index of the last entry, or 0 if the log is empty. Written by the log thread. */
     private volatile long lastIndex;
 
-    /** How many writes were begun. Of the log's thread. */
+    /** The number of writes started. Accessed only by the log thread. */
     private long writes;
 
     private volatile long writeUnderWay;
 
     /**
-     * @param sync whether an entry is on the disk when it counts as appended
-     * @param logged told how many nanoseconds each write of entries took
-     * @param onDamage told when an entry cannot be read any more: the node must not go on
+     * Creates the storage.
+     *
+     * @param sync whether an append is fsynced before it returns
+     * @param logged receives the duration of each append, in nanoseconds
+     * @param onDamage called when an entry has become unreadable; the node must then stop
      */
     VerifiedLogStorage(
             DataDirectory directory,
@@ -143,7 +144,7 @@ final class VerifiedLogStorage implements LogStorage {
         }
         log = openedLog;
         end = openedEnd;
-        LOG.info("the log is whole: first={} last={} directory={}", firstIndex, extent.last(), directory.log());
+        LOG.info("verified the log: first={} last={} directory={}", firstIndex, extent.last(), directory.log());
     }
 
     @Override
@@ -171,7 +172,7 @@ final class VerifiedLogStorage implements LogStorage {
                 end.record();
             }
         } catch (IOException e) {
-            // The file has the record before this one or this one, which is on the disk of the log too; see LogEnd.
+            // Safe to continue: the file has the previous record or this one, and the log reaches both. See LogEnd.
             LOG.warn("cannot record the end of the log file={}", directory.logEndFile(), e);
         } finally {
             open.readLock().unlock();
@@ -189,10 +190,10 @@ final class VerifiedLogStorage implements LogStorage {
     }
 
     /**
-     * Reads an entry, also one that was dropped a moment ago; null when there is none.
+     * Reads an entry, including one that was dropped recently. Returns null if there is none.
      *
-     * @throws LogEntryCorruptedException it is damaged. JRaft would take null for an entry of term 0, and vote for a node that
-     *     has less than this one.
+     * @throws LogEntryCorruptedException if the entry is corrupt. JRaft would treat null as term 0, and could vote for
+     *     a node whose log is behind this one
      */
     @Override
     public @Nullable LogEntry getEntry(long index) {
@@ -251,7 +252,7 @@ final class VerifiedLogStorage implements LogStorage {
         if (first > next) {
             throw new IllegalStateException("gap in the log: index=" + first + ", expected=" + next);
         }
-        // A snapshot can overtake entries that wait to be written: what is before the first index is in the snapshot.
+        // A snapshot can overtake queued entries. Skip those before the first index, because the snapshot covers them.
         int covered = (int) Math.min(entries.size(), Math.max(0, firstIndex - first));
         List<byte[]> encoded = new ArrayList<>(entries.size() - covered);
         for (LogEntry entry : entries.subList(covered, entries.size())) {
@@ -276,8 +277,8 @@ final class VerifiedLogStorage implements LogStorage {
     }
 
     /**
-     * Has the log begin later. What was before stays for a while: JRaft looks whether an index is in the log and then reads
-     * the entry for a follower, and halts the node when it finds none.
+     * Advances the first index, and removes the dropped entries after a delay. JRaft checks that an index is in the log
+     * before it reads the entry for a follower, and halts the node if the entry has disappeared in between.
      */
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
@@ -296,7 +297,7 @@ final class VerifiedLogStorage implements LogStorage {
         });
     }
 
-    /** Removes what the log no longer begins with, up to this index; what is left of it goes the next time. */
+    /** Deletes dropped entries before this index. After a failure, the next call deletes them. */
     void removeBefore(long index) {
         open.readLock().lock();
         try {
@@ -340,7 +341,7 @@ final class VerifiedLogStorage implements LogStorage {
         return new LogEnd.Place(index, entry == null ? 0 : entry.getId().getTerm());
     }
 
-    /** The number of the write that has not returned yet, from 1 on; 0 when there is none. Waits for nothing. */
+    /** Returns the number of the write in progress, counted from 1, or 0 if there is none. Never blocks. */
     long writeUnderWay() {
         return writeUnderWay;
     }

@@ -1,4 +1,7 @@
-/** What a node keeps on its disks: log, vote, snapshots, and the published consumerOffset.json. */
+/**
+ * A node's files: the Raft log, the term and vote, snapshots, and the published consumerOffset.json. May use
+ * {@code start} and {@code thread}. Internal: types are public only for the other packages of this module.
+ */
 @NullMarked
 package io.tidemark.raft.storage;
 

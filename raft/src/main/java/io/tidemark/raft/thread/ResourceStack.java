@@ -5,7 +5,7 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What has been opened, to be closed in the opposite order; one that fails does not keep the rest open. */
+/** Closes resources in the reverse order of their registration. A failure to close one does not stop the others. */
 public final class ResourceStack implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ResourceStack.class);
@@ -24,7 +24,7 @@ public final class ResourceStack implements AutoCloseable {
             try {
                 resource.close();
             } catch (Exception e) {
-                LOG.error("{} could not be closed", resource.getClass().getSimpleName(), e);
+                LOG.error("cannot close {}", resource.getClass().getSimpleName(), e);
             }
         }
     }

@@ -9,20 +9,20 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The timers by which a follower looks whether its leader has been silent for an election timeout, and a leader whether its
- * followers have. Both are {@linkplain PatientTimer patient}, and a follower looks {@value #LOOKS} times as often.
+ * Supplies JRaft's election timer and step-down timer. Both {@link PatientTimer tolerate local pauses}, and the
+ * election timer fires {@value #CHECKS_PER_TIMEOUT} times as often as JRaft's.
  *
- * <p>JRaft's election timer is not set anew by a heartbeat: it fires once in a timeout and its jitter, and looks how
- * long the leader has been silent by then. When that is a little less than the timeout, a whole further period passes,
- * so with 300 and 100 ms a dead leader is noticed after 300 to 700 ms. Looking more often makes that 300 to 433 ms, and
- * each period still has its part of the jitter, so that two followers do not stay in step.
+ * <p>A heartbeat does not reset JRaft's election timer. The timer fires once per timeout plus jitter, and checks how
+ * long the leader has been silent. If that is slightly less than the timeout, another full period passes. With a 300 ms
+ * timeout and 100 ms of jitter, detecting a dead leader takes 300 to 700 ms. Checking more often reduces this to 300 to
+ * 433 ms. Each period keeps its share of the jitter, so two followers do not stay in step.
  *
- * <p>JRaft finds it as a service; of several such factories it takes the one with the highest priority.
+ * <p>JRaft loads this factory as a service, and picks the one with the highest priority.
  */
 @SPI(priority = 1)
 public final class LivenessTimers extends DefaultRaftTimerFactory {
 
-    static final int LOOKS = 3;
+    static final int CHECKS_PER_TIMEOUT = 3;
 
     @Override
     public Timer getElectionTimer(boolean shared, String name) {
@@ -34,12 +34,12 @@ public final class LivenessTimers extends DefaultRaftTimerFactory {
         return new PatientTimer(super.getStepDownTimer(shared, name), System::nanoTime);
     }
 
-    /** A timer whose delays are so many times as short. */
+    /** A timer that divides every delay by {@code CHECKS_PER_TIMEOUT}. */
     record FrequentTimer(Timer timer) implements Timer {
 
         @Override
         public Timeout newTimeout(TimerTask task, long delay, TimeUnit unit) {
-            return timer.newTimeout(task, unit.toMicros(delay) / LOOKS, TimeUnit.MICROSECONDS);
+            return timer.newTimeout(task, unit.toMicros(delay) / CHECKS_PER_TIMEOUT, TimeUnit.MICROSECONDS);
         }
 
         @Override

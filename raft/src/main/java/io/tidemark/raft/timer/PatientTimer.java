@@ -9,9 +9,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timer for tasks that ask who has been silent. One that comes late by half of its delay waits for that long once more:
- * this process, or its whole machine, has stood still, and what others sent meanwhile still waits to be read. Only once,
- * so that a machine that is always late notices silence, too.
+ * A timer for liveness checks that tolerates a local pause. If a task is late by more than half its delay, this process
+ * or machine was paused, and messages from other nodes may still be unread. The task is then postponed by another
+ * delay. It is postponed only once, so that a machine that is always late still detects failures.
  */
 record PatientTimer(Timer timer, LongSupplier nanoTime) implements Timer {
 
@@ -33,7 +33,7 @@ record PatientTimer(Timer timer, LongSupplier nanoTime) implements Timer {
         CANCELLED
     }
 
-    /** Both delays of a task as one: cancelled is one whose task will never run. */
+    /** One timeout that spans a task's original and postponed delays. */
     private final class PatientTimeout implements Timeout, TimerTask {
 
         private final TimerTask task;

@@ -1,4 +1,4 @@
-/** When JRaft's timers fire. */
+/** The timers with which JRaft detects a failed leader or a lost quorum. Uses no other package of this module. */
 @NullMarked
 package io.tidemark.raft.timer;
 

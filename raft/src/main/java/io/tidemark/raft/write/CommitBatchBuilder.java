@@ -23,35 +23,36 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes commits, or one change, from the head of the queue for one entry, and refuses those that may not become one. In the
- * batcher's turn.
+ * Builds the next log entry from the head of the queue: either a batch of commits or one change. Rejects writes that
+ * must not be proposed. Used only by the thread that is proposing for the batcher.
  */
 public final class CommitBatchBuilder {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommitBatchBuilder.class);
 
-    /** Beyond this an entry takes no further commit, so that one entry does not hold up all others. */
+    /** Size at which an entry accepts no more commits, so that one large entry does not delay all others. */
     private static final int ENTRY_BYTES_GOAL = 256 * 1024;
 
-    /** What is said of a forwarded commit that this node may not propose. */
+    /** The rejection of a forwarded write that this node must not propose. */
     static final StoreFailure OTHER_TERM = new StoreFailure(
             FailureKind.UNAVAILABLE,
-            "this node does not lead in the term that the commit was sent to, or has sent back one before it");
+            "this node is not the leader in the term that the commit was forwarded for, or it has"
+                    + " returned an earlier commit of the same stream");
 
-    /** What is said of a commit to a position that was reset. */
+    /** The rejection of a commit to a held position. */
     private static final StoreFailure HELD = new StoreFailure(
             FailureKind.HELD,
-            "the position was reset and nobody has read it since to go on from there, nothing was proposed; restart the"
-                    + " consumer, so that it reads its offset");
+            "the position was reset and is held until a consumer reads the new offset, nothing was"
+                    + " proposed; restart the consumer, so that it reads its offset");
 
     private final int positionsPerEntry;
-    private final TableCapacity room;
+    private final TableCapacity capacity;
     private final OffsetTable table;
     private final LongSupplier clockMillis;
     private final BooleanSupplier logDiskLow;
     private final StoreFailure logDiskFull;
 
-    /** The commits of one entry, or the change that is one, ready to be proposed. */
+    /** The content of one log entry, ready to be proposed: a batch of commits, or one change. */
     static final class Batch {
 
         private final Command command;
@@ -70,7 +71,7 @@ public final class CommitBatchBuilder {
             return command;
         }
 
-        /** The command as the entry's bytes; not to be changed. */
+        /** Returns the encoded command. The caller must not modify the array. */
         byte[] encoded() {
             return encoded;
         }
@@ -79,28 +80,30 @@ public final class CommitBatchBuilder {
             return writes;
         }
 
-        /** The earliest deadline among them. */
+        /** Returns the earliest deadline of the batch's writes. */
         long deadlineNanos() {
             return deadlineNanos;
         }
     }
 
     /**
-     * @param positionsPerEntry how many positions an entry takes, unless one commit alone has more
-     * @param room for how many new positions the table has room
-     * @param clockMillis the clock that gives an entry its time
-     * @param logDiskLow whether the log's disk is nearly full; a leader then proposes nothing
-     * @param logDiskFull what is said in that case
+     * Creates a builder.
+     *
+     * @param positionsPerEntry the maximum number of positions in an entry, unless a single commit has more
+     * @param capacity the table's capacity for new positions
+     * @param clockMillis the clock for entry timestamps
+     * @param logDiskLow whether the log's disk is nearly full, in which case a leader proposes nothing
+     * @param logDiskFull the rejection for that case
      */
     public CommitBatchBuilder(
             int positionsPerEntry,
-            TableCapacity room,
+            TableCapacity capacity,
             OffsetTable table,
             LongSupplier clockMillis,
             BooleanSupplier logDiskLow,
             StoreFailure logDiskFull) {
         this.positionsPerEntry = positionsPerEntry;
-        this.room = room;
+        this.capacity = capacity;
         this.table = table;
         this.clockMillis = clockMillis;
         this.logDiskLow = logDiskLow;
@@ -108,25 +111,25 @@ public final class CommitBatchBuilder {
     }
 
     /**
-     * Whether the table could reach a bound by what is under way and one entry more. Then a leader proposes one entry
-     * at a time, so that new positions are counted exactly.
+     * Whether the entries in flight plus one more could fill the table. If so, the leader proposes one entry at a time,
+     * so that it can count new positions exactly.
      *
-     * @param head what the entry will begin with
+     * @param head the first write of the next entry
      */
     boolean nearsBound(PendingWrite head, long positionsUnderWay) {
-        return room.isNearlyFull(positionsUnderWay + Math.max(positionsPerEntry, head.positions()));
+        return capacity.isNearlyFull(positionsUnderWay + Math.max(positionsPerEntry, head.positions()));
     }
 
-    /** Whether it takes a look into the table to judge what comes next: that may have to wait for the state machine. */
+    /** Whether validating this write requires reading the table, which may block on the state machine. */
     boolean looksIntoTable(PendingWrite next) {
-        return next instanceof PendingChange || table.held() > 0 || nearsBound(next, 0) || room.isOutOfMemory();
+        return next instanceof PendingChange || table.held() > 0 || nearsBound(next, 0) || capacity.isOutOfMemory();
     }
 
     /**
-     * What the next entry is made of, or null when all that was taken was refused.
+     * Removes the next entry's writes from the queue and encodes them. Returns null if all of them were rejected.
      *
-     * @param queue not empty
-     * @param writesMax of how many commits at most
+     * @param queue must not be empty
+     * @param writesMax the maximum number of commits in the entry
      */
     @Nullable
     Batch take(WriteQueue queue, Leadership.View view, int writesMax) {
@@ -137,8 +140,9 @@ public final class CommitBatchBuilder {
         CommitOffsets.Builder entry = new CommitOffsets.Builder();
         List<PendingWrite> commits = new ArrayList<>();
         long deadlineNanos = Long.MAX_VALUE;
-        // A follower looks too, so that one commit's new position does not get its whole batch refused by the leader.
-        boolean countNewKeys = nearsBound(queue.head(), 0) || room.isOutOfMemory();
+        // Followers check capacity too. Otherwise one new position would make the leader reject a whole forwarded
+        // batch.
+        boolean countNewKeys = nearsBound(queue.head(), 0) || capacity.isOutOfMemory();
         boolean diskLow = view.isLeader() && logDiskLow.getAsBoolean();
         boolean someHeld = table.held() > 0;
         Set<PositionKey> newKeys = new HashSet<>();
@@ -149,7 +153,8 @@ public final class CommitBatchBuilder {
                 && queue.head() instanceof PendingCommit commit
                 && fits(entry, commit)) {
             boolean held = someHeld && table.read(commit::isHeld);
-            // A follower's table may not know yet that the position was let go: the leader judges, and this one alone.
+            // A follower's table may not show a recent release yet. So it forwards this commit alone, and the leader
+            // decides.
             alone = held && !view.isLeader();
             if (alone && !commits.isEmpty()) {
                 break;
@@ -162,8 +167,8 @@ public final class CommitBatchBuilder {
             } else if (held && view.isLeader()) {
                 commit.refuseForSome(HELD);
             } else if (countNewKeys
-                    && !table.read(offsets -> commit.joinNewKeys(offsets, newKeys, room.forCommits()))) {
-                commit.refuseForSome(room.exhausted());
+                    && !table.read(offsets -> commit.joinNewKeys(offsets, newKeys, capacity.forCommits()))) {
+                commit.refuseForSome(capacity.exhausted());
             } else {
                 commit.addTo(entry);
                 commits.add(commit);
@@ -179,7 +184,7 @@ public final class CommitBatchBuilder {
         } else if (view.isLeader() && logDiskLow.getAsBoolean()) {
             change.refuse(logDiskFull);
         } else {
-            StoreFailure full = view.isLeader() ? lackOfRoom(change.command()) : null;
+            StoreFailure full = view.isLeader() ? capacityRejection(change.command()) : null;
             if (full == null) {
                 return encode(change.command().at(clockMillis.getAsLong()), List.of(change), change.deadlineNanos());
             }
@@ -189,23 +194,23 @@ public final class CommitBatchBuilder {
     }
 
     /**
-     * What is said of a change when the table cannot take what it adds at most; null when it can. Nothing else is under way,
-     * so the count is exact.
+     * Returns a rejection if the change could exceed the table's capacity, otherwise null. The count is exact because
+     * no other entry is in flight.
      */
-    private @Nullable StoreFailure lackOfRoom(Command change) {
+    private @Nullable StoreFailure capacityRejection(Command change) {
         if (change instanceof ResetOffsets reset
-                && reset.positions().positions() > room.forChanges()
-                && table.read(offsets -> newPositions(reset, offsets)) > room.forChanges()) {
-            return room.exhausted();
+                && reset.positions().positions() > capacity.forChanges()
+                && table.read(offsets -> newPositions(reset, offsets)) > capacity.forChanges()) {
+            return capacity.exhausted();
         }
         if (change instanceof CloneGroup clone) {
-            if (table.positions() > room.forChanges()
-                    && table.read(offsets -> offsets.positionsIn(clone.source())) > room.forChanges()) {
-                return room.exhausted();
+            if (table.positions() > capacity.forChanges()
+                    && table.read(offsets -> offsets.positionsIn(clone.source())) > capacity.forChanges()) {
+                return capacity.exhausted();
             }
-            if (!room.hasMemoryFor(table.heapBytes())
-                    && !room.hasMemoryFor(table.read(offsets -> offsets.heapBytesOf(clone.source())))) {
-                return room.outOfMemory();
+            if (!capacity.hasMemoryFor(table.heapBytes())
+                    && !capacity.hasMemoryFor(table.read(offsets -> offsets.heapBytesOf(clone.source())))) {
+                return capacity.outOfMemory();
             }
         }
         return null;
@@ -227,13 +232,13 @@ public final class CommitBatchBuilder {
                         && entry.encodedBytes() + next.encodedBytes() <= ENTRY_BYTES_GOAL);
     }
 
-    /** Encodes the entry and reads it back: what cannot be decoded must not reach the log, where it would stop every node. */
+    /** Encodes the entry and checks that it decodes. An undecodable entry in the log would stop every node. */
     private @Nullable Batch encode(Command command, List<PendingWrite> writes, long deadlineNanos) {
         byte[] encoded = CommandCodec.encode(command);
         try {
             CommandCodec.decode(encoded);
         } catch (CommandFormatException e) {
-            LOG.error("The entry {} does not decode and is not proposed", command, e);
+            LOG.error("entry {} cannot be decoded and is not proposed", command, e);
             StoreFailure refused = new StoreFailure(
                     FailureKind.REFUSED, "internal error: the log entry does not decode, nothing was proposed");
             writes.forEach(write -> write.refuse(refused));

@@ -7,9 +7,7 @@ import java.util.concurrent.ExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The leader's way: the batch becomes an entry of its own log, in the term that the batch was made for and no other.
- */
+/** The leader's route: appends a batch to the local Raft log, but only in the term for which the batch was built. */
 public final class OwnLogRoute implements ProposalRoute {
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnLogRoute.class);
@@ -28,7 +26,7 @@ public final class OwnLogRoute implements ProposalRoute {
         try {
             node.apply(new Task(ByteBuffer.wrap(batch.encoded()), closure, batch.term()));
         } catch (IllegalStateException e) {
-            LOG.debug("The node takes no entries", e);
+            LOG.debug("the Raft node is shutting down and accepts no entries", e);
             batch.lost("this node is stopping");
         }
     }

@@ -8,10 +8,11 @@ import io.tidemark.raft.StoreFailure;
 import java.util.concurrent.ExecutorService;
 
 /**
- * What JRaft hands back with a proposed entry: the command, so that the leader need not decode it, and who waits.
+ * The callback that JRaft keeps with a proposed entry. It holds the batch, so the leader does not need to decode the
+ * command when it applies the entry.
  *
- * <p>Failures are told on an executor of the store's own: JRaft runs this closure on its group executor, often hundreds
- * in a row, and telling clients there would hold up the wake-ups of its replicators.
+ * <p>Failures are reported on the store's own executor. JRaft runs these callbacks on its group executor, often
+ * hundreds in a row, and responding to clients there would delay the wake-ups of its replicators.
  */
 public final class ProposalClosure implements Closure {
 
@@ -27,19 +28,19 @@ public final class ProposalClosure implements Closure {
         return batch.command();
     }
 
-    /** The state machine applied the command at this index, and it changed so many positions. */
+    /** Reports that the state machine applied the command at {@code index} and changed {@code changed} positions. */
     public void applied(long index, int changed) {
         batch.applied(index, changed);
     }
 
-    /** The state machine could not apply the command, on this node as on all others. */
+    /** Reports that the state machine could not apply the command. It fails in the same way on every node. */
     public void failed(StoreFailure failure) {
         batch.failed(failure);
     }
 
     /**
-     * The entry did not come to the state machine as this leader's. EBUSY is said before an entry is appended; every
-     * other status may also come after.
+     * Handles an entry that JRaft failed before it reached the state machine. EBUSY means that the entry was not
+     * appended, so it can be retried. With any other status it may be in the log, so the outcome is unknown.
      */
     @Override
     public void run(Status status) {
@@ -50,7 +51,7 @@ public final class ProposalClosure implements Closure {
         if (status.getRaftError() == RaftError.EBUSY) {
             batch.returned();
         } else {
-            batch.lost(status.isOk() ? "the log gave no index" : status.getErrorMsg());
+            batch.lost(status.isOk() ? "Raft reported success without a log index" : status.getErrorMsg());
         }
     }
 }

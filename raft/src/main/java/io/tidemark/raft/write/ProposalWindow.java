@@ -8,13 +8,12 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The batches that were proposed and not settled, oldest first, at most {@code entriesMax}. While it is full, commits
- * queue up behind it and the next batch grows: that is all the batching there is, no timer lingers. Guarded by the
- * batcher's lock.
+ * The batches in flight, oldest first, at most {@code entriesMax}. While the window is full, commits queue up and the
+ * next batch grows. This is the only batching mechanism: there is no linger timer. Guarded by the batcher's lock.
  *
- * <p>After any outcome but success the window drains before it takes another batch. A returned batch may then go back
- * to the head of the queue without overtaking, and a stream to the leader starts anew with nothing of the old one
- * under way.
+ * <p>After any outcome other than success, the window drains before it accepts another batch. A returned batch can then
+ * go back to the head of the queue without reordering, and a new stream to the leader starts with no batch of the old
+ * stream in flight.
  */
 final class ProposalWindow {
 
@@ -22,12 +21,12 @@ final class ProposalWindow {
     private final NavigableMap<Long, ProposedBatch> inFlight = new TreeMap<>();
     private final List<ProposedBatch> returned = new ArrayList<>();
 
-    /** Invariant: true from the first outcome other than success until the window was empty. */
+    /** Whether new batches are blocked. Set by a failure or by {@code drain}, and cleared once the window is empty. */
     private boolean draining;
 
     /**
-     * The greatest sequence that is, or may be, in the log: a returned batch below it must not be proposed again, or it
-     * would be applied behind a later one.
+     * The highest sequence number that is, or may be, in the log. A returned batch with a lower number must not be
+     * retried, because it would be applied after a later batch.
      */
     private long possiblyAppendedSequence = -1;
 
@@ -39,7 +38,7 @@ final class ProposalWindow {
         return !draining && inFlight.size() < entriesMax;
     }
 
-    /** At most how many positions the batches under way add to the table. */
+    /** Returns an upper bound on the positions that the batches in flight add to the table. */
     long positionsUnderWay() {
         long positions = 0;
         for (ProposedBatch batch : inFlight.values()) {
@@ -48,20 +47,20 @@ final class ProposalWindow {
         return positions;
     }
 
-    /** Takes no further batch until all under way are settled. */
+    /** Blocks new batches until all batches in flight are settled. */
     void drain() {
         draining |= !inFlight.isEmpty();
     }
 
     /**
-     * The leader that all of it was sent to leads no longer. Answers come in the order of the batches, so the oldest
-     * tells for how long that leader has been silent at most.
+     * Shortens the deadlines of the batches in flight, because the leader that they were sent to has lost leadership.
+     * Responses arrive in order, so that leader has been silent at most since the oldest batch was proposed.
      *
-     * @param patienceNanos after how much silence nothing more is expected of it
+     * @param timeoutNanos how long after that proposal to stop waiting for responses
      */
-    void orphan(long patienceNanos) {
+    void orphan(long timeoutNanos) {
         if (!inFlight.isEmpty()) {
-            long atNanos = inFlight.firstEntry().getValue().proposedNanos() + patienceNanos;
+            long atNanos = inFlight.firstEntry().getValue().proposedNanos() + timeoutNanos;
             inFlight.values().forEach(batch -> batch.orphan(atNanos));
         }
     }
@@ -74,7 +73,7 @@ final class ProposalWindow {
         return inFlight.size();
     }
 
-    /** Whether nothing is in flight, and nothing that was returned waits for {@link #takeReturned}. */
+    /** Whether no batch is in flight and no returned batch waits for {@link #takeReturned}. */
     boolean isSettled() {
         return inFlight.isEmpty() && returned.isEmpty();
     }
@@ -98,12 +97,14 @@ final class ProposalWindow {
         }
     }
 
-    /** Whether it drained to the end and waits for {@link #takeReturned}. */
+    /** Whether draining has finished, so that {@link #takeReturned} should be called. */
     boolean hasDrained() {
         return draining && inFlight.isEmpty();
     }
 
-    /** Ends draining once nothing is in flight, and hands back what was returned meanwhile, oldest first. */
+    /**
+     * Reopens a drained window and removes its returned batches, oldest first. Returns no batches while it is draining.
+     */
     List<ProposedBatch> takeReturned() {
         if (!hasDrained()) {
             return List.of();
@@ -112,7 +113,7 @@ final class ProposalWindow {
         return takeAllReturned();
     }
 
-    /** What was returned, oldest first, whatever is still in flight; at the end, when nothing is proposed any more. */
+    /** Removes the returned batches, oldest first, even if other batches are in flight, as shutdown requires. */
     List<ProposedBatch> takeAllReturned() {
         List<ProposedBatch> taken = new ArrayList<>(returned);
         taken.sort(Comparator.comparingLong(ProposedBatch::sequence));

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /**
- * The commits of one log entry, or a change, from the moment they are proposed until their outcome is known. Any thread may settle
- * it; the first one counts, so a timer that gave up and a late answer cannot both speak to the clients.
+ * The writes of one log entry, from their proposal until the outcome is known. Any thread may settle the batch, that
+ * is, set its outcome. Only the first outcome counts, so a timeout and a late response cannot both reach the clients.
  */
 public final class ProposedBatch {
 
@@ -23,27 +23,29 @@ public final class ProposedBatch {
     private final BiConsumer<ProposedBatch, Outcome> settledTo;
     private final AtomicBoolean settled = new AtomicBoolean();
 
-    /** Whether its clients have been answered; at the latest when it is settled. */
-    private final AtomicBoolean told = new AtomicBoolean();
+    /** Whether the clients have received a result. This can happen before the batch is settled, on a timeout. */
+    private final AtomicBoolean notified = new AtomicBoolean();
 
-    /** Whether it is under way until the log says what became of it, whenever its clients give up. */
+    /** Whether the batch stays in flight until the log reports its outcome, even after its clients have timed out. */
     private final boolean awaitsLog;
 
     private volatile long deadlineNanos;
 
-    /** Guarded by the batcher's lock. */
-    private String whyOverdue = "no answer from the log in time";
+    /** The reason that clients get on a timeout. Guarded by the batcher's lock. */
+    private String timeoutReason = "timed out waiting for the log";
 
-    /** What the batcher needs to know of a settled batch. */
+    /** The outcome of a settled batch. */
     public enum Outcome {
         APPLIED,
-        /** Never proposed: its commits may be proposed again, in their order. */
+        /** Not appended to the log. Its commits can be retried in their original order. */
         RETURNED,
-        /** The same, and the leader will refuse some of them for good: in smaller batches it shows which. */
+        /**
+         * Not appended, because the leader rejected some of its commits. Retrying in smaller batches finds out which.
+         */
         REFUSED_IN_PART,
-        /** Refused for good: its clients were told. */
+        /** Permanently rejected. The clients have been notified. */
         FAILED,
-        /** Nobody knows whether it is or will be applied: its clients were told. */
+        /** May or may not be applied. The clients have been notified. */
         UNKNOWN;
 
         boolean isProposedAgain() {
@@ -72,12 +74,12 @@ public final class ProposedBatch {
         this.settledTo = settledTo;
     }
 
-    /** Its place in the order in which this node proposed. */
+    /** Returns the batch's number in this node's order of proposals. */
     long sequence() {
         return sequence;
     }
 
-    /** The term of the leader that it was made for. */
+    /** Returns the leader's term for which the batch was built. */
     public long term() {
         return term;
     }
@@ -94,12 +96,15 @@ public final class ProposedBatch {
         return writes;
     }
 
-    /** At most how many positions it adds to the table; of a change nobody asks, since it is alone or adds none. */
+    /**
+     * Returns an upper bound on the positions that the batch adds to the table. Returns 0 for a change, which is either
+     * alone in flight or adds no positions.
+     */
     int positions() {
         return command instanceof CommitOffsets commits ? commits.positions() : 0;
     }
 
-    /** How many requests of this node's own clients it answers; the others are batches that followers sent. */
+    /** Returns the number of writes from this node's own clients, as opposed to batches forwarded by followers. */
     int clientRequests() {
         int requests = 0;
         for (PendingWrite write : writes) {
@@ -110,7 +115,7 @@ public final class ProposedBatch {
         return requests;
     }
 
-    /** When its clients are told that the outcome is unknown. */
+    /** Returns the time at which the batch times out and its clients get "outcome unknown". */
     long deadlineNanos() {
         return deadlineNanos;
     }
@@ -119,29 +124,31 @@ public final class ProposedBatch {
         return proposedNanos;
     }
 
-    /** The leader that it was sent to leads no longer: it is given up then, if not before. */
+    /**
+     * Moves the deadline to {@code atNanos} at the latest, because the node that the batch was sent to lost leadership.
+     */
     void orphan(long atNanos) {
         deadlineNanos = Math.min(deadlineNanos, atNanos);
-        whyOverdue = "the leader changed while the commit was under way";
+        timeoutReason = "the leader changed while the commit was in flight";
     }
 
     /**
-     * Its deadline has passed. One that awaits the log stays under way: what is proposed behind it must see what it has
-     * done.
+     * Handles a timeout: the clients get "outcome unknown". A batch with {@code awaitsLog} stays in flight, because
+     * later writes must be validated against its effect.
      */
     void overdue() {
         if (awaitsLog) {
             deadlineNanos = Long.MAX_VALUE;
-            refuse(lostFailure(whyOverdue));
+            refuse(lostFailure(timeoutReason));
         } else {
-            lost(whyOverdue);
+            lost(timeoutReason);
         }
     }
 
-    /** It is in the log at {@code revision}, applied, and changed so many positions. */
+    /** Settles the batch as applied at {@code revision}, where it changed {@code changed} positions. */
     public void applied(long revision, int changed) {
         if (settled.compareAndSet(false, true)) {
-            if (told.compareAndSet(false, true)) {
+            if (notified.compareAndSet(false, true)) {
                 for (PendingWrite write : writes) {
                     write.acknowledge(revision, changed);
                 }
@@ -150,14 +157,17 @@ public final class ProposedBatch {
         }
     }
 
-    /** It was certainly not proposed, by a refusal that will pass. */
+    /** Settles the batch as returned: a transient rejection kept it out of the log, so it can be retried. */
     public void returned() {
         if (settled.compareAndSet(false, true)) {
             settledTo.accept(this, Outcome.RETURNED);
         }
     }
 
-    /** The leader refused it for some of its positions: for good when it has one commit, and for which is not known of several. */
+    /**
+     * Handles a rejection that only some positions caused. A single commit fails. A batch of several commits is retried
+     * in smaller batches, because the leader does not report which commits it rejected.
+     */
     public void refusedForSome(StoreFailure failure) {
         if (writes.size() == 1) {
             failed(failure);
@@ -166,7 +176,7 @@ public final class ProposedBatch {
         }
     }
 
-    /** It was refused for good, or nobody knows ({@link FailureKind#OUTCOME_UNKNOWN}). */
+    /** Settles the batch as permanently rejected or, with {@link FailureKind#OUTCOME_UNKNOWN}, as unknown. */
     public void failed(StoreFailure failure) {
         if (settled.compareAndSet(false, true)) {
             refuse(failure);
@@ -174,14 +184,14 @@ public final class ProposedBatch {
         }
     }
 
-    /** Whether its clients wait for an answer. */
+    /** Whether the clients are still waiting for a result. */
     boolean isAwaited() {
-        return !told.get();
+        return !notified.get();
     }
 
-    /** Tells its clients, if they wait. */
+    /** Reports a failure to the clients, unless they already have a result. */
     void refuse(StoreFailure failure) {
-        if (told.compareAndSet(false, true)) {
+        if (notified.compareAndSet(false, true)) {
             for (PendingWrite write : writes) {
                 write.refuse(failure);
             }
@@ -195,6 +205,6 @@ public final class ProposedBatch {
     private static StoreFailure lostFailure(String why) {
         return new StoreFailure(
                 FailureKind.OUTCOME_UNKNOWN,
-                "outcome unknown: " + why + "; it may or may not be applied, read the offset or ask again");
+                "outcome unknown: " + why + "; it may or may not be applied, read the offset or retry");
     }
 }

@@ -5,51 +5,57 @@ import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 
 /**
- * How many positions the table may still take: by their number, and by the memory that they need. Every node applies the
- * same entries, so a table that is too large for one ends all of them, at the same place after each start.
+ * Limits the table by number of positions and by heap use. Every node applies the same entries, so a table that
+ * outgrows the heap would crash all nodes, and again at the same entry after every restart.
  */
 public final class TableCapacity {
 
-    /** What a node needs beside its table. */
+    /** Heap that a node needs in addition to its table. */
     private static final long OTHER_HEAP_BYTES = 256L << 20;
 
-    /** What a new position takes at most where it is alone in its row, unless names are very long. */
+    /** Upper bound on the heap for a new position that also creates a row, unless its names are very long. */
     private static final long POSITION_BYTES = 256;
 
     private final OffsetTable table;
     private final long positionsMax;
     private final long heapBytesMax;
 
-    /** @param heapBytesMax what the table may take of the heap */
+    /** Creates the limits; {@code heapBytesMax} is the heap that the table may use. */
     public TableCapacity(OffsetTable table, long positionsMax, long heapBytesMax) {
         this.table = table;
         this.positionsMax = positionsMax;
         this.heapBytesMax = heapBytesMax;
     }
 
-    /** What a table may take of this JVM's heap: rows that change while a snapshot is written are there twice. */
+    /**
+     * Returns the heap that a table may use in this JVM. Allows for a second copy of rows that change during a
+     * snapshot.
+     */
     public static long heapBytesMax() {
         long heap = Runtime.getRuntime().maxMemory();
         return Math.max(heap / 8, (heap - OTHER_HEAP_BYTES) / 2);
     }
 
-    /** Whether the table could reach a bound with so many positions more, and commits may still create some. */
+    /** Whether {@code more} new positions could exceed positionsMax, or reach a heap limit that is not reached yet. */
     boolean isNearlyFull(long more) {
         return table.positions() + more > positionsMax
                 || (!isOutOfMemory() && table.heapBytes() + more * POSITION_BYTES >= commitBytesMax());
     }
 
-    /** For how many new positions of commits there is room, 0 or less for none. */
+    /** Returns the number of positions that commits may still create; 0 or less for none. */
     long forCommits() {
         return isOutOfMemory() ? 0 : positionsMax - table.positions();
     }
 
-    /** The same of resets and clones, to which the last part of the memory is left. */
+    /**
+     * Returns the number of positions that resets and clones may still create. The last eighth of the table's heap is
+     * reserved for them.
+     */
     long forChanges() {
         return table.heapBytes() >= heapBytesMax ? 0 : positionsMax - table.positions();
     }
 
-    /** Whether changes may add so much to the table. */
+    /** Whether a change may add this many bytes to the table. */
     boolean hasMemoryFor(long bytes) {
         return table.heapBytes() + bytes <= heapBytesMax;
     }
@@ -58,31 +64,35 @@ public final class TableCapacity {
         return heapBytesMax - heapBytesMax / 8;
     }
 
-    /** Whether commits may create no position for want of memory. It is not counted as exactly as positions are. */
+    /** Whether the heap limit prevents commits from creating positions. This limit is less exact than positionsMax. */
     boolean isOutOfMemory() {
         return table.heapBytes() >= commitBytesMax();
     }
 
-    /** How full the table is, by its number of positions or by its memory; from 1 on commits create none. */
+    /**
+     * Returns the used fraction of the position or heap limit, whichever is higher. At 1, commits cannot create
+     * positions.
+     */
     public double filled() {
         return Math.max((double) table.positions() / positionsMax, (double) table.heapBytes() / commitBytesMax());
     }
 
-    /** What is said of a position for which there is none. */
+    /** Returns the rejection of a new position that exceeds either limit. */
     StoreFailure exhausted() {
         return isOutOfMemory()
                 ? outOfMemory()
                 : new StoreFailure(
                         FailureKind.NO_SPACE,
                         "the table is at positionsMax=" + positionsMax
-                                + ", nothing was proposed; delete groups that are gone or raise positionsMax");
+                                + ", nothing was proposed; delete unused groups or raise positionsMax");
     }
 
-    /** What is said of a change for which there is no memory. */
+    /** Returns the rejection of a write that exceeds the heap limit. */
     StoreFailure outOfMemory() {
         return new StoreFailure(
                 FailureKind.NO_SPACE,
                 "the table takes heapBytes=" + table.heapBytes() + " of at most " + heapBytesMax
-                        + ", nothing was proposed; delete groups that are gone or give all nodes more memory (TIDEMARK_HEAP)");
+                        + ", nothing was proposed; delete unused groups or give all nodes more memory"
+                                + " (TIDEMARK_HEAP)");
     }
 }

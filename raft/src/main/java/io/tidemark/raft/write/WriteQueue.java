@@ -7,8 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
 /**
- * The commits and changes that wait to be proposed, within bounds. Many threads offer; who has the batcher's turn alone takes. The
- * bound is checked before anything else is done with a commit, so an overloaded node refuses at once and keeps its memory.
+ * The bounded queue of commits and changes that wait to be proposed. Many threads add writes. Only the thread that is
+ * proposing for the batcher removes them. The limit is checked before any other work on a write, so an overloaded node
+ * rejects it immediately and memory stays bounded.
  */
 final class WriteQueue {
 
@@ -20,7 +21,10 @@ final class WriteQueue {
     /** Guarded by the batcher's lock. */
     private List<PendingWrite> incoming = new ArrayList<>();
 
-    /** What the batcher has taken over from {@link #incoming}; of who has the turn, or of the lock's holder while nobody has it. */
+    /**
+     * Writes moved from {@link #incoming}, oldest first. Accessed only by the proposing thread or, while no thread is
+     * proposing, under the batcher's lock.
+     */
     private final ArrayDeque<PendingWrite> backlog = new ArrayDeque<>();
 
     WriteQueue(long positionsMax, long bytesMax) {
@@ -29,8 +33,8 @@ final class WriteQueue {
     }
 
     /**
-     * Takes a place in the queue, or says why there is none. The bound is on what waits already: a commit larger than
-     * all of it still gets through an empty queue.
+     * Reserves capacity for a write, or returns false if the queue is full. The limit applies to the writes already
+     * queued, so an empty queue accepts even a write that is larger than the limit.
      */
     boolean reserve(PendingWrite commit) {
         if (positions.get() >= positionsMax || bytes.get() >= bytesMax) {
@@ -41,18 +45,18 @@ final class WriteQueue {
         return true;
     }
 
-    /** Gives the place up that {@link #reserve} gave. */
+    /** Releases capacity that {@link #reserve} reserved. */
     void release(PendingWrite commit) {
         positions.addAndGet(-commit.positions());
         bytes.addAndGet(-commit.encodedBytes());
     }
 
-    /** Under the batcher's lock, after {@link #reserve}. */
+    /** Appends a write after {@link #reserve}. Requires the batcher's lock. */
     void add(PendingWrite commit) {
         incoming.add(commit);
     }
 
-    /** Under the batcher's lock, in one's turn or while nobody has it. */
+    /** Moves incoming writes to the backlog. Requires the batcher's lock, and that no other thread is proposing. */
     void collect() {
         if (!incoming.isEmpty()) {
             backlog.addAll(incoming);
@@ -60,39 +64,39 @@ final class WriteQueue {
         }
     }
 
-    /** Like all that follows but for the counts: where {@link #collect} may be called, and after it. */
+    /** Whether the backlog is empty. Like all backlog methods, it sees only writes that {@link #collect} has moved. */
     boolean isEmpty() {
         return backlog.isEmpty();
     }
 
-    /** Whether nothing waits anywhere in the queue; any thread. */
+    /** Whether no write is reserved, incoming or in the backlog. Thread-safe. */
     boolean nothingWaits() {
         return positions() == 0;
     }
 
-    /** How many positions wait; any thread. */
+    /** Returns the number of queued positions. Thread-safe. */
     long positions() {
         return positions.get();
     }
 
-    /** How many bytes of entry they take; any thread. */
+    /** Returns the encoded size of the queued writes. Thread-safe. */
     long bytes() {
         return bytes.get();
     }
 
-    /** The oldest commit; the queue must not be empty. */
+    /** Returns the oldest write. The backlog must not be empty. */
     PendingWrite head() {
         return backlog.element();
     }
 
-    /** Takes the oldest commit out. */
+    /** Removes and returns the oldest write. */
     PendingWrite take() {
         PendingWrite commit = backlog.remove();
         release(commit);
         return commit;
     }
 
-    /** Takes out all that are so, in their order. */
+    /** Removes and returns the matching writes, in order. */
     List<PendingWrite> takeOut(Predicate<PendingWrite> wanted) {
         List<PendingWrite> taken = new ArrayList<>();
         backlog.removeIf(commit -> wanted.test(commit) && taken.add(commit));
@@ -100,7 +104,7 @@ final class WriteQueue {
         return taken;
     }
 
-    /** Puts commits back before all others, in their order, past the bound: they were in it before. */
+    /** Puts writes back at the head of the queue, in order. Ignores the limit, because they were already admitted. */
     void putBack(List<PendingWrite> commits) {
         for (int i = commits.size() - 1; i >= 0; i--) {
             PendingWrite commit = commits.get(i);

@@ -19,7 +19,7 @@ class LogStallWatchTest {
     private void sees(long... writes) {
         for (long write : writes) {
             underWay = write;
-            watch.look();
+            watch.check();
         }
     }
 
@@ -36,7 +36,7 @@ class LogStallWatchTest {
     void leadershipIsOfferedForAsLongAsOneWriteDoesNotReturn() {
         sees(1, 1, 1, 1, 1);
         assertThat(handOvers).hasSize(2).allMatch(BooleanSupplier::getAsBoolean);
-        assertThat(troubles.lines()).singleElement().asString().contains("does not return", "directory=/log");
+        assertThat(troubles.lines()).singleElement().asString().contains("is stalled", "directory=/log");
 
         sees(2);
         assertThat(handOvers).hasSize(2).noneMatch(BooleanSupplier::getAsBoolean);

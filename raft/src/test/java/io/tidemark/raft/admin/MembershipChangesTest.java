@@ -136,7 +136,7 @@ class MembershipChangesTest {
         // The log went on, without which some learners never do.
         requireAskAgain(changes.promote("n4"), "5001 entries behind");
         group.isDown(4);
-        requireAskAgain(changes.promote("n4"), "does not answer at 127.0.0.1:4", "start it");
+        requireAskAgain(changes.promote("n4"), "does not respond at 127.0.0.1:4", "start it");
         assertThat(group.changes).containsExactly("+learner n4");
     }
 
@@ -163,7 +163,7 @@ class MembershipChangesTest {
     void whoWasRemovedIsNotBroughtBackButByAddingIt() throws InterruptedException {
         group.runs(4);
         changes.add(member("n4", 4));
-        requireDone(changes.remove("n4"), "no member any more");
+        requireDone(changes.remove("n4"), "was removed; stop it");
         requireRefused(changes.promote("n4"), "not a member", "add it first");
         requireRefused(changes.replace("n4"), "not a member", "add it first");
         changes.add(member("n4", 4));
@@ -187,7 +187,7 @@ class MembershipChangesTest {
 
     @Test
     void aLaterLeaderDoesNotReadmitARemovedNode() throws InterruptedException {
-        requireDone(changes.remove("n3"), "no member any more");
+        requireDone(changes.remove("n3"), "was removed; stop it");
         term++;
         MembershipChanges later = leader();
 
@@ -204,7 +204,7 @@ class MembershipChangesTest {
         changes.add(member("n4", 4));
         changes.promote("n4");
         term++;
-        requireDone(leader().remove("n4"), "no member any more");
+        requireDone(leader().remove("n4"), "was removed; stop it");
         term++;
 
         requireRefused(changes.promote("n4"), "not a member");
@@ -230,7 +230,7 @@ class MembershipChangesTest {
         changes.add(member("n4", 4));
         changes.promote("n4");
         group.isSlow(4);
-        requireAskAgain(changes.promote("n4"), "is a voter and does not answer");
+        requireAskAgain(changes.promote("n4"), "is a voter and does not respond");
         group.runs(4, "n4", Long.MAX_VALUE / 2, true);
         requireDone(changes.promote("n4"), "takes part");
         assertThat(handOvers).isOne();
@@ -264,7 +264,7 @@ class MembershipChangesTest {
         changes.add(member("n4", 4));
         changes.promote("n4");
         takesOver = Optional.empty();
-        requireAskAgain(changes.promote("n4"), "once leadership has moved");
+        requireAskAgain(changes.promote("n4"), "needs a leadership transfer");
         takesOver = Optional.of(FakeGroup.peer(3));
         requireDone(changes.promote("n4"), "takes part");
         assertThat(handOvers).isEqualTo(2);
@@ -276,8 +276,8 @@ class MembershipChangesTest {
         changes.add(member("n4", 4));
         group.lastsAfter(1);
         assertThat(changes.promote("n4").ending()).isEqualTo(Ending.UNKNOWN);
-        requireAskAgain(changes.promote("n4"), "under way");
-        requireAskAgain(changes.replace("n4"), "under way");
+        requireAskAgain(changes.promote("n4"), "in progress");
+        requireAskAgain(changes.replace("n4"), "in progress");
         group.ends();
         requireDone(changes.promote("n4"), "takes part");
         assertThat(handOvers).isOne();
@@ -288,8 +288,8 @@ class MembershipChangesTest {
 
     @Test
     void aVoterIsRemovedAndRemovingItOnceMoreChangesNothing() throws InterruptedException {
-        requireDone(changes.remove("n3"), "no member any more", "2 voters remain");
-        requireDone(changes.remove("n3"), "is no member");
+        requireDone(changes.remove("n3"), "was removed; stop it", "2 voters remain");
+        requireDone(changes.remove("n3"), "is not a member");
         assertThat(group.changes).containsExactly("-voter n3");
     }
 
@@ -298,17 +298,17 @@ class MembershipChangesTest {
         group.runs(4);
         changes.add(member("n4", 4));
         group.isDown(4);
-        requireDone(changes.remove("n4"), "no member any more");
+        requireDone(changes.remove("n4"), "was removed; stop it");
         group.addLearner(FakeGroup.peer(5));
-        requireDone(changes.remove("127.0.0.1:5"), "no member any more");
+        requireDone(changes.remove("127.0.0.1:5"), "was removed; stop it");
         assertThat(group.learners()).isEmpty();
     }
 
     @Test
     void aVoterStaysWhenTheOthersAreNoQuorum() throws InterruptedException {
         group.isDown(3);
-        requireRefused(changes.remove("n2"), "only 1 of 2 voters answer", "no quorum");
-        requireRefused(changes.remove("n1"), "only 1 of 2 voters answer");
+        requireRefused(changes.remove("n2"), "only 1 of 2 voters respond", "not a quorum");
+        requireRefused(changes.remove("n1"), "only 1 of 2 voters respond");
         assertThat(group.changes).isEmpty();
         assertThat(handOvers).isZero();
         requireDone(changes.remove("n3"), "2 voters remain");
@@ -323,10 +323,10 @@ class MembershipChangesTest {
 
     @Test
     void aLeaderHandsOverBeforeItIsRemoved() throws InterruptedException {
-        requireAskAgain(changes.remove("n1"), "handed over to node=n2");
+        requireAskAgain(changes.remove("n1"), "transferred leadership to node=n2");
         assertThat(group.changes).isEmpty();
         takesOver = Optional.empty();
-        requireRefused(changes.remove("n1"), "leads", "try again");
+        requireRefused(changes.remove("n1"), "is the leader", "try again");
     }
 
     @Test
@@ -340,7 +340,7 @@ class MembershipChangesTest {
     void aVoterThatLostItsDiskComesBackStepByStep() throws InterruptedException {
         group.isDown(3);
         requireAskAgain(changes.replace("n3"), "learner now", "start it");
-        requireAskAgain(changes.replace("n3"), "does not answer");
+        requireAskAgain(changes.replace("n3"), "does not respond");
         group.runs(3);
         requireAskAgain(changes.replace("n3"), "is a voter");
         requireDone(changes.replace("n3"), "takes part");
@@ -351,14 +351,14 @@ class MembershipChangesTest {
     void aVoterThatAnswersIsNotReplaced() throws InterruptedException {
         requireDone(changes.replace("n3"), "takes part");
         group.isSlow(3);
-        requireAskAgain(changes.replace("n3"), "heard just now");
+        requireAskAgain(changes.replace("n3"), "responded to a recent heartbeat");
         assertThat(group.changes).isEmpty();
     }
 
     /** As after a replacement that ended with a move of leadership to the new voter. */
     @Test
     void aLeaderIsNotReplaced() throws InterruptedException {
-        requireDone(changes.replace("n1"), "leads", "takes part");
+        requireDone(changes.replace("n1"), "is the leader", "takes part");
         assertThat(group.changes).isEmpty();
     }
 
@@ -366,7 +366,7 @@ class MembershipChangesTest {
     void aVoterIsNotReplacedWhenTheOthersAreNoQuorum() throws InterruptedException {
         group.isDown(2);
         group.isDown(3);
-        requireRefused(changes.replace("n3"), "only 1 of 2 voters answer");
+        requireRefused(changes.replace("n3"), "only 1 of 2 voters respond");
     }
 
     // ---- all ----
@@ -375,10 +375,10 @@ class MembershipChangesTest {
     void nothingIsBegunWhileAChangeIsUnderWay() throws InterruptedException {
         group.runs(4);
         group.changes();
-        requireAskAgain(changes.add(member("n4", 4)), "under way");
-        requireAskAgain(changes.promote("n2"), "under way");
-        requireAskAgain(changes.remove("n2"), "under way");
-        requireAskAgain(changes.replace("n2"), "under way");
+        requireAskAgain(changes.add(member("n4", 4)), "in progress");
+        requireAskAgain(changes.promote("n2"), "in progress");
+        requireAskAgain(changes.remove("n2"), "in progress");
+        requireAskAgain(changes.replace("n2"), "in progress");
         assertThat(group.changes).isEmpty();
     }
 
@@ -389,6 +389,6 @@ class MembershipChangesTest {
         assertThat(changes.add(member("n4", 4)).ending()).isEqualTo(Ending.UNKNOWN);
         group.failsAfter(0);
         assertThat(changes.remove("n3").ending()).isEqualTo(Ending.UNKNOWN);
-        requireDone(changes.remove("n3"), "no member any more");
+        requireDone(changes.remove("n3"), "was removed; stop it");
     }
 }

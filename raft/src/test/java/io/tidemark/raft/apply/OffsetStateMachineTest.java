@@ -183,7 +183,7 @@ class OffsetStateMachineTest {
         assertThat(table.summary().index()).isZero();
         assertThat(faults).singleElement().satisfies(fault -> {
             assertThat(fault.healedByRestart()).isFalse();
-            assertThat(fault.remark()).contains("copy of the log is damaged");
+            assertThat(fault.remark()).contains("copy of the log is corrupt");
         });
         assertThat(offset("b")).isEqualTo(-1);
     }

@@ -38,7 +38,7 @@ class MembershipWatchTest {
 
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            watch.look();
+            watch.check();
         }
     }
 
@@ -75,7 +75,7 @@ class MembershipWatchTest {
         look(2);
         assertThat(troubles.lines()).isEmpty();
         look(1);
-        assertThat(troubles.lines()).singleElement().asString().contains("no member", "member add n1=127.0.0.1:1");
+        assertThat(troubles.lines()).singleElement().asString().contains("not a member", "member add n1=127.0.0.1:1");
 
         leadership.follow(FakeGroup.peer(2), 1);
         look(1);
@@ -92,7 +92,7 @@ class MembershipWatchTest {
         assertThat(troubles.lines()).isEmpty();
         leadersWord = Optional.of(Standing.NO_MEMBER);
         look(5);
-        assertThat(troubles.lines()).singleElement().asString().contains("no member");
+        assertThat(troubles.lines()).singleElement().asString().contains("not a member");
     }
 
     @Test

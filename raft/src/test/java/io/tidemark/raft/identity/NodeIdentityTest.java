@@ -125,7 +125,7 @@ class NodeIdentityTest {
         for (TestNode back : List.of(second, third)) {
             assertThatThrownBy(back::await)
                     .isInstanceOf(ForeignClusterException.class)
-                    .hasMessageContainingAll(old, founded, "took the place", "member add");
+                    .hasMessageContainingAll(old, founded, "replaced this node's cluster", "member add");
             cluster.stop(back);
         }
 
@@ -155,7 +155,7 @@ class NodeIdentityTest {
                 .containsExactly(founded));
         assertThatThrownBy(cluster.start("n2", false)::await)
                 .isInstanceOf(ForeignClusterException.class)
-                .hasMessageContainingAll(old, founded, "took the place");
+                .hasMessageContainingAll(old, founded, "replaced this node's cluster");
 
         assertThat(reading.established).isNotDone();
         Files.write(vote, content);
@@ -175,7 +175,7 @@ class NodeIdentityTest {
         left.lead(List.copyOf(cluster.members.values()), List.of());
         assertThatThrownBy(cluster.start("n1", false)::await)
                 .isInstanceOf(ForeignClusterException.class)
-                .hasMessageContainingAll(old, founded, "leads it", "Decide which");
+                .hasMessageContainingAll(old, founded, "is its leader", "Decide which");
     }
 
     /** Has a stopped node found a cluster with what it has. */

@@ -89,7 +89,7 @@ class SingleNodeBootstrapTest {
         storeWithVoter(named);
         try (RaftRpc running = running(named, "another", "one-more," + cluster)) {
             assertThat(recovery().objection())
-                    .contains("n2 runs at " + running.address(), "another took the place", "member add");
+                    .contains("n2 runs at " + running.address(), "another has replaced this node's cluster", "member add");
         }
         try (RaftRpc running = running(named, "another", "")) {
             assertThat(recovery().objection()).as("%s is a stranger", running).isEmpty();
@@ -103,7 +103,7 @@ class SingleNodeBootstrapTest {
         Files.writeString(directory.identityFile(), "damaged");
         assertThatThrownBy(() -> SurvivorFounding.prepare(settings(), false))
                 .isInstanceOf(IOException.class)
-                .hasMessageContainingAll("identity", "can be restored as a backup");
+                .hasMessageContainingAll("identity", "restore any node's consumerOffset.json as a backup");
 
         try (Founding founding = BackupFounding.prepare(settings(), backup(), true)) {
             assertThat(founding.plan().standing()).isEqualTo(Standing.USED);
@@ -142,7 +142,7 @@ class SingleNodeBootstrapTest {
         Path some = written(SnapshotOrigin.export("older", false));
         assertThatThrownBy(() -> BackupFounding.prepare(settings(), some, false))
                 .isInstanceOf(IOException.class)
-                .hasMessageContainingAll(some.toString(), "some positions only", "offsets import");
+                .hasMessageContainingAll(some.toString(), "partial export", "offsets import");
     }
 
     @Test

@@ -40,7 +40,7 @@ class DataDirectoryTest {
         DirectoryLock.acquire(first).close();
         assertThatThrownBy(() -> DirectoryLock.acquire(second))
                 .isInstanceOf(DirectoryInUseException.class)
-                .hasMessageContainingAll("log directory", first.root().toString(), "a logPath of its own");
+                .hasMessageContainingAll("log directory", first.root().toString(), "its own logPath");
         DirectoryLock.acquire(first).close();
         DirectoryLock.acquire(DataDirectory.at(second.root())).close();
     }
@@ -171,7 +171,7 @@ class DataDirectoryTest {
         log.shutdown();
         assertThatThrownBy(() -> StorageInspection.inspect(fixture.directory, new SnapshotTables()))
                 .isInstanceOf(DamagedStorageException.class)
-                .hasMessageContaining("the log begins at index=6, but the newest snapshot is of index=0");
+                .hasMessageContaining("the log begins at index=6, but the newest snapshot ends at index=0");
         try (SnapshotFixture snapshots = new SnapshotFixture(fixture.directory)) {
             for (int offset = 1; offset <= 5; offset++) {
                 snapshots.apply("orders", offset);
@@ -210,10 +210,10 @@ class DataDirectoryTest {
             space.start();
             assertThat(space.logDiskLow()).isFalse();
             free[0] = 999;
-            space.look();
+            space.check();
             assertThat(space.logDiskLow()).isTrue();
             free[0] = 1_000;
-            space.look();
+            space.check();
             assertThat(space.logDiskLow()).isFalse();
         }
     }

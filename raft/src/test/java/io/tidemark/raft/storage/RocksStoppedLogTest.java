@@ -135,7 +135,7 @@ class RocksStoppedLogTest {
                         one -> assertThat(one).isEqualTo("1 "),
                         two -> assertThat(two).isEqualTo("2 "),
                         three -> assertThat(three).isEqualTo("3 fails its checksum"),
-                        four -> assertThat(four).isEqualTo("4 has term=1, the one before it term=2"),
+                        four -> assertThat(four).isEqualTo("4 has term=1, but the previous entry has term=2"),
                         five -> assertThat(five).isEqualTo("5 "),
                         six -> assertThat(six).isEqualTo("6 missing up to index=7"),
                         eight -> assertThat(eight).isEqualTo("8 cannot be read"));
@@ -205,7 +205,7 @@ class RocksStoppedLogTest {
 
         List<LoggedEntry> entries = read(killed, 1, Long.MAX_VALUE);
         assertThat(entries.get(0).index()).isNull();
-        assertThat(entries.get(0).problem()).contains("RocksDB refuses the log").contains("a node");
+        assertThat(entries.get(0).problem()).contains("RocksDB cannot open the log").contains("a node");
         assertThat(entries).hasSizeGreaterThan(2).anySatisfy(entry -> {
             assertThat(entry.index()).isNotNull();
             assertThat(entry.problem()).isEmpty();
@@ -219,7 +219,7 @@ class RocksStoppedLogTest {
 
         List<LoggedEntry> entries = read(fixture, 1, Long.MAX_VALUE);
         assertThat(entries).hasSize(6);
-        assertThat(entries.get(0).problem()).contains("how far the log must reach is not known");
+        assertThat(entries.get(0).problem()).contains("the recorded end of the log is unknown");
     }
 
     @Test
@@ -231,7 +231,7 @@ class RocksStoppedLogTest {
 
         assertThat(read(fixture, 4, 5))
                 .extracting(LoggedEntry::problem)
-                .containsExactly("", "has term=2, but one with term=3 was acknowledged");
+                .containsExactly("", "has term=2, but an entry with term=3 was acknowledged");
     }
 
     @Test

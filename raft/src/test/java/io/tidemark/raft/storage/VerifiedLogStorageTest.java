@@ -167,7 +167,7 @@ class VerifiedLogStorageTest {
         LogFixture killed = fixture.killedCopy(temporary.resolve("killed"));
         log.shutdown();
         Files.write(killed.wal(), new byte[0]);
-        assertThat(killed.openRefused()).hasMessageContaining("damaged storage");
+        assertThat(killed.openRefused()).hasMessageContaining("corrupt storage");
     }
 
     @Test

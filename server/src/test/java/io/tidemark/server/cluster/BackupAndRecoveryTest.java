@@ -139,7 +139,7 @@ class BackupAndRecoveryTest {
         lost.get(0).awaitStatus();
         lost.get(0).awaitOutput("belongs to clusterId=");
         assertThat(run(1, "recover", "--config", settings(survivor), "--lose-acknowledged-commits", "--execute"))
-                .contains(lost.get(0) + " runs at " + lost.get(0).raftAddress(), "there is a majority");
+                .contains(lost.get(0) + " runs at " + lost.get(0).raftAddress(), "a majority is available");
         lost.get(0).kill();
     }
 
@@ -147,7 +147,7 @@ class BackupAndRecoveryTest {
             throws Exception {
         back.start();
         assertThat(back.awaitExit()).isEqualTo(DATA_REFUSED);
-        assertThat(back.output()).contains("foreign cluster", "took the place", "member add");
+        assertThat(back.output()).contains("foreign cluster", "replaced this node's cluster", "member add");
 
         back.wipe();
         back.start();

@@ -88,7 +88,7 @@ class ClusterIdentityTest {
 
         for (ClusterNode node : cluster.nodes()) {
             // The last step before there could be a cluster: it has heard both of the others, and waits on.
-            node.awaitOutput("no leader answers yet: silent=[] answering=" + cluster.others(node));
+            node.awaitOutput("no response from a leader yet: silent=[] answering=" + cluster.others(node));
             try (RawClient client = WireRequests.connect(node)) {
                 for (Consistency consistency : Consistency.values()) {
                     RemotingCommand answer = client.call(requests.query(KEY, consistency));
@@ -150,7 +150,7 @@ class ClusterIdentityTest {
                 .atMost(LATE.multipliedBy(2))
                 .until(() -> System.nanoTime() - waitingSinceNanos >= LATE.toNanos());
         for (ClusterNode founder : waiting.others(waiting.node("n3"))) {
-            founder.awaitOutput("to found a cluster, no answer yet from [n3]");
+            founder.awaitOutput("to bootstrap a cluster, no response yet from [n3]");
             assertThat(founder.isRunning()).isTrue();
             assertThat(identity(founder)).as("the identity of %s", founder).doesNotExist();
             try (RawClient client = WireRequests.connect(founder)) {

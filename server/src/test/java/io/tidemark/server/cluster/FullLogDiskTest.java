@@ -83,7 +83,7 @@ class FullLogDiskTest {
                                 .filter(status -> !status.leader().isEmpty())
                                 .isPresent());
         full.end();
-        assertThat(full.output()).doesNotContain("damaged storage", "was wiped", "member replace");
+        assertThat(full.output()).doesNotContain("corrupt storage", "was wiped", "member replace");
     }
 
     private static Path log(ClusterNode node) {

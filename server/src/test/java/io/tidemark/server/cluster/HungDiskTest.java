@@ -55,7 +55,7 @@ class HungDiskTest {
                 await("the leader tells of its disk")
                         .atMost(ClusterNode.PATIENCE)
                         .until(() -> leader.awaitStatus().trouble().stream()
-                                .anyMatch(line -> line.contains("does not return")));
+                                .anyMatch(line -> line.contains("is stalled")));
                 // One that had given leadership up would refuse it for certain.
                 assertThatThrownBy(() -> connection.commit(POSITION)).isInstanceOf(OutcomeUnknownException.class);
                 assertThat(cluster.leader()).contains(leader);
@@ -81,7 +81,7 @@ class HungDiskTest {
             int committed = commitUntilRefused(connection);
             boolean filled = committed >= QUEUED_COMMITS_MIN && committed <= QUEUED_WRITES_MAX;
             assumeFalse(
-                    !filled && leader.output().contains("leads no longer"),
+                    !filled && leader.output().contains("stopped leading"),
                     "too slow to fill the queue before leadership moves");
             assertThat(committed).isBetween(QUEUED_COMMITS_MIN, QUEUED_WRITES_MAX);
 

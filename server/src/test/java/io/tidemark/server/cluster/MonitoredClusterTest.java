@@ -67,7 +67,7 @@ class MonitoredClusterTest {
                 .untilAsserted(
                         () -> assertThat(http(first).json("/health/ready").toString())
                                 .startsWith("{\"ready\":false,\"why\":\"the node is starting")
-                                .contains("no answer yet from"));
+                                .contains("no response yet from"));
         cluster.others(first).forEach(ClusterNode::startForming);
         ClusterNode leader = cluster.awaitAllFollow();
         cluster.nodes().forEach(node -> awaitReady(node, true));

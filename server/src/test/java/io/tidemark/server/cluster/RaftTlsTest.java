@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftTlsTest {
 
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
-    private static final String REFUSED = "no TLS with the node at /127.0.0.1:";
+    private static final String REFUSED = "cannot establish TLS with the node at /127.0.0.1:";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -89,7 +89,7 @@ class RaftTlsTest {
         changes.remove(removed);
         cluster.giveUp(removed);
         commit(cluster.awaitAllFollow(), 1);
-        staying.awaitOutput("is refused: its certificate, of CN=n1, is for no member");
+        staying.awaitOutput("its certificate (CN=n1) matches the host of no known member");
 
         cluster.makeLeader(fresh);
         away.start();
