@@ -54,6 +54,16 @@ class AccountArgumentsTest {
         }
     }
 
+    @Test
+    void byteOrderMarkIsNotPartOfTheSecret() throws IOException {
+        Path secret = Files.writeString(secret("rw-------"), "\uFEFF" + SECRET + "\r\n");
+        try (TableNode node = new TableNode()) {
+            run("member list --access-key ops --secret-key-file " + secret + " --server " + node.address());
+
+            assertThat(node.requests()).isNotEmpty().allMatch(new RequestSigner(SECRET)::hasSigned);
+        }
+    }
+
     private Path secret(String mode) throws IOException {
         Path file = Files.writeString(directory.resolve("secret"), SECRET + "\n");
         return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));

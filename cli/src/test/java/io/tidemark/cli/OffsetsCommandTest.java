@@ -205,6 +205,18 @@ class OffsetsCommandTest {
     }
 
     @Test
+    void resetFromAFileReportsTheRowsThatItLeavesToTheBroker() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("consumerOffset.json"),
+                "{\"offsetTable\":{\"orders@billing\":{0:11},\"orders@cache@broadcast\":{0:9}}}");
+
+        CommandRun result = command("reset --group billing --from-file " + file + " --execute");
+
+        assertThat(result.err()).contains("orders@cache@broadcast");
+        assertThat(node.offset("", "orders", "billing", 0)).isEqualTo(11);
+    }
+
+    @Test
     void resetFromAFileTakesTheBrokerThatIsChosenOfIt() throws IOException {
         Path file = Files.writeString(directory.resolve("to.csv"), """
                 broker,topic,group,queueId,offset

@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import io.tidemark.core.file.TextFile;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestSigner;
 import java.io.IOException;
@@ -34,7 +35,7 @@ public final class Credentials {
 
     /** An account whose secret is all that a file holds, but for blanks and ends of lines around it. */
     public static Credentials read(String accessKey, Path secretKeyFile) throws IOException {
-        return new Credentials(accessKey, Files.readString(secretKeyFile).strip());
+        return new Credentials(accessKey, String.join("\n", TextFile.lines(secretKeyFile)).strip());
     }
 
     RemotingCommand sign(RemotingCommand request) {

@@ -156,13 +156,10 @@ final class OffsetsResetCommand implements Callable<Integer> {
 
     /** Of a file that names no brokers, --broker says whose all of it is; otherwise it is a choice among them. */
     private PositionFile read(Path path) throws TidemarkException, IOException, CommandFailedException {
-        PositionFileReader reader = new PositionFileReader(servers.defaultBroker());
-        PositionFile file = reader.read(path, "");
-        if (!file.namesBrokers() && names.broker().isPresent()) {
-            file = reader.read(path, names.broker().get());
-        }
+        PositionFile file = new PositionFileReader(servers.defaultBroker())
+                .readForSelection(path, names.broker().orElse(""));
+        file.messages(path).forEach(terminal::say);
         if (file.refused().count() > 0) {
-            file.refused().lines(path).forEach(terminal::say);
             throw new CommandFailedException(
                     ExitCode.FAILED, path + " has entries that no table can hold. Nothing was changed.");
         }
