@@ -4,7 +4,6 @@ import io.tidemark.core.file.TextFile;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestSigner;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -35,7 +34,8 @@ public final class Credentials {
 
     /** An account whose secret is all that a file holds, but for blanks and ends of lines around it. */
     public static Credentials read(String accessKey, Path secretKeyFile) throws IOException {
-        return new Credentials(accessKey, String.join("\n", TextFile.lines(secretKeyFile)).strip());
+        return new Credentials(
+                accessKey, String.join("\n", TextFile.lines(secretKeyFile)).strip());
     }
 
     RemotingCommand sign(RemotingCommand request) {

@@ -41,7 +41,8 @@ public final class BackupFounding {
             throw new IOException(file + ": " + e.problem() + ". Nothing was changed.", e);
         }
         if (backup.origin().isOfAPart()) {
-            throw new IOException(file + " is a partial export: restoring it would lose all other positions, and their consumers would"
+            throw new IOException(file
+                    + " is a partial export: restoring it would lose all other positions, and their consumers would"
                     + " skip or re-read messages. Nothing was changed. Restore a backup, or form a new cluster and"
                     + " use 'tidemark offsets import'.");
         }
@@ -58,7 +59,7 @@ public final class BackupFounding {
                 .map(other -> other.nodeId() + " runs at " + other.address() + " and belongs to cluster "
                         + other.clusterId()
                         + ". Restoring a backup bootstraps a new cluster, so stop the nodes of that cluster"
-                                + " first. To load offsets into a running cluster, use 'tidemark offsets import'.")
+                        + " first. To load offsets into a running cluster, use 'tidemark offsets import'.")
                 .orElse("");
         return new SingleNodeBootstrap(
                 "restore",

@@ -213,7 +213,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
             listener.failed(new StoreFailure(
                     FailureKind.UNAVAILABLE,
                     view.isFollower()
-                            ? "this node is not the leader, " + parts.members.name(view.leaderPeer()) + " is; send the request there"
+                            ? "this node is not the leader, " + parts.members.name(view.leaderPeer())
+                                    + " is; send the request there"
                             : "there is no leader now; try again"));
         }
     }

@@ -29,12 +29,12 @@ public final class SurvivorFounding {
                 .presentCluster()
                 .orElseThrow(() -> new IOException(node.directory().root()
                         + " belongs to no cluster, so there is nothing to recover. Restore a backup"
-                                + " instead."));
+                        + " instead."));
         LastTable offsets = LastTable.read(node.directory(), node.founder().initialFormatLevel());
         if (offsets.voters().isEmpty()) {
             throw new IOException(node.directory().root() + " knows of no voter of cluster " + cluster
                     + ": the node was never added to it, or lost its data. Nothing was changed. Recover a"
-                            + " node that was a voter, or restore a backup.");
+                    + " node that was a voter, or restore a backup.");
         }
         List<Endpoint> others = offsets.voters().stream()
                 .filter(voter -> !voter.equals(node.address()))
@@ -58,7 +58,7 @@ public final class SurvivorFounding {
             return successor.get().nodeId() + " runs at " + successor.get().address() + ": its cluster "
                     + successor.get().clusterId()
                     + " has replaced this node's cluster. Empty this node's directory, and add the node to"
-                            + " that cluster with 'tidemark member add'.";
+                    + " that cluster with 'tidemark member add'.";
         }
         List<Present> left = running.stream()
                 .filter(other -> other.clusterId().equals(cluster))

@@ -46,7 +46,8 @@ final class LearnerPromotion {
         Status removed = group.removeLearner(peer);
         Status added = removed.isOk() ? group.addVoter(peer) : removed;
         if (added.isOk()) {
-            return AdminResult.askAgain("node=" + nodeId + " is a voter; the next step checks that it takes part in elections");
+            return AdminResult.askAgain(
+                    "node=" + nodeId + " is a voter; the next step checks that it takes part in elections");
         }
         LOG.warn("node={} could not be made a voter: {}", nodeId, added);
         Status back = group.addLearner(peer);
@@ -67,8 +68,8 @@ final class LearnerPromotion {
         // is in flight.
         return knows && handOver.handOver(true).isPresent()
                 ? AdminResult.done("node=" + nodeId + " is a voter and takes part")
-                : AdminResult.askAgain(
-                        "node=" + nodeId + " is a voter, but needs a leadership transfer before it can stand for election;"
-                                + " try again");
+                : AdminResult.askAgain("node=" + nodeId
+                        + " is a voter, but needs a leadership transfer before it can stand for election;"
+                        + " try again");
     }
 }

@@ -94,15 +94,16 @@ final class MembershipChanges {
         }
         String ownName = state.get().nodeId() + "=" + state.get().raftAddress();
         if (!ownName.equals(nodeId + "=" + peer.getEndpoint())) {
-            return AdminResult.refused(
-                    "the node at " + peer.getEndpoint() + " is " + ownName + " according to its own settings; add it with that name and address");
+            return AdminResult.refused("the node at " + peer.getEndpoint() + " is " + ownName
+                    + " according to its own settings; add it with that name and address");
         }
         if (isTooOld(state.get())) {
             return tooOld(nodeId, state.get());
         }
         Status added = group.addLearner(peer);
         return added.isOk()
-                ? AdminResult.done("node=" + nodeId + " is a learner now and is catching up; promote it to make it a voter")
+                ? AdminResult.done(
+                        "node=" + nodeId + " is a learner now and is catching up; promote it to make it a voter")
                 : AdminResult.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
     }
 
@@ -193,8 +194,8 @@ final class MembershipChanges {
         if (!outcome.isOk()) {
             return AdminResult.unknown("removing node=" + nodeId + ": " + outcome.getErrorMsg());
         }
-        return AdminResult.done("node=" + nodeId + " was removed; stop it. "
-                + members.inForce().size() + " voters remain");
+        return AdminResult.done(
+                "node=" + nodeId + " was removed; stop it. " + members.inForce().size() + " voters remain");
     }
 
     /** Restores a voter that lost its disk: removes it, adds it as a learner, then promotes it. */

@@ -118,8 +118,8 @@ public final class NodeAdministration implements AutoCloseable {
                     LOG.info("starting {}", request);
                     carryOut(request).report(listener);
                 } else {
-                    listener.failed(
-                            new StoreFailure(FailureKind.UNAVAILABLE, "this node is not the leader; send the request to the leader"));
+                    listener.failed(new StoreFailure(
+                            FailureKind.UNAVAILABLE, "this node is not the leader; send the request to the leader"));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -141,7 +141,8 @@ public final class ReadIndexGate implements AutoCloseable {
                 refused = new StoreFailure(
                         FailureKind.BUSY,
                         "too many reads are waiting: the positions requested by reads of "
-                                + (isLarge(read) ? "more than " : "up to ") + SMALL_READ_POSITIONS + " positions reached "
+                                + (isLarge(read) ? "more than " : "up to ") + SMALL_READ_POSITIONS
+                                + " positions reached "
                                 + positionsMax + "; send fewer at a time and try again");
             } else {
                 count(read, read.positions());

@@ -77,7 +77,7 @@ public final class SingleNodeBootstrap implements Founding {
             throw new IOException(
                     e.file() + " cannot be used: " + e.damage()
                             + ". Nothing was changed. You can restore any node's consumerOffset.json as a"
-                                    + " backup if it passes 'tidemark verify'.",
+                            + " backup if it passes 'tidemark verify'.",
                     e);
         } catch (StoreStartException e) {
             throw new IOException(e.getMessage(), e);

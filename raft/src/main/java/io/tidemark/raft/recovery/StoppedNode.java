@@ -56,10 +56,9 @@ public final class StoppedNode implements AutoCloseable {
 
     private void finishFounding(boolean change) throws StoreStartException, IOException {
         if (!change) {
-            throw new IOException(
-                    "a cluster bootstrap in " + directory.root()
-                            + " was interrupted. To finish it, start the node or run the command with"
-                                    + " --execute.");
+            throw new IOException("a cluster bootstrap in " + directory.root()
+                    + " was interrupted. To finish it, start the node or run the command with"
+                    + " --execute.");
         }
         directory.adoptSuccessor();
     }

@@ -68,7 +68,8 @@ final class MessageFormat {
             field.set(message, value(field, input));
         }
         if (field == null) {
-            throw new IOException("the message has no field of " + message.getClass().getName());
+            throw new IOException(
+                    "the message has no field of " + message.getClass().getName());
         }
         return message;
     }

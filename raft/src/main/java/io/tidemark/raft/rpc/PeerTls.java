@@ -177,8 +177,7 @@ public final class PeerTls {
                 LOG.warn("cannot establish TLS with the node at {}: it does not use TLS", node);
             } else if (done.cause() instanceof SslHandshakeTimeoutException) {
                 LOG.warn(
-                        "TLS handshake with the node at {} timed out after {} ms: it may be starting, or"
-                                + " busy",
+                        "TLS handshake with the node at {} timed out after {} ms: it may be starting, or" + " busy",
                         node,
                         handshakeMillisMax);
             } else if (done.cause() instanceof SSLException refusal) {

@@ -197,8 +197,8 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
     /** Saves and publishes all writes applied so far, in the background. One snapshot can serve several requests. */
     public void save(SnapshotListener listener) {
         if (!permits.tryAcquire()) {
-            listener.failed(
-                    new StoreFailure(FailureKind.BUSY, REQUESTS_MAX + " snapshot requests are already waiting; try again"));
+            listener.failed(new StoreFailure(
+                    FailureKind.BUSY, REQUESTS_MAX + " snapshot requests are already waiting; try again"));
             return;
         }
         long wanted = table.summary().index();

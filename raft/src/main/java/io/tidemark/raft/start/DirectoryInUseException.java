@@ -21,6 +21,6 @@ public final class DirectoryInUseException extends StoreStartException {
     public DirectoryInUseException(Path link, Path owner) {
         super("log directory in use: link=" + link + " shows that it belongs to storePathRootDir=" + owner
                 + ". Give this node its own logPath. If this node's data was moved from that directory,"
-                        + " delete the link.");
+                + " delete the link.");
     }
 }

@@ -23,10 +23,9 @@ public final class ForeignClusterException extends StoreStartException {
                 + " away, start it again with an empty one, and run tidemark member add for it."),
 
         /** The directory's cluster was created to replace the peer's cluster, but that cluster still has a leader. */
-        LIVING_PREDECESSOR(
-                " and is its leader. This node's cluster was created to replace that cluster, but a"
-                        + " majority of that cluster is still running. Decide which cluster to keep, stop all nodes"
-                        + " of the other, and move their data directories away.");
+        LIVING_PREDECESSOR(" and is its leader. This node's cluster was created to replace that cluster, but a"
+                + " majority of that cluster is still running. Decide which cluster to keep, stop all nodes"
+                + " of the other, and move their data directories away.");
 
         private final String advice;
 

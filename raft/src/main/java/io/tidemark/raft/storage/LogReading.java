@@ -94,7 +94,8 @@ final class LogReading {
         if (!stopped && next <= recorded.index() && next <= to) {
             report(LoggedEntry.problem(
                     next,
-                    "the log ends before this entry, but entries up to index=" + recorded.index() + " were acknowledged"));
+                    "the log ends before this entry, but entries up to index=" + recorded.index()
+                            + " were acknowledged"));
         }
     }
 

@@ -78,7 +78,8 @@ public final class OpenSnapshots implements AutoCloseable {
         long revision = openNewest();
         Part first = read(revision, 0);
         if (first == null) {
-            throw new IllegalStateException("the snapshot revision=" + revision + " is not open although it was just opened");
+            throw new IllegalStateException(
+                    "the snapshot revision=" + revision + " is not open although it was just opened");
         }
         return first;
     }

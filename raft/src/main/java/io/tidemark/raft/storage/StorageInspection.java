@@ -160,7 +160,8 @@ public final class StorageInspection {
         try {
             content = SnapshotMetaFile.read(meta);
             if (content.meta().getLastIncludedIndex() != snapshot.index()) {
-                throw new DamagedStorageException(meta, "it does not match its directory's index=" + snapshot.index(), REMEDY);
+                throw new DamagedStorageException(
+                        meta, "it does not match its directory's index=" + snapshot.index(), REMEDY);
             }
         } catch (NoSuchFileException e) {
             throw missing(meta);

@@ -93,6 +93,6 @@ public final class TableCapacity {
                 FailureKind.NO_SPACE,
                 "the table takes heapBytes=" + table.heapBytes() + " of at most " + heapBytesMax
                         + ", nothing was proposed; delete unused groups or give all nodes more memory"
-                                + " (TIDEMARK_HEAP)");
+                        + " (TIDEMARK_HEAP)");
     }
 }

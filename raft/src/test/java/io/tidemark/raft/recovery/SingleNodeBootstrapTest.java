@@ -89,7 +89,10 @@ class SingleNodeBootstrapTest {
         storeWithVoter(named);
         try (RaftRpc running = running(named, "another", "one-more," + cluster)) {
             assertThat(recovery().objection())
-                    .contains("n2 runs at " + running.address(), "another has replaced this node's cluster", "member add");
+                    .contains(
+                            "n2 runs at " + running.address(),
+                            "another has replaced this node's cluster",
+                            "member add");
         }
         try (RaftRpc running = running(named, "another", "")) {
             assertThat(recovery().objection()).as("%s is a stranger", running).isEmpty();

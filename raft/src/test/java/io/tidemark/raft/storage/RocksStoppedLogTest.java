@@ -205,7 +205,9 @@ class RocksStoppedLogTest {
 
         List<LoggedEntry> entries = read(killed, 1, Long.MAX_VALUE);
         assertThat(entries.get(0).index()).isNull();
-        assertThat(entries.get(0).problem()).contains("RocksDB cannot open the log").contains("a node");
+        assertThat(entries.get(0).problem())
+                .contains("RocksDB cannot open the log")
+                .contains("a node");
         assertThat(entries).hasSizeGreaterThan(2).anySatisfy(entry -> {
             assertThat(entry.index()).isNotNull();
             assertThat(entry.problem()).isEmpty();

@@ -54,8 +54,8 @@ class HungDiskTest {
                 assertThatThrownBy(() -> connection.commit(POSITION)).isInstanceOf(OutcomeUnknownException.class);
                 await("the leader tells of its disk")
                         .atMost(ClusterNode.PATIENCE)
-                        .until(() -> leader.awaitStatus().trouble().stream()
-                                .anyMatch(line -> line.contains("is stalled")));
+                        .until(() ->
+                                leader.awaitStatus().trouble().stream().anyMatch(line -> line.contains("is stalled")));
                 // One that had given leadership up would refuse it for certain.
                 assertThatThrownBy(() -> connection.commit(POSITION)).isInstanceOf(OutcomeUnknownException.class);
                 assertThat(cluster.leader()).contains(leader);
