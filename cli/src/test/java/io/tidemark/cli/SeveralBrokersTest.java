@@ -107,6 +107,14 @@ class SeveralBrokersTest {
     }
 
     @Test
+    void exportForTheDefaultBrokerNamesTheBrokersLeftOut() {
+        CommandRun result = command("export - --format rocketmq --group billing");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).contains("Left out: broker-b (3 positions), broker-c (1 position).", "--broker NAME");
+    }
+
+    @Test
     void createsPositionsOfANewGroupAndOnANamedBroker() {
         command("reset --group audit --topic orders --queue 0 --to-offset 1 --execute");
         command("reset --group shipping --topic parcels --queue 0 --to-offset 2 --execute --broker "

@@ -1,5 +1,6 @@
 package io.tidemark.cli.offset;
 
+import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -100,6 +101,9 @@ final class OffsetsExportCommand implements Callable<Integer> {
         try (TidemarkClient client = servers.client()) {
             PositionChoice choice = new PositionChoice(group, Optional.empty(), ofBroker, Set.of());
             exported = ExportedPositions.read(client, terminal, choice, format);
+            if (format == FileFormat.rocketmq && broker.isEmpty()) {
+                OtherBrokers.read(new PresentOffsets(client, terminal), choice).report(terminal, OtherBrokers.CHOOSE);
+            }
         }
         if (exported.size() == 0 && (group.isPresent() || ofBroker.isPresent())) {
             // Before anything is written: neither a mistyped name nor a forgotten one may replace a file by an empty

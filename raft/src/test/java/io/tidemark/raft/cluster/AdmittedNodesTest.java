@@ -68,7 +68,7 @@ class AdmittedNodesTest {
         assertThat(hosts()).contains("h2");
 
         configure("h1", "h3");
-        nanos += AdmittedNodes.FAREWELL.toNanos();
+        nanos += AdmittedNodes.GRACE_PERIOD.toNanos();
         assertThat(hosts()).contains("h2");
 
         nanos++;
