@@ -1,6 +1,5 @@
 package io.tidemark.cli.offset;
 
-import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
@@ -10,6 +9,7 @@ import io.tidemark.cli.file.FileFormat;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.snapshot.RocketMqOffsetMerger;
