@@ -11,7 +11,7 @@
 
     <artifactId>tidemark-core</artifactId>
     <name>Tidemark core</name>
-    <description>The domain: offset table, commands, consumerOffset.json, remoting protocol.</description>
+    <description>The offset table, log commands, consumerOffset.json and the remoting protocol.</description>
 
     <dependencies>
         <dependency>
@@ -19,8 +19,8 @@
             <artifactId>jackson-databind</artifactId>
         </dependency>
 
-        <!-- RocketMQ's own classes read what core writes. Only what its table of offsets needs comes along: not the
-             broker's jraft 1.3.14, stores and exporters. -->
+        <!-- Tests check that RocketMQ's classes can read what core writes. Only the dependencies of its offset
+             table are included, not the broker's jraft 1.3.14, stores or exporters. -->
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-broker</artifactId>

@@ -26,7 +26,7 @@
             <groupId>com.alipay.sofa</groupId>
             <artifactId>hessian</artifactId>
         </dependency>
-        <!-- Names some thirty modules. Nodes have those that they use, which are named one by one. -->
+        <!-- netty-all pulls in about thirty modules. Only those that nodes use are included, listed individually. -->
         <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-all</artifactId>

@@ -11,7 +11,7 @@
 
     <artifactId>tidemark-server</artifactId>
     <name>Tidemark server</name>
-    <description>The process: settings, remoting listener, handlers, wiring.</description>
+    <description>The node process: settings, remoting listener, request handlers and wiring.</description>
 
     <properties>
         <!-- scripts/test raises it when it leaves out the tests tagged "slow". -->
@@ -27,7 +27,7 @@
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-raft</artifactId>
         </dependency>
-        <!-- Without its modules, as in raft, and with one more of them. -->
+        <!-- As in raft, netty-all's modules are excluded. The server needs one additional module. -->
         <dependency>
             <groupId>io.netty</groupId>
             <artifactId>netty-all</artifactId>
@@ -83,7 +83,7 @@
             <artifactId>archunit-junit5</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- RocketMQ's own client, without what its transport does not need, and with two modules of Netty that it does. -->
+        <!-- RocketMQ's client, limited to the dependencies of its transport, which include two Netty modules. -->
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-remoting</artifactId>
@@ -137,7 +137,8 @@
             <artifactId>netty-handler-proxy</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- What a slave broker asks its master with, and a class that it names; nothing else of the broker runs here. -->
+        <!-- The client that a slave broker uses to query its master, and a class it refers to. No other broker code
+             runs here. -->
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-auth</artifactId>
@@ -160,7 +161,7 @@
                 </exclusion>
             </exclusions>
         </dependency>
-        <!-- Its administration, mqadmin's commands, and the client that they stand on. -->
+        <!-- RocketMQ's admin API, the mqadmin commands and the client they use. -->
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-tools</artifactId>
@@ -230,7 +231,8 @@
                     <forkCount>${server.forkCount}</forkCount>
                     <systemPropertyVariables>
                         <tidemark.test.fork>fork-${surefire.forkNumber}</tidemark.test.fork>
-                        <!-- Where RocketMQ's tools put their logs; nothing else of the tests has a home. -->
+                        <!-- RocketMQ's tools write their logs under the home directory; nothing else in the tests
+                             uses it. -->
                         <user.home>${project.build.directory}/home</user.home>
                     </systemPropertyVariables>
                 </configuration>
@@ -288,7 +290,7 @@
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>exec-maven-plugin</artifactId>
                 <executions>
-                    <!-- After the class path is there: scripts/server starts three nodes from it. -->
+                    <!-- Runs after the class path is assembled, because scripts/server starts three nodes from it. -->
                     <execution>
                         <id>start-archive</id>
                         <phase>package</phase>

@@ -31,7 +31,7 @@ class AccountArgumentsTest {
                 assertThat(request.extFields().get("AccessKey")).isEqualTo("ops");
                 assertThat(new RequestSigner(SECRET).hasSigned(request)).isTrue();
             });
-            assertThat(result.err()).doesNotContain("READ THE SECRETS");
+            assertThat(result.err()).doesNotContain("IS WORLD-READABLE");
         }
     }
 
@@ -50,7 +50,7 @@ class AccountArgumentsTest {
             assertThat(node.requests())
                     .allSatisfy(request -> assertThat(new RequestSigner(SECRET).hasSigned(request))
                             .isTrue());
-            assertThat(result.err()).containsOnlyOnce("READ THE SECRETS").doesNotContain(SECRET);
+            assertThat(result.err()).containsOnlyOnce("IS WORLD-READABLE").doesNotContain(SECRET);
         }
     }
 

@@ -371,7 +371,7 @@ class OffsetFilesTest {
         CommandRun result = command("import " + file + " --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.err()).contains("damaged or was changed").contains("Nothing was taken");
+        assertThat(result.err()).contains("corrupt or was modified").contains("Nothing was taken");
         assertThat(node.table()).isEmpty();
     }
 

@@ -19,10 +19,10 @@ class TlsArgumentsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--tls-ca none, none: there is no such file",
+        "--tls-ca none, none: no such file",
         "--tls-cert one, one: there is no key for it; name it with --tls-key",
         "--tls-key one, one: there is no certificate for it; name it with --tls-cert",
-        "--tls --tls-cert one --tls-key two, one: there is no such file"
+        "--tls --tls-cert one --tls-key two, one: no such file"
     })
     void aFileThatCannotBeUsedIsAMistakeOfTheCommandLine(String options, String problem) {
         for (String command : new String[] {"cluster status ", "groups list "}) {
@@ -41,6 +41,6 @@ class TlsArgumentsTest {
                 run(Map.of("TIDEMARK_TLS", "true", "TIDEMARK_TLS_CA", file.toString()), "cluster status --tls");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(result.err()).startsWith("tidemark: " + file + ": there is no such file");
+        assertThat(result.err()).startsWith("tidemark: " + file + ": no such file");
     }
 }

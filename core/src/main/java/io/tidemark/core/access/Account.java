@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** One account: what its requests are signed with, and what it may do. */
+/** An account with its signing secrets, permissions and limits. */
 public final class Account {
 
     /** The current and the previous secret, each with and without its quotes. */
@@ -17,7 +17,10 @@ public final class Account {
     private final List<Grant> grants;
     private final Map<AccountLimit, Integer> limits;
 
-    /** @param signers of its secrets, of which it may have two while they change; none when it signs nothing */
+    /**
+     * @param signers one signer per accepted secret, including the previous secret during rotation; empty for the
+     *     anonymous account
+     */
     Account(String name, List<RequestSigner> signers, List<Grant> grants, Map<AccountLimit, Integer> limits) {
         this.name = name;
         this.signers = List.copyOf(signers);
@@ -30,8 +33,8 @@ public final class Account {
     }
 
     /**
-     * Whether the request's signature is this account's. Finding that it is not takes as long with one secret as with
-     * several: it shall tell nothing of the account.
+     * Returns whether this account signed the request. A failed check takes equally long for any number of secrets, so
+     * that timing reveals nothing about the account.
      */
     boolean hasSigned(RemotingCommand request) {
         for (int i = 0; i < SECRETS_MAX && !signers.isEmpty(); i++) {
@@ -43,13 +46,13 @@ public final class Account {
     }
 
     /**
-     * Whether it may do this with all offsets of a topic and a group.
+     * Returns whether the account has a permission on all offsets of a topic and group.
      *
-     * @param topic its name, or "" for every topic
-     * @param group its name, or "" for every group
+     * @param topic the topic, or "" for every topic
+     * @param group the group, or "" for every group
      */
     public boolean may(Permission needed, String topic, String group) {
-        // Asked for each row of a batch, on an event loop: a plain loop.
+        // A plain loop, because this runs on an event loop for each row of a batch.
         boolean allowed = false;
         for (Grant grant : grants) {
             if (grant.denies(topic, group)) {
@@ -60,18 +63,18 @@ public final class Account {
         return allowed;
     }
 
-    /** Whether an entry forbids a part of this, whatever others allow; with names as for {@link #may}. */
+    /** Returns whether a DENY entry covers any part of the topic and group, which are given as for {@link #may}. */
     public boolean isDenied(String topic, String group) {
         return grants.stream().anyMatch(grant -> grant.denies(topic, group));
     }
 
-    /** How much it may have of this, 0 for as much as it wants; empty when that is as for all others. */
+    /** Returns the account's own limit, where 0 means unlimited, or empty if the default applies. */
     public OptionalInt limit(AccountLimit limit) {
         Integer most = limits.get(limit);
         return most == null ? OptionalInt.empty() : OptionalInt.of(most);
     }
 
-    /** Its entries, in the order of the file. */
+    /** Returns the account's grants, in file order. */
     public List<Grant> grants() {
         return grants;
     }

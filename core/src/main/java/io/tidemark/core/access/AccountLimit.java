@@ -1,12 +1,15 @@
 package io.tidemark.core.access;
 
-/** What an account may have more or less of than the others, by its key in the file. */
+/** A limit that the accounts file can override per account. */
 public enum AccountLimit {
-    /** Connections to each node on which it signs. */
+    /** Maximum number of connections per node that carry the account's signed requests. */
     CONNECTIONS("connectionsMax"),
-    /** Positions that it commits through each node in a second. */
+    /** Maximum number of positions committed per second through each node. */
     COMMITS("commitsPerSecondMax"),
-    /** Positions in the table that it may commit to, whoever made them, from which on it makes no more. */
+    /**
+     * Maximum number of positions that the account may commit to, regardless of which account created them. At this
+     * limit it cannot create new positions.
+     */
     POSITIONS("positionsMax");
 
     private final String key;
@@ -15,7 +18,7 @@ public enum AccountLimit {
         this.key = key;
     }
 
-    /** As it stands in the file behind the account's name and a dot. */
+    /** Returns the key that follows the account name and a dot in the accounts file. */
     public String key() {
         return key;
     }

@@ -11,12 +11,10 @@ import java.util.Optional;
 /** All accounts of a file. Immutable. */
 public final class Accounts {
 
-    /** Stands for an account in requests without a signature. */
+    /** The account name used for unsigned requests. */
     public static final String ANONYMOUS = "anonymous";
 
-    /**
-     * Checks the signatures of accounts that do not exist, so that they take as long as wrong ones of those that do.
-     */
+    /** A dummy account for unknown names, so that rejecting them takes as long as rejecting a wrong signature. */
     private static final Account NOBODY =
             new Account("", List.of(new RequestSigner("nobody knows it")), List.of(), Map.of());
 
@@ -29,7 +27,7 @@ public final class Accounts {
         this.byName = byName;
     }
 
-    /** Reads a file, whose form is told in docs/security.md. */
+    /** Reads an accounts file in the format described in docs/security.md. */
     public static Accounts read(Path file) throws AccountsException {
         return new AccountsFile(file).read();
     }
@@ -39,7 +37,7 @@ public final class Accounts {
         return warnings;
     }
 
-    /** In the order of the file. */
+    /** Returns all accounts, in file order. */
     public Collection<Account> all() {
         return byName.values();
     }
@@ -48,7 +46,7 @@ public final class Accounts {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** Whether there is such an account, and the request has its signature. */
+    /** Returns whether the account exists and signed the request. */
     public boolean hasSigned(String name, RemotingCommand request) {
         Account account = byName.getOrDefault(name, NOBODY);
         return account.hasSigned(request) && account != NOBODY;

@@ -2,20 +2,20 @@ package io.tidemark.core.access;
 
 import java.util.List;
 
-/** A file of accounts cannot be used; it tells everything that is wrong with it at once, and none of its secrets. */
+/** Signals an unusable accounts file. It reports all problems at once and never includes a secret. */
 public final class AccountsException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> problems;
 
-    /** @param problems one line each: the file, the line of it, and what was expected there */
+    /** @param problems one line per problem, with the file, the line number and what was expected */
     AccountsException(List<String> problems) {
         super(String.join("; ", problems));
         this.problems = List.copyOf(problems);
     }
 
-    /** One line for each thing that is wrong. */
+    /** Returns one line per problem. */
     public List<String> problems() {
         return problems;
     }

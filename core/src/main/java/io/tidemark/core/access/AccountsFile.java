@@ -26,8 +26,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a file of accounts, once: lines of {@code ACCOUNT.secretKey=SECRET}, {@code ACCOUNT.TOPIC@GROUP=PERMISSION} and
- * limits. What it says of a problem never holds a secret, nor what may be a mistyped one.
+ * A single-use parser for an accounts file, with lines of {@code ACCOUNT.secretKey=SECRET},
+ * {@code ACCOUNT.TOPIC@GROUP=PERMISSION} and limits. Its messages never include a secret, or text that might be a
+ * mistyped secret.
  */
 final class AccountsFile {
 
@@ -36,7 +37,7 @@ final class AccountsFile {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-    /** Whoever sees one request can try secrets as fast as his machines reckon. */
+    /** Secrets must be long, because one captured request allows an offline brute-force attack. */
     private static final Pattern SECRET = Pattern.compile("[!-~]{16,}");
 
     private static final Pattern SECRET_ENTRY = Pattern.compile("\\s*(" + NAME + ")\\." + SECRET_KEY + "\\s*=");
@@ -60,7 +61,7 @@ final class AccountsFile {
 
     private record Problem(int line, String text) {}
 
-    /** What was found of one account, and where it begins. */
+    /** The entries parsed so far for one account, and the line of its first entry. */
     private record Found(int firstLine, List<String> secrets, List<Grant> grants, Map<AccountLimit, Integer> limits) {}
 
     AccountsFile(Path file) {
@@ -80,8 +81,8 @@ final class AccountsFile {
             }
         }
         if (accounts.isEmpty() && problems.isEmpty()) {
-            // It may be half-written; to take it as it is would lock everybody out.
-            problem(Math.max(1, lines.size()), "there is no account before the file's end, " + EXPECTED);
+            // The file may be partly written. Accepting it would lock out every client.
+            problem(Math.max(1, lines.size()), "the file defines no account, " + EXPECTED);
         }
         accounts.forEach((name, found) -> {
             if (!name.equals(Accounts.ANONYMOUS) && !linesOfKeys.containsKey(name + '.' + SECRET_KEY)) {
@@ -109,13 +110,13 @@ final class AccountsFile {
         try {
             return TextFile.lines(file);
         } catch (NoSuchFileException e) {
-            throw unreadable("there is no such file", e);
+            throw unreadable("no such file", e);
         } catch (AccessDeniedException e) {
-            throw unreadable("this user may not read it", e);
+            throw unreadable("permission denied", e);
         } catch (NotTextException e) {
             throw unreadable(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
-            throw unreadable("it cannot be read: " + e.getMessage(), e);
+            throw unreadable("cannot read the file: " + e.getMessage(), e);
         }
     }
 
@@ -136,7 +137,7 @@ final class AccountsFile {
         if (!NAME.matcher(name).matches()) {
             problem(line, EXPECTED + ", and ACCOUNT to be 1 to 64 letters, digits, '.', '_' or '-'");
         } else if (earlier != null) {
-            problem(line, "this is at line " + earlier + " already, expected it once");
+            problem(line, "duplicate key, first set at line " + earlier + "; remove one of them");
         } else if (INLINE_COMMENT.matcher(value).find()) {
             found(name, line);
             problem(line, "a comment follows the value, expected it on a line of its own");
@@ -173,12 +174,12 @@ final class AccountsFile {
     private void readSecret(int line, String name, String what, String secret) {
         Found account = found(name, line);
         if (name.equals(Accounts.ANONYMOUS)) {
-            problem(line, name + " stands for requests without a signature, expected no " + what + " for it");
+            problem(line, name + " is the account for unsigned requests, expected no " + what + " for it");
         } else if (!SECRET.matcher(secret).matches()) {
             problem(
                     line,
-                    name + '.' + what + ", expected 16 or more letters, digits and signs without a blank; make one:"
-                            + " openssl rand -base64 24");
+                    name + '.' + what + ", expected 16 or more printable ASCII characters without spaces; generate a "
+                            + "secret with: openssl rand -base64 24");
         } else {
             account.secrets().add(secret);
             Quotes.inside(secret).ifPresent(inside -> readQuotedSecret(line, name + '.' + what, inside, account));
@@ -213,7 +214,7 @@ final class AccountsFile {
     private void readLimit(int line, String name, AccountLimit limit, String value) {
         Found account = found(name, line);
         if (name.equals(Accounts.ANONYMOUS)) {
-            problem(line, name + " stands for requests without a signature, expected no " + limit.key() + " for it");
+            problem(line, name + " is the account for unsigned requests, expected no " + limit.key() + " for it");
         } else if (!LIMIT.matcher(value).matches()) {
             problem(line, name + '.' + limit.key() + ", expected a number of up to 7 digits, or 0 for no limit");
         } else {
@@ -231,7 +232,8 @@ final class AccountsFile {
         } catch (InvalidPositionException e) {
             problem(
                     line,
-                    "expected TOPIC@GROUP by RocketMQ's rules, or with an asterisk at their ends: " + e.getMessage());
+                    "expected TOPIC@GROUP with valid RocketMQ names, each optionally ending in '*':"
+                            + " " + e.getMessage());
             return;
         }
         Arrays.stream(Permission.values())
@@ -244,7 +246,7 @@ final class AccountsFile {
                                 name + '.' + names + ", expected one of " + Arrays.toString(Permission.values())));
     }
 
-    /** A name that the pattern is about, for the rules of names to say whether there can be one. */
+    /** Returns a sample name that matches the pattern, so that the name rules can validate the pattern. */
     private static String example(NamePattern pattern) {
         return pattern.open() ? pattern.start() + 'x' : pattern.start();
     }

@@ -2,10 +2,10 @@ package io.tidemark.core.access;
 
 import io.tidemark.core.offset.RowKey;
 
-/** One entry of an account: what it may do with the offsets of some topics and groups, at whichever broker. */
+/** An account's permission on the offsets of matching topics and groups, on every broker. */
 public record Grant(NamePattern topic, NamePattern group, Permission permission) {
 
-    /** Whether it allows this for all that is named; "" stands for every topic, or every group. */
+    /** Returns whether this grant allows the operation on everything named; "" means every topic or every group. */
     boolean allows(Permission needed, String topicName, String groupName) {
         return permission.compareTo(needed) >= 0
                 && group.covers(groupName)
@@ -19,7 +19,7 @@ public record Grant(NamePattern topic, NamePattern group, Permission permission)
                 .orElseGet(() -> RowKey.isDerivedTopic(topicName, groupName));
     }
 
-    /** Whether it forbids a part of what is named. */
+    /** Returns whether this grant denies any part of what is named. */
     boolean denies(String topicName, String groupName) {
         return permission == Permission.DENY
                 && group.touches(groupName)

@@ -1,10 +1,10 @@
 package io.tidemark.core.access;
 
 /**
- * The topics or groups that an entry is about: one name, all that begin with something, or all.
+ * A pattern for topics or groups: an exact name, a prefix, or all names.
  *
- * @param start the name, or what the names begin with
- * @param open whether more may follow
+ * @param start the exact name or the prefix
+ * @param open whether {@code start} is a prefix
  */
 public record NamePattern(String start, boolean open) {
 
@@ -16,12 +16,12 @@ public record NamePattern(String start, boolean open) {
                 : new NamePattern(text, false);
     }
 
-    /** Whether it is about this name; or about every name there is, when that is "". */
+    /** Returns whether the pattern matches the name. For "", it must match every name. */
     boolean covers(String name) {
         return name.isEmpty() ? open && start.isEmpty() : matches(name);
     }
 
-    /** Whether it is about this name; or about any at all, when that is "". */
+    /** Returns whether the pattern matches the name. For "", which means any name, it always does. */
     boolean touches(String name) {
         return name.isEmpty() || matches(name);
     }
@@ -30,7 +30,7 @@ public record NamePattern(String start, boolean open) {
         return open ? name.startsWith(start) : name.equals(start);
     }
 
-    /** As it stands in the file. */
+    /** Returns the pattern as written in the accounts file. */
     @Override
     public String toString() {
         return open ? start + REST : start;

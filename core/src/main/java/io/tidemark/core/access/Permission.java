@@ -1,13 +1,19 @@
 package io.tidemark.core.access;
 
-/** What an account may do with the offsets of a topic and a group. Each but the first includes those before it. */
+/**
+ * An account's access level for the offsets of a topic and group. GET, COMMIT and ADMIN each include the lower levels
+ * of access.
+ */
 public enum Permission {
-    /** Nothing, whatever its other entries say. */
+    /** Denies all access, overriding the account's other entries. */
     DENY,
-    /** Read them. */
+    /** Allows reading offsets. */
     GET,
-    /** Commit them, and go on from where a reset has put them, as a consumer does. */
+    /** Allows committing offsets and releasing held positions, as a consumer does. */
     COMMIT,
-    /** Reset, delete and clone them. For all topics and groups also: change the members, and who leads. */
+    /**
+     * Allows reset, delete and clone. If granted on all topics and groups, also allows membership changes and
+     * leadership transfers.
+     */
     ADMIN
 }

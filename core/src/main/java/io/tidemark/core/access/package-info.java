@@ -1,4 +1,7 @@
-/** Accounts and what they may do, as their file says it. Used by the nodes, and by the command that checks the file. */
+/**
+ * Accounts, their permissions and limits, and the accounts file parser. Used by nodes and by the command that checks
+ * the file. Within Tidemark, uses {@code core.protocol}, {@code core.offset} and {@code core.file}.
+ */
 @NullMarked
 package io.tidemark.core.access;
 

@@ -1,9 +1,9 @@
 package io.tidemark.core.command;
 
-/** How the body of one type of command is written and read. */
+/** Encodes and decodes the body of one command type. */
 interface BodyCodec<C extends Command> {
 
-    /** How many bytes the body takes. */
+    /** Returns the encoded size of the body, in bytes. */
     int bytes(C command);
 
     void write(C command, EntryWriter body);

@@ -8,18 +8,18 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.RowSelection;
 
 /**
- * Gives a group the positions of another one: see {@link OffsetEditor#copy}.
+ * Copies one consumer group's positions to another group; see {@link OffsetEditor#copy}.
  *
- * @param source the group that is copied, and of which topic and broker
- * @param destination the group that gets them
+ * @param source the group to copy, optionally restricted to one topic or broker
+ * @param destination the group that receives the positions
  */
 public record CloneGroup(long timeMillis, RowSelection source, String destination) implements Command {
 
-    /** @throws InvalidPositionException the destination cannot be a group's name, or is the source */
+    /** @throws InvalidPositionException if the destination is not a valid group name, or equals the source group */
     public CloneGroup {
         Command.requireTime(timeMillis);
         if (source.group().isEmpty()) {
-            throw new InvalidPositionException(Field.GROUP, "the group to clone is not named");
+            throw new InvalidPositionException(Field.GROUP, "the source group is missing");
         }
         RowKey.requireGroup(destination);
         if (destination.equals(source.group())) {

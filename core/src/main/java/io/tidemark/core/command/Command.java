@@ -4,28 +4,28 @@ import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 
 /**
- * One change of the table as it goes through the log: one command is one log entry, applied whole or not at all. It is
- * immutable and applies itself, in the same way on every node.
+ * An immutable change to the offset table, replicated as one Raft log entry. A command is applied atomically and has
+ * the same effect on every node.
  */
 public sealed interface Command
         permits CommitOffsets, ResetOffsets, ReleaseOffsets, DeleteOffsets, CloneGroup, NoOp, RaiseFormatLevel {
 
-    /** When the leader made it, in milliseconds since the epoch; the only clock a table ever sees. */
+    /** Returns when the leader created the command, in milliseconds since the epoch. The table uses no other clock. */
     long timeMillis();
 
-    /** The same change, made at another time. */
+    /** Returns a copy of this command with the given timestamp. */
     Command at(long timeMillis);
 
     /** Returns the lowest {@link FormatLevel} at which every member can read this command. */
     int formatLevel();
 
-    /** Makes the change. It cannot fail for reasons of its own: a command is checked when it is made. */
+    /** Applies the change. Commands are validated on construction, so this method cannot fail on invalid content. */
     void applyTo(OffsetEditor editor);
 
     /**
-     * Requires what is true of every command's time.
+     * Validates a command's timestamp and returns it.
      *
-     * @throws IllegalArgumentException the time is before the epoch
+     * @throws IllegalArgumentException if the time is before the epoch
      */
     static long requireTime(long timeMillis) {
         if (timeMillis < 0) {

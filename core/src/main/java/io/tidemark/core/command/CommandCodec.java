@@ -3,7 +3,7 @@ package io.tidemark.core.command;
 import java.util.zip.CRC32C;
 
 /**
- * Turns a command into the bytes of a log entry and back. All numbers here are big endian.
+ * Encodes commands as log entries and decodes them. The fields below are big endian.
  *
  * <pre>
  *  offset  bytes
@@ -16,15 +16,15 @@ import java.util.zip.CRC32C;
  *     n-4      4  CRC32C      over all bytes before it
  * </pre>
  *
- * <p>Magic, version, type and the checksum at the end stand in the same places in every version, so that an old node
- * can tell a newer entry from a damaged one. {@code docs/log-format.md} has an entry taken apart.
+ * <p>Magic, version, type and the trailing checksum keep their places in every version, so that an older node can
+ * distinguish a newer entry from a corrupt one. {@code docs/log-format.md} has an annotated example.
  */
 public final class CommandCodec {
 
-    /** The greatest length of an encoded command. */
+    /** Maximum size of an encoded command, in bytes. */
     public static final int MAX_COMMAND_BYTES = 1 << 20;
 
-    /** All but the body. */
+    /** Size of the header and the checksum, in bytes. */
     static final int FRAME_BYTES = 16;
 
     private static final int MAGIC = 0x544D;
@@ -36,15 +36,15 @@ public final class CommandCodec {
     private static final int BODY_AT = 12;
     private static final int CHECKSUM_BYTES = 4;
 
-    /** What every version has: magic, version, type, checksum. */
+    /** Size of the fields that every version has: magic, version, type and checksum. */
     private static final int BYTES_MIN = TIME_AT + CHECKSUM_BYTES;
 
     private CommandCodec() {}
 
     /**
-     * The bytes of a command.
+     * Encodes a command.
      *
-     * @throws IllegalArgumentException they would be more than {@link #MAX_COMMAND_BYTES}
+     * @throws IllegalArgumentException if the result would exceed {@link #MAX_COMMAND_BYTES}
      */
     public static byte[] encode(Command command) {
         CommandType<?> type = CommandType.of(command);
@@ -69,10 +69,11 @@ public final class CommandCodec {
     }
 
     /**
-     * The command of some bytes.
+     * Decodes a command.
      *
-     * @throws DamagedCommandException they are not what an encoder wrote
-     * @throws UnknownCommandException they are whole, but of a version or type that this node does not know
+     * @throws DamagedCommandException if the bytes are corrupt
+     * @throws UnknownCommandException if the checksum is valid, but this node does not support the version, type or
+     *     format level
      */
     public static Command decode(byte[] bytes) throws CommandFormatException {
         if (bytes.length < BYTES_MIN || bytes.length > MAX_COMMAND_BYTES) {
@@ -98,7 +99,7 @@ public final class CommandCodec {
         return decode(CommandType.numbered(type), bytes);
     }
 
-    /** How many bytes a command takes as an entry. */
+    /** Returns the encoded size of a command, in bytes. */
     public static int encodedBytes(Command command) {
         return FRAME_BYTES + CommandType.of(command).bodyBytes(command);
     }

@@ -1,6 +1,6 @@
 package io.tidemark.core.command;
 
-/** Bytes that were to be a command are not one that this node can apply. */
+/** Signals that a log entry cannot be decoded into a command that this node can apply. */
 public abstract sealed class CommandFormatException extends Exception
         permits DamagedCommandException, UnknownCommandException {
 

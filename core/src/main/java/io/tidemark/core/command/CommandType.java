@@ -3,11 +3,11 @@ package io.tidemark.core.command;
 import java.util.List;
 
 /**
- * A type of command.
+ * Maps a command class to its type number and codec.
  *
- * @param number what it is called in an entry
- * @param kind the commands of this type
- * @param codec of their bodies
+ * @param number the type byte in a log entry
+ * @param kind the command class
+ * @param codec the codec for the command's body
  */
 record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> codec) {
 
@@ -26,10 +26,10 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
                 return type;
             }
         }
-        throw new IllegalArgumentException("No type for " + command);
+        throw new IllegalArgumentException("no command type is registered for " + command);
     }
 
-    /** @throws UnknownCommandException no type of this version has the number */
+    /** @throws UnknownCommandException if this build has no type with that number */
     static CommandType<?> numbered(int number) throws UnknownCommandException {
         for (CommandType<?> type : ALL) {
             if (type.number == number) {
@@ -39,7 +39,7 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
         throw new UnknownCommandException("type=" + number + ", this node knows types 1 to " + ALL.size());
     }
 
-    /** How many bytes the body of a command of this type takes. */
+    /** Returns the encoded size of the command's body, in bytes. */
     int bodyBytes(Command command) {
         return codec.bytes(kind.cast(command));
     }

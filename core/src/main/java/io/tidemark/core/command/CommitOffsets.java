@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sets the offsets of some positions, each once: what a batch of clients' commits becomes. Positions lie in primitive
- * arrays, grouped by row and in ascending order of their queue ids, so that a row's key is written and looked up once.
+ * A batch of client commits, with one offset per position. Positions are stored in primitive arrays, grouped by row and
+ * sorted by queue id, so that each row key is encoded and looked up only once.
  */
 public final class CommitOffsets implements Command {
 
@@ -19,17 +19,17 @@ public final class CommitOffsets implements Command {
     private final String[] rows;
 
     /**
-     * Where each row's positions end; they begin where the row's before end. Invariant: ascending, no row is empty, the
-     * last end is the number of positions.
+     * Exclusive end index of each row's positions; a row starts where the previous row ends. Invariant: strictly
+     * ascending, and the last element is the number of positions.
      */
     private final int[] rowEnds;
 
     private final char[] queueIds;
 
-    /** Invariant: as long as {@link #queueIds}, and none is negative. */
+    /** Invariant: same length as {@link #queueIds}, and no offset is negative. */
     private final long[] offsets;
 
-    /** Takes the arrays as they are; whoever made them has checked them and lets go of them. */
+    /** Takes ownership of the arrays without copying them. The caller must have validated their content. */
     CommitOffsets(long timeMillis, String[] rows, int[] rowEnds, char[] queueIds, long[] offsets) {
         this.timeMillis = timeMillis;
         this.rows = rows;
@@ -58,7 +58,7 @@ public final class CommitOffsets implements Command {
         forEach(editor::put);
     }
 
-    /** How many positions it sets; at least 1. */
+    /** Returns the number of positions, at least 1. */
     public int positions() {
         return offsets.length;
     }
@@ -99,42 +99,42 @@ public final class CommitOffsets implements Command {
                 + "]";
     }
 
-    /** Takes one position after another. */
+    /** Callback for {@link CommitOffsets#forEach}. */
     @FunctionalInterface
     public interface PositionVisitor {
 
-        /** Takes a position: the row's key, the queue of it and the offset it is set to. */
+        /** Receives one position: its row key, queue id and new offset. */
         void position(String row, int queueId, long offset);
     }
 
-    /** Collects positions; of equal ones the last put wins. Used by one thread. */
+    /** Builds a batch. If a position is put more than once, the last offset wins. Not thread-safe. */
     public static final class Builder {
 
-        /** More than an entry has room for; what a position's number is packed into when they are sorted. */
+        /** Bits for a position's number in the packed sort key. A log entry cannot hold 2^20 positions. */
         private static final int POSITION_BITS = 20;
 
         private static final int QUEUE_ID_BITS = 16;
 
-        /** What a row adds beside its key: the key's length and its number of positions. */
+        /** Maximum overhead per row, in bytes: the varints for the key length and the position count. */
         private static final int ROW_FRAME_BYTES_MAX = 2 * Varint.SHORT_BYTES_MAX;
 
-        /** Numbers the rows in the order of their first position. */
+        /** Maps a row key to its number. Rows are numbered in insertion order. */
         private final Map<String, Integer> rowNumbers = new HashMap<>();
 
         private final List<String> rows = new ArrayList<>();
 
-        /** Numbers the positions; the key is the row's number and the queue id. */
+        /** Maps (row number, queue id), packed into a long, to the position's number. */
         private final KeyIndex index = new KeyIndex();
 
-        /** By number of the position. */
+        /** Offsets, indexed by position number. */
         private long[] offsets = new long[KeyIndex.INITIAL_CAPACITY];
 
         private int encodedBytes = CommitOffsetsCodec.FRAME_BYTES_MAX;
 
         /**
-         * Sets one position; an earlier put of the same position is forgotten.
+         * Sets one position, replacing any offset that was put for it earlier.
          *
-         * @param row a row key as {@link io.tidemark.core.offset.RowKey#of} makes it
+         * @param row a row key created by {@link io.tidemark.core.offset.RowKey#of}
          * @param queueId 0 to 65,535
          * @param offset the next message to read, at least 0
          */
@@ -143,7 +143,7 @@ public final class CommitOffsets implements Command {
                 throw new IllegalArgumentException("row=" + row + " queueId=" + queueId + " offset=" + offset);
             }
             if (index.size() == 1 << POSITION_BITS) {
-                throw new IllegalStateException("positions=" + index.size() + ", a command holds no more");
+                throw new IllegalStateException("positions=" + index.size() + ", the maximum for one command");
             }
             int known = index.size();
             int number = index.numberOf(((long) rowNumber(row) << QUEUE_ID_BITS) | queueId);
@@ -160,31 +160,31 @@ public final class CommitOffsets implements Command {
             return this;
         }
 
-        /** Like {@link #put(String, int, long)}. */
+        /** Sets one position; see {@link #put(String, int, long)}. */
         public Builder put(PositionKey key, long offset) {
             return put(key.row(), key.queueId(), offset);
         }
 
-        /** How many different positions were put. */
+        /** Returns the number of distinct positions. */
         public int positions() {
             return index.size();
         }
 
-        /** At least as many bytes as the encoded command will have, its header and checksum among them. */
+        /** Returns an upper bound on the command's encoded size in bytes, including header and checksum. */
         public int encodedBytes() {
             return encodedBytes;
         }
 
         /**
-         * The command that sets what was put; the builder keeps it too.
+         * Builds the command. The builder keeps its positions.
          *
          * @param timeMillis the leader's clock, in milliseconds since the epoch
-         * @throws IllegalStateException nothing was put
+         * @throws IllegalStateException if the builder is empty
          */
         public CommitOffsets build(long timeMillis) {
             int positions = index.size();
             if (positions == 0) {
-                throw new IllegalStateException("A command needs at least one position");
+                throw new IllegalStateException("a command needs at least one position");
             }
             Command.requireTime(timeMillis);
             long[] sorted = new long[positions];

@@ -16,17 +16,17 @@ import io.tidemark.core.offset.PositionKey;
  *     offset
  * </pre>
  *
- * <p>A row stands once, and rows stand in the order of their first put; a reader relies on neither.
+ * <p>The encoder writes each row once, in insertion order. The decoder relies on neither property.
  */
 final class CommitOffsetsCodec implements BodyCodec<CommitOffsets> {
 
-    /** The most bytes of an encoded command that belong to no row. */
+    /** Maximum size of an encoded command without its rows, in bytes. */
     static final int FRAME_BYTES_MAX = CommandCodec.FRAME_BYTES + 2 * Varint.SHORT_BYTES_MAX;
 
-    /** {@code queueIdStep} and {@code offset}. */
+    /** Minimum size of a position: one byte each for {@code queueIdStep} and {@code offset}. */
     private static final int POSITION_BYTES_MIN = 2;
 
-    /** {@code keyLength}, a key of three, {@code rowPositions} and one position. */
+    /** Minimum size of a row: {@code keyLength}, a three-byte key, {@code rowPositions} and one position. */
     private static final int ROW_BYTES_MIN = 1 + 3 + 1 + POSITION_BYTES_MIN;
 
     @Override
@@ -64,7 +64,7 @@ final class CommitOffsetsCodec implements BodyCodec<CommitOffsets> {
         }
     }
 
-    /** Counts are held against the bytes that are there before anything is allocated for them. */
+    /** Checks each count against the remaining bytes before allocating, so a corrupt count cannot exhaust the heap. */
     @Override
     public CommitOffsets read(long timeMillis, EntryReader body) throws DamagedCommandException {
         int rowCount = body.readVarint("rows", 1, body.remaining() / ROW_BYTES_MIN);

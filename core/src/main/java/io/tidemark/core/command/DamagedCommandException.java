@@ -1,8 +1,8 @@
 package io.tidemark.core.command;
 
 /**
- * The bytes are not what an encoder wrote: a wrong length, magic or checksum, or a body that contradicts itself. This
- * node's copy of the entry is bad; others may have a good one.
+ * Signals a corrupt log entry: a wrong length, magic or checksum, or an inconsistent body. Other nodes may still have
+ * an intact copy of the entry.
  */
 public final class DamagedCommandException extends CommandFormatException {
 

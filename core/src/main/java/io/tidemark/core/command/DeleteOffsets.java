@@ -5,9 +5,9 @@ import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.RowSelection;
 
 /**
- * Removes positions: those of a group, of a topic, or of one group's topic.
+ * Removes the positions of a group, of a topic, or of one group on one topic.
  *
- * @param rows which
+ * @param rows the rows to remove
  */
 public record DeleteOffsets(long timeMillis, RowSelection rows) implements Command {
 

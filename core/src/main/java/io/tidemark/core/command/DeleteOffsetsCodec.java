@@ -1,6 +1,6 @@
 package io.tidemark.core.command;
 
-/** The body of a {@link DeleteOffsets}, version 1: its rows, as in {@link RowSelectionCodec}. */
+/** The body of a {@link DeleteOffsets}, version 1: one row selection, encoded by {@link RowSelectionCodec}. */
 final class DeleteOffsetsCodec implements BodyCodec<DeleteOffsets> {
 
     @Override

@@ -4,7 +4,7 @@ import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.RowKey;
 import java.nio.charset.StandardCharsets;
 
-/** Reads a command's fields one after another, never past {@code end}. Used by one thread. */
+/** Reads a command's fields sequentially, never past {@code end}. Not thread-safe. */
 final class EntryReader {
 
     private final byte[] bytes;
@@ -25,21 +25,21 @@ final class EntryReader {
         long value = 0;
         for (int shift = 0; shift < Varint.LONG_BYTES_MAX * 7; shift += 7) {
             if (at == end) {
-                throw damaged("a number goes past the end");
+                throw damaged("truncated varint");
             }
             byte next = bytes[at++];
             value |= (next & 0x7fL) << shift;
             if (next >= 0) {
                 if (next == 0 && shift > 0) {
-                    throw damaged("a number is longer than it need be");
+                    throw damaged("varint is not in its shortest encoding");
                 }
                 return value;
             }
         }
-        throw damaged("a number has more than 63 bits");
+        throw damaged("varint has more than 63 bits");
     }
 
-    /** A number that must be between {@code least} and {@code most}; {@code what} names it when it is not. */
+    /** Reads a varint from {@code least} to {@code most}. Error messages call the field {@code what}. */
     int readVarint(String what, int least, int most) throws DamagedCommandException {
         long value = readVarint();
         if (value < least || value > most) {
@@ -48,10 +48,12 @@ final class EntryReader {
         return (int) value;
     }
 
-    /** A length from {@code least} to {@code most}, named {@code what}, and as many bytes, one a character. */
+    /**
+     * Reads a length-prefixed ASCII string of {@code least} to {@code most} bytes; {@code what} names the length field.
+     */
     String readAscii(String what, int least, int most) throws DamagedCommandException {
         int length = readVarint(what, least, most);
-        // Only now: the length's own bytes are no part of what is left for the text.
+        // Checked after reading the length, so that remaining() excludes the length prefix.
         if (length > remaining()) {
             throw damaged("%s=%d, expected at most %d".formatted(what, length, remaining()));
         }
@@ -60,7 +62,7 @@ final class EntryReader {
         return text;
     }
 
-    /** A row's key and its length. */
+    /** Reads and validates a length-prefixed row key. */
     String readRowKey() throws DamagedCommandException {
         String key = readAscii("keyLength", 1, RowKey.LENGTH_MAX);
         try {
@@ -70,14 +72,14 @@ final class EntryReader {
         }
     }
 
-    /** A name breaks its rules. */
+    /** Creates the exception for an invalid name. */
     DamagedCommandException damaged(String what, InvalidPositionException cause) {
         DamagedCommandException damaged = damaged(what + ": " + cause.getMessage());
         damaged.initCause(cause);
         return damaged;
     }
 
-    /** Nothing may follow what was read. */
+    /** Checks that the body has no trailing bytes. */
     void requireEnd() throws DamagedCommandException {
         if (remaining() > 0) {
             throw damaged("bytes left=" + remaining());

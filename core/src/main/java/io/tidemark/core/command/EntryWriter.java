@@ -2,7 +2,7 @@ package io.tidemark.core.command;
 
 import java.nio.charset.StandardCharsets;
 
-/** Writes a command's fields one after another into an array that was made to measure. Used by one thread. */
+/** Writes a command's fields sequentially into an array of exactly the right size. Not thread-safe. */
 final class EntryWriter {
 
     private final byte[] bytes;
@@ -12,7 +12,7 @@ final class EntryWriter {
         this.bytes = bytes;
     }
 
-    /** How many bytes are written. */
+    /** Returns the number of bytes written. */
     int written() {
         return at;
     }
@@ -43,7 +43,7 @@ final class EntryWriter {
         writeByte((int) rest);
     }
 
-    /** A length and as many ASCII bytes. */
+    /** Writes a length-prefixed ASCII string. */
     void writeAscii(String text) {
         byte[] ascii = text.getBytes(StandardCharsets.ISO_8859_1);
         writeVarint(ascii.length);

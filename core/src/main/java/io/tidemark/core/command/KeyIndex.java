@@ -3,15 +3,18 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.SlotHash;
 import java.util.Arrays;
 
-/** Numbers different keys from 0 in the order they first come. Used by one thread. */
+/** A primitive hash map that numbers distinct keys from 0, in insertion order. Not thread-safe. */
 final class KeyIndex {
 
     static final int INITIAL_CAPACITY = 64;
 
-    /** The keys by their number. */
+    /** Keys, indexed by number. */
     private long[] keys = new long[INITIAL_CAPACITY];
 
-    /** Key numbers plus one; 0 is free. Invariant: a power of two, at least twice as long as {@link #keys}. */
+    /**
+     * Hash slots, each holding a key's number plus one, or 0 if free. Invariant: the length is a power of two and at
+     * least twice that of {@link #keys}.
+     */
     private int[] slots = new int[2 * INITIAL_CAPACITY];
 
     private int size;
@@ -24,7 +27,7 @@ final class KeyIndex {
         return keys[number];
     }
 
-    /** The key's number; a new key's is the size before. */
+    /** Returns the key's number. A new key is added and gets the next number. */
     int numberOf(long key) {
         int slot = slotOf(key);
         if (slots[slot] != 0) {
@@ -47,7 +50,7 @@ final class KeyIndex {
         }
     }
 
-    /** The slot that holds the key's number, or the free one where it belongs. */
+    /** Returns the slot that holds the key's number, or the free slot where it would be inserted. */
     private int slotOf(long key) {
         int mask = slots.length - 1;
         int slot = SlotHash.slot(key, mask);

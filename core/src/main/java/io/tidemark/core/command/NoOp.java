@@ -3,7 +3,7 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 
-/** Changes nothing: a leader proposes it when the log itself has to go on. */
+/** A command that changes no position. The leader proposes it when it needs to advance the log. */
 public record NoOp(long timeMillis) implements Command {
 
     public NoOp {
@@ -22,6 +22,6 @@ public record NoOp(long timeMillis) implements Command {
 
     @Override
     public void applyTo(OffsetEditor editor) {
-        // Nothing but its place in the log is wanted.
+        // The command only occupies a log index.
     }
 }

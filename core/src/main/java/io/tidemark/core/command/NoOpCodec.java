@@ -10,7 +10,7 @@ final class NoOpCodec implements BodyCodec<NoOp> {
 
     @Override
     public void write(NoOp command, EntryWriter body) {
-        // The frame says it all.
+        // A NoOp has no body.
     }
 
     @Override

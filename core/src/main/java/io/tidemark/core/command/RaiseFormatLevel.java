@@ -5,7 +5,8 @@ import io.tidemark.core.offset.OffsetEditor;
 
 /**
  * Raises the cluster's {@link FormatLevel}. A leader proposes it only when every member has reported that it supports
- * the level. A build that does not support the level cannot decode this command, and stops before the entries behind it.
+ * the level. A build that does not support the level cannot decode this command, and stops before applying later
+ * entries.
  *
  * @param formatLevel the new level
  */

@@ -6,10 +6,10 @@ import io.tidemark.core.offset.PositionKey;
 import java.util.List;
 
 /**
- * Lets positions go that a reset holds, because who goes on from there has read them. A position that is not held stays
- * as it is.
+ * Releases held positions, after a consumer has read their reset offsets with {@code takeOver}. Positions that are not
+ * held are unchanged.
  *
- * @param keys which; at least one
+ * @param keys the positions to release, at least one
  */
 public record ReleaseOffsets(long timeMillis, List<PositionKey> keys) implements Command {
 

@@ -54,7 +54,7 @@ final class ReleaseOffsetsCodec implements BodyCodec<ReleaseOffsets> {
         return to;
     }
 
-    /** The counts are held against the bytes that are there before anything is allocated for them. */
+    /** Checks each count against the remaining bytes before allocating, so a corrupt count cannot exhaust the heap. */
     @Override
     public ReleaseOffsets read(long timeMillis, EntryReader body) throws DamagedCommandException {
         int positions = body.readVarint("positions", 1, body.remaining());

@@ -3,11 +3,10 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.OffsetEditor;
 
 /**
- * Sets the offsets of some positions on behalf of an operator, and has them held: until somebody takes a position over
- * ({@link ReleaseOffsets}), no commit to it is proposed, so that a consumer that knows nothing of the reset cannot undo
- * it.
+ * Sets offsets on behalf of an operator and marks the positions as held. The leader proposes no commit to a held
+ * position until {@link ReleaseOffsets} releases it, so a consumer that is unaware of the reset cannot undo it.
  *
- * @param positions which, and what to; also when it was made
+ * @param positions the positions, their new offsets and the command's timestamp
  */
 public record ResetOffsets(CommitOffsets positions) implements Command {
 

@@ -1,6 +1,6 @@
 package io.tidemark.core.command;
 
-/** The body of a {@link ResetOffsets}, version 1: that of its positions, as in {@link CommitOffsetsCodec}. */
+/** The body of a {@link ResetOffsets}, version 1. The layout is that of {@link CommitOffsetsCodec}. */
 final class ResetOffsetsCodec implements BodyCodec<ResetOffsets> {
 
     private final CommitOffsetsCodec positions = new CommitOffsetsCodec();

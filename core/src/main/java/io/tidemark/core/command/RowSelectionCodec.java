@@ -17,7 +17,7 @@ final class RowSelectionCodec {
 
     private RowSelectionCodec() {}
 
-    /** How many bytes it takes. */
+    /** Returns the encoded size of the selection, in bytes. */
     static int bytes(RowSelection rows) {
         return textBytes(rows.topic()) + textBytes(rows.group()) + textBytes(rows.broker());
     }

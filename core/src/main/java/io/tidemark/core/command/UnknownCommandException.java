@@ -1,6 +1,8 @@
 package io.tidemark.core.command;
 
-/** The checksum is good, the version or type is not one that this node knows: a newer member wrote it. */
+/**
+ * Signals an intact log entry whose version, type or format level this node does not support. A newer build wrote it.
+ */
 public final class UnknownCommandException extends CommandFormatException {
 
     private static final long serialVersionUID = 1L;

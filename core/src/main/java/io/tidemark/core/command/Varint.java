@@ -1,20 +1,20 @@
 package io.tidemark.core.command;
 
 /**
- * The variable-length form of a number that is not negative: seven bits a byte, the low ones first, the high bit of a
- * byte set when another follows. A number has one form only: the last byte is not 0 unless it is the first.
+ * The variable-length encoding of a non-negative number: seven bits per byte, least significant first, with the high
+ * bit set on every byte but the last. Only the shortest encoding is valid, so a multi-byte varint never ends in 0.
  */
 final class Varint {
 
-    /** The most bytes that any {@code long} from 0 up takes. */
+    /** Maximum encoded size of a non-negative {@code long}, in bytes. */
     static final int LONG_BYTES_MAX = 9;
 
-    /** The most bytes that a number below 2^21 takes. */
+    /** Maximum encoded size of a number below 2^21, in bytes. */
     static final int SHORT_BYTES_MAX = 3;
 
     private Varint() {}
 
-    /** How many bytes {@code value} takes. */
+    /** Returns the encoded size of {@code value}, in bytes. */
     static int bytes(long value) {
         return (Long.SIZE + 6 - Long.numberOfLeadingZeros(value | 1)) / 7;
     }

@@ -1,4 +1,7 @@
-/** What goes through the log, and how it is written there. */
+/**
+ * The commands that change the offset table, and their encoding as Raft log entries. Within Tidemark, uses only
+ * {@code core.offset}.
+ */
 @NullMarked
 package io.tidemark.core.command;
 

@@ -5,19 +5,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Something made of files, and made anew after they have changed. Any thread.
+ * A value that is loaded from files and reloaded when they change. Thread-safe.
  *
- * @param <E> says that the files cannot be used, and why
+ * @param <E> the exception thrown when the files are unusable
  */
 public final class FileBacked<T, E extends Exception> {
 
     private final List<Path> files;
     private final Source<T, E> source;
 
-    /** How the files looked before they were last read; guarded by this. */
+    /** The file stamps taken just before the last read. Guarded by this. */
     private List<Optional<FileStamp>> looks;
 
-    /** Why the files cannot be used as they are now. */
+    /** Why the last reload failed, if it did. */
     private volatile Optional<String> problem = Optional.empty();
 
     private volatile T current;
@@ -34,23 +34,23 @@ public final class FileBacked<T, E extends Exception> {
         return new FileBacked<>(files, source);
     }
 
-    /** What was made of the files when they could last be used. */
+    /** Returns the most recent successfully loaded value. */
     public T current() {
         return current;
     }
 
-    /** Why the files could not be used when they were last looked at; empty when {@link #current} is made of them. */
+    /** Returns why the last reload failed, or empty if {@link #current} reflects the files as last read. */
     public Optional<String> problem() {
         return problem;
     }
 
     /**
-     * Reads the files if one of them has changed, or could not be used before: what was in the way, such as a missing
-     * permission, need not show in how they look.
+     * Reloads the files if one has changed or the last reload failed. Failures are always retried, because a fix such
+     * as a permission change need not alter a file's stamp.
      *
-     * @return whether {@link #current} was made anew
-     * @throws E they cannot be used; {@link #current} stays as it was. Each problem is thrown once, until
-     *     there is another one or none
+     * @return whether {@link #current} was replaced
+     * @throws E if the files are unusable; {@link #current} is then unchanged. The same problem is not thrown twice in
+     *     a row
      */
     public synchronized boolean refresh() throws E {
         List<Optional<FileStamp>> now = look(files);
@@ -78,7 +78,7 @@ public final class FileBacked<T, E extends Exception> {
         return files.stream().map(FileStamp::of).toList();
     }
 
-    /** Makes it of the files. */
+    /** Loads the value from the files. */
     @FunctionalInterface
     public interface Source<T, E extends Exception> {
 

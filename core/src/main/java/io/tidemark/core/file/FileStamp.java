@@ -7,17 +7,17 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.Optional;
 
-/** What changes when a file is written, or another one is put in its place. */
+/** The file attributes that change when a file is modified or replaced. */
 public record FileStamp(FileTime modified, long size, String key) {
 
-    /** Empty when there is none to look at. */
+    /** Returns the file's stamp, or empty if its attributes cannot be read. */
     public static Optional<FileStamp> of(Path file) {
         try {
             BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
             return Optional.of(new FileStamp(
                     attributes.lastModifiedTime(), attributes.size(), String.valueOf(attributes.fileKey())));
         } catch (IOException e) {
-            return Optional.empty(); // reading it tells why
+            return Optional.empty(); // reading the file will report the cause
         }
     }
 }

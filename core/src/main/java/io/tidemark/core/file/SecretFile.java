@@ -6,23 +6,25 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 
-/** A file with secrets in it, which is nobody's business but its owner's and perhaps its group's. */
+/** Checks that a file containing secrets is readable only by its owner and, optionally, its group. */
 public final class SecretFile {
 
     private SecretFile() {}
 
     /**
-     * Says that the file's mode lets everybody read it, and what to do; empty when it does not, or that is not known.
+     * Returns a warning with the remedy if the file is world-readable. Returns empty if it is not, or if its mode is
+     * unknown.
      */
     public static Optional<String> exposure(Path file) {
         try {
             return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)
                     ? Optional.of(
-                            file + ": ITS MODE LETS EVERY USER OF THIS MACHINE READ THE SECRETS IN IT; chmod 600 it,"
-                                    + " and where another user needs it, such as the node's, give it to that one first (chown)")
+                            file + ": THIS FILE CONTAINS SECRETS AND IS WORLD-READABLE; chmod 600 it (if "
+                                    + "another user needs it, such as the node's, chown it to that user "
+                                    + "first)")
                     : Optional.empty();
         } catch (IOException | UnsupportedOperationException e) {
-            return Optional.empty(); // no file, which reading it tells, or a system without such permissions
+            return Optional.empty(); // missing file (reported when read), or no POSIX permissions
         }
     }
 }

@@ -3,30 +3,31 @@ package io.tidemark.core.founding;
 import java.io.IOException;
 
 /**
- * Has a node that is stopped found a new cluster with the offsets of an older one, and lead it alone until others are
- * taken in. How a node keeps its data is not known to the command line, which does without JRaft and RocksDB: it finds
- * the one implementation, of {@code server}, with {@link java.util.ServiceLoader} when a node's class path is added to
- * its own.
+ * Bootstraps a new cluster on a stopped node, using the offsets of an earlier cluster. The node is the only voter until
+ * other members are added.
  *
- * <p>Both methods look, lock the node's directory until the founding is closed, and change nothing; but with {@code
- * execute} they finish first what an interrupted founding has left to do.
+ * <p>The command line does not depend on JRaft or RocksDB. It finds the only implementation, in {@code server}, with
+ * {@link java.util.ServiceLoader} when a node's class path is added to its own.
+ *
+ * <p>Both methods inspect the node's directory and lock it until the returned {@link Founding} is closed. They change
+ * nothing, except that with {@code execute} they first complete an interrupted bootstrap.
  */
 public interface ClusterFounder {
 
     /**
-     * With the offsets of a backup.
+     * Plans a bootstrap from a backup.
      *
      * @param settings the node's settings file
-     * @param backup a {@code consumerOffset.json} of Tidemark's
-     * @param execute whether it is going to be carried out, so that nobody else may so much as look at the directory
-     * @throws IOException the settings, the backup or the directory cannot be used; says what to do
+     * @param backup a {@code consumerOffset.json} written by Tidemark
+     * @param execute whether the plan will be executed, which requires an exclusive lock on the directory
+     * @throws IOException if the settings, the backup or the directory is unusable; the message gives the remedy
      */
     Founding withBackup(String settings, String backup, boolean execute) throws IOException;
 
     /**
-     * With what the node itself has: its newest snapshot, and all of its log behind that.
+     * Plans a bootstrap from the node's own data: its newest snapshot and all later log entries.
      *
-     * @throws IOException the settings cannot be used, or what the node has is not whole; says what to do
+     * @throws IOException if the settings are unusable or the node's data is incomplete; the message gives the remedy
      */
     Founding withRemains(String settings, boolean execute) throws IOException;
 }

@@ -2,16 +2,16 @@ package io.tidemark.core.founding;
 
 import java.io.IOException;
 
-/** A cluster that is about to be founded. One thread uses it; closing it lets go of the node's directory. */
+/** A planned bootstrap of a new cluster. Closing it unlocks the node's directory. Not thread-safe. */
 public interface Founding extends AutoCloseable {
 
-    /** What there is, and what speaks against founding with it. */
+    /** Returns the plan, including any reason why it cannot be executed. */
     FoundingPlan plan();
 
     /**
-     * Founds the cluster: what the node's directory held is kept beside it under other names, and the node starts as
-     * the only voter of the new cluster. What is there then was read back and has the plan's table hash. An
-     * interruption leaves the directory as it was, or is made up for by the next attempt or start of the node.
+     * Bootstraps the cluster, so that the node next starts as its only voter. The directory's previous content is kept
+     * under other names. The new data is read back and verified against the plan's table hash. An interrupted bootstrap
+     * either leaves the directory unchanged, or is completed by the next attempt or node start.
      *
      * @return the new cluster's id
      */

@@ -3,21 +3,20 @@ package io.tidemark.core.founding;
 import java.util.List;
 
 /**
- * What a node would found a cluster with.
+ * The data from which a node would bootstrap a new cluster.
  *
  * @param node the node's name
- * @param directory its {@code storePathRootDir}
- * @param clusterId the cluster that the offsets are of
- * @param index the last log entry that they have
- * @param term that entry's
- * @param timeMillis when the newest command among them was made, in milliseconds since the epoch
- * @param positions how many there are
+ * @param directory the node's {@code storePathRootDir}
+ * @param clusterId the id of the cluster that the offsets come from
+ * @param index the index of the last log entry included in the offsets
+ * @param term the term of that entry
+ * @param timeMillis the timestamp of the newest included command, in milliseconds since the epoch
+ * @param positions the number of positions
  * @param tableHash the hash of the table, 16 hex digits
- * @param otherVoters the raft addresses of the other voters that the older cluster had, as far as the offsets tell
- * @param standing what the directory holds
- * @param objection why it cannot be done as things stand and what to do, or ""
- * @param finished whether an earlier founding had been interrupted in the directory, and was finished before this
- *     one was planned
+ * @param otherVoters the Raft addresses of the earlier cluster's other voters, if known
+ * @param standing the current state of the directory
+ * @param objection why the bootstrap cannot proceed and what to do, or ""
+ * @param finished whether an interrupted earlier bootstrap was completed before this one was planned
  */
 public record FoundingPlan(
         String node,
@@ -37,13 +36,13 @@ public record FoundingPlan(
         otherVoters = List.copyOf(otherVoters);
     }
 
-    /** What a node's directory holds before a cluster is founded there. */
+    /** The state of a node's directory before a bootstrap. */
     public enum Standing {
-        /** Nothing of a cluster. */
+        /** The directory has no cluster data. */
         EMPTY,
-        /** A member's data, which would be kept under other names. */
+        /** The directory has a member's data, which would be kept under other names. */
         USED,
-        /** Just what was to be founded: it is done already. */
+        /** The directory already has the result of this bootstrap. */
         FOUNDED
     }
 }

@@ -1,4 +1,7 @@
-/** Founding a new cluster with the offsets of an older one, as the command line sees it. */
+/**
+ * The interfaces through which the command line bootstraps a new cluster from the offsets of an earlier one. The
+ * {@code server} module implements them. Uses no other Tidemark package.
+ */
 @NullMarked
 package io.tidemark.core.founding;
 

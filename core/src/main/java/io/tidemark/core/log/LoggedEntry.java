@@ -3,15 +3,16 @@ package io.tidemark.core.log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One entry of a Raft log in short, or something that is wrong with the log. What is not known is null.
+ * A summary of one Raft log entry, or a problem found in the log. Unknown values are null.
  *
- * @param index its place in the log; null for what is wrong with the log as a whole
+ * @param index the log index; null for a problem with the log as a whole
  * @param term the Raft term in which it was proposed
- * @param type the command's, {@code CommitOffsets} for one; {@code configuration} or {@code no-op} for Raft's own entries
+ * @param type the command type, such as {@code CommitOffsets}; {@code configuration} or {@code no-op} for Raft's own
+ *     entries
  * @param timeMillis when the leader made the command, in milliseconds since the epoch; Raft's own entries have none
- * @param positions how many positions the command names; null when it names none one by one
- * @param bytes how long its data is
- * @param problem what is wrong, or "" for an entry that is good
+ * @param positions the number of positions in the command; null if it does not list individual positions
+ * @param bytes the size of the entry's data, in bytes
+ * @param problem the problem, or "" for a valid entry
  */
 public record LoggedEntry(
         @Nullable Long index,
@@ -22,7 +23,7 @@ public record LoggedEntry(
         @Nullable Integer bytes,
         String problem) {
 
-    /** Something is wrong at this place, or with the whole log when it is null; nothing else is known of it. */
+    /** Creates a record of a problem at an index, or with the whole log if the index is null. */
     public static LoggedEntry problem(@Nullable Long index, String problem) {
         return new LoggedEntry(index, null, null, null, null, null, problem);
     }

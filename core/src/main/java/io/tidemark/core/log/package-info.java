@@ -1,4 +1,7 @@
-/** A node's Raft log as those see it who only look at it. */
+/**
+ * Read-only access to a stopped node's Raft log, for the command line. The {@code raft} module implements it. Uses no
+ * other Tidemark package.
+ */
 @NullMarked
 package io.tidemark.core.log;
 

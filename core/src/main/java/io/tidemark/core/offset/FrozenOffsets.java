@@ -1,38 +1,38 @@
 package io.tidemark.core.offset;
 
 /**
- * The table as it was at one applied index, for a snapshot: unchanged while later commands are applied. Any one
- * thread may read it.
+ * An immutable view of the table at one applied index, used for snapshots and scans. Later commands do not affect it.
+ * Any single thread may read it.
  */
 public interface FrozenOffsets {
 
-    /** Where in the log this state stands, and what it holds. */
+    /** Returns the log index, position count and hash of this view. */
     TableSummary summary();
 
     /** Visits every row once, in no particular order. */
     <E extends Exception> void forEachRow(RowVisitor<E> visitor) throws E;
 
     /**
-     * Visits rows in the order of their {@linkplain TableHash#rowHash hashes}, as unsigned numbers, until the visitor has
-     * enough. It costs what is visited and no more, wherever it begins; the order is that of every replica.
+     * Visits rows in the unsigned order of their {@linkplain TableHash#rowHash hashes} until the visitor returns false.
+     * The order is the same on every replica. The cost depends on the rows visited, not on the starting point.
      *
-     * @param after the key of the row behind which to begin, whether it is there or not, or "" to begin with the first
+     * @param after the row key to start after, which need not exist, or "" to start at the first row
      */
     void forEachRowAfter(String after, RowTaker taker);
 
-    /** Takes one row after another. */
+    /** Callback for a scan of all rows. */
     @FunctionalInterface
     interface RowVisitor<E extends Exception> {
 
-        /** Takes the row with this {@linkplain RowKey key}; {@code offsets} may be kept, it is as frozen as the view. */
+        /** Receives a row and its {@linkplain RowKey key}. {@code offsets} is immutable and may be retained. */
         void row(String row, OffsetRow offsets) throws E;
     }
 
-    /** Takes one row after another until it has enough. */
+    /** Callback for a scan that can stop early. */
     @FunctionalInterface
     interface RowTaker {
 
-        /** Takes a row as {@link RowVisitor#row} does; whether another one is wanted. */
+        /** Receives a row like {@link RowVisitor#row}, and returns whether to continue. */
         boolean take(String row, OffsetRow offsets);
     }
 }

@@ -1,6 +1,6 @@
 package io.tidemark.core.offset;
 
-/** The segments of one generation, which the writer no longer touches. */
+/** A frozen view over the segments of one generation, which the writer never modifies again. */
 final class FrozenSegments implements FrozenOffsets {
 
     private final TableSummary summary;

@@ -1,19 +1,19 @@
 package io.tidemark.core.offset;
 
-/** A part of a position breaks its rules; the caller's error, found before anything is proposed. */
+/** Signals an invalid name, queue id or offset. This is a caller error, detected before anything is proposed. */
 public final class InvalidPositionException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
 
     private final Field field;
 
-    /** @param message the bad value and what was expected; never longer than a line */
+    /** @param message one line with the invalid value and the expected one */
     public InvalidPositionException(Field field, String message) {
         super(message);
         this.field = field;
     }
 
-    /** The part that is wrong. */
+    /** Returns the invalid field. */
     public Field field() {
         return field;
     }

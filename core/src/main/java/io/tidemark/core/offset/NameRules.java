@@ -27,7 +27,7 @@ final class NameRules {
 
     private static final String NAME_CHARACTERS = "%|-_0123456789abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
 
-    /** A bit for each allowed ASCII character: every commit's names pass here, so a pattern would cost too much. */
+    /** Bitmap of the allowed ASCII characters. Every commit's names are checked, and a regex would be too slow. */
     private static final long LOW_ALLOWED = allowedFrom(0);
 
     private static final long HIGH_ALLOWED = allowedFrom(Long.SIZE);
@@ -73,7 +73,7 @@ final class NameRules {
     }
 
     private static boolean isAllowed(char c) {
-        // A shift distance counts modulo 64, so either half is asked for the character's low six bits.
+        // Java takes shift distances modulo 64, so c's low six bits select the bit in either half of the bitmap.
         return c < 2 * Long.SIZE && (((c < Long.SIZE ? LOW_ALLOWED : HIGH_ALLOWED) >>> c) & 1) != 0;
     }
 

@@ -1,33 +1,36 @@
 package io.tidemark.core.offset;
 
-/** What a command may do to the table while it is applied; valid only inside that call, on the writer's thread. */
+/**
+ * The operations through which a command modifies the table. An editor is valid only during {@link OffsetTable#apply},
+ * on the writer thread.
+ */
 public interface OffsetEditor {
 
     /**
-     * Sets one position; the last value wins, and nothing holds the position any more.
+     * Sets one position's offset and clears its held flag.
      *
-     * @param row a row key as {@link RowKey#of} makes it
+     * @param row a row key created by {@link RowKey#of}
      * @param queueId 0 to 65,535
      * @param offset the next message to read, at least 0
      */
     void put(String row, int queueId, long offset);
 
-    /** Sets one position and has it held until {@link #release}: like {@link #put} otherwise. */
+    /** Sets one position like {@link #put}, and marks it as held until {@link #release}. */
     void putHeld(String row, int queueId, long offset);
 
-    /** Lets one position go; one that is not held, or not there, stays as it is. */
+    /** Releases a held position. Does nothing if the position is not held or does not exist. */
     void release(String row, int queueId);
 
     /** Removes rows with all of their positions. */
     void remove(RowSelection selection);
 
     /**
-     * Gives another group the positions of the selected rows: each of its rows of the same topic and broker becomes a
-     * copy, held by nothing, whatever it was before. A topic that RocketMQ derives from the selected group belongs to
-     * that group alone and is left out.
+     * Copies the selected rows to another group. Each copy replaces the destination group's row for the same topic and
+     * broker, and none of its positions is held. The source group's retry and dead-letter topics belong to that group
+     * alone and are skipped.
      *
-     * @param source of one group
-     * @param destination another group
+     * @param source the rows to copy, all of one group
+     * @param destination the group that receives the copies
      */
     void copy(RowSelection source, String destination);
 

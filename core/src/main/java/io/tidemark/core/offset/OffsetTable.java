@@ -6,15 +6,15 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every consumer's offset: the state that the log's commands build up. One thread writes (the state machine's), any
- * number read, and a reader sees the table at the boundary of one log entry, never inside it.
+ * The replicated state: all consumer offsets, built by applying the log's commands. The state machine thread is the
+ * only writer, and any number of threads may read. Readers never see a partly applied log entry.
  *
- * <p>A change that throws leaves the table inside an entry. Such a table refuses everything from then on: a replica
- * that is half a command away from the others must not answer.
+ * <p>If a change throws, the entry may be partly applied. The table then rejects further reads and writes, because a
+ * replica that has diverged from the others must not serve requests.
  */
 public final class OffsetTable {
 
-    /** Not reentrant: neither a change nor a reader may call back into the table, except for its summary. */
+    /** Not reentrant: change and reader callbacks must not call back into the table, except to get its summary. */
     private final StampedLock lock = new StampedLock();
 
     private final OffsetView view = new View();
@@ -22,16 +22,16 @@ public final class OffsetTable {
     /** Guarded by {@link #lock}. */
     private RowDirectory rows;
 
-    /** Guarded by {@link #lock}; why the table can't be used any more. */
+    /** Why the table is unusable, or null if it is usable. Guarded by {@link #lock}. */
     private @Nullable String refusal;
 
-    /** Written under {@link #lock} at an entry's end; always describes one entry's boundary. */
+    /** Written under {@link #lock} after each entry is applied, so it never reflects a partly applied entry. */
     private volatile TableSummary summary;
 
-    /** Written with {@link #summary}. */
+    /** Number of held positions. Updated together with {@link #summary}. */
     private volatile long held;
 
-    /** Written with {@link #summary}. */
+    /** Estimated heap usage, in bytes. Updated together with {@link #summary}. */
     private volatile long heapBytes;
 
     /** Creates an empty table at the oldest format level. */
@@ -54,13 +54,13 @@ public final class OffsetTable {
     }
 
     /**
-     * Applies one log entry: all that {@code change} puts becomes visible at once, with the entry's index.
+     * Applies one log entry. All its changes become visible atomically, together with its index.
      *
-     * @param index the entry's, greater than that of the entry before
-     * @param term the entry's, not less than that of the entry before
-     * @param timeMillis the command's time; the table's own never goes back
-     * @param change what the command does; the editor is valid only inside the call
-     * @return how many positions it set, removed or let go
+     * @param index the entry's index, greater than the previous entry's
+     * @param term the entry's term, at least the previous entry's
+     * @param timeMillis the command's timestamp; the table keeps the greatest timestamp it has seen
+     * @param change the change to make; the editor is valid only during the call
+     * @return the number of positions set, removed or released
      */
     public int apply(long index, long term, long timeMillis, Consumer<OffsetEditor> change) {
         long stamp = lock.writeLock();
@@ -71,7 +71,7 @@ public final class OffsetTable {
                 throw new IllegalArgumentException("index=%d term=%d, expected to follow index=%d term=%d"
                         .formatted(index, term, before.index(), before.term()));
             }
-            refusal = "a change failed half-way";
+            refusal = "a command failed while it was being applied";
             long time = Math.max(before.timeMillis(), timeMillis);
             rows.beginChange(time);
             change.accept(rows);
@@ -87,7 +87,7 @@ public final class OffsetTable {
     }
 
     /**
-     * Reads at the boundary of one log entry. The writer waits meanwhile, so {@code reader} must be short.
+     * Runs {@code reader} on a consistent view of the table. It blocks the writer, so it must be fast.
      *
      * @param reader must neither keep the view nor call back into the table
      */
@@ -102,8 +102,8 @@ public final class OffsetTable {
     }
 
     /**
-     * The table as it is now, to be read at leisure while later commands are applied. The writer waits only for a copy
-     * of the segment array; afterwards it copies each segment and row when it first touches it.
+     * Returns an immutable view of the current state, which can be read while later commands are applied. The writer is
+     * blocked only while the segment array is copied. Afterwards it copies each segment and row on first write.
      */
     public FrozenOffsets freeze() {
         long stamp = lock.writeLock();
@@ -115,35 +115,35 @@ public final class OffsetTable {
         }
     }
 
-    /** Where in the log the table stands, and what it holds; waits for nobody. */
+    /** Returns the table's log index, position count and hash. Does not block. */
     public TableSummary summary() {
         return summary;
     }
 
-    /** How many positions the table holds; waits for nobody. */
+    /** Returns the number of positions. Does not block. */
     public long positions() {
         return summary.positions();
     }
 
-    /** How many positions a reset holds; waits for nobody. */
+    /** Returns the number of held positions. Does not block. */
     public long held() {
         return held;
     }
 
-    /** About how much of the heap the table takes; waits for nobody. */
+    /** Returns the estimated heap usage, in bytes. Does not block. */
     public long heapBytes() {
         return heapBytes;
     }
 
     /**
-     * Takes over a loaded table's whole content and summary; readers see the old table or the new one. Views frozen
-     * before stay as they are.
+     * Atomically replaces this table's content and summary with those of a loaded table. Existing frozen views are
+     * unaffected.
      *
-     * @param loaded is empty-handed afterwards and refuses everything
+     * @param loaded the source table, which is empty and unusable afterwards
      */
     public void replaceWith(OffsetTable loaded) {
         if (loaded == this) {
-            throw new IllegalArgumentException("A table can't be replaced with itself");
+            throw new IllegalArgumentException("a table cannot be replaced with itself");
         }
         OffsetTable content = loaded.handOver();
         long stamp = lock.writeLock();
@@ -158,7 +158,7 @@ public final class OffsetTable {
         }
     }
 
-    /** A table with this one's content, which this one can't reach any more. */
+    /** Moves the content into a new table and makes this table unusable. */
     private OffsetTable handOver() {
         long stamp = lock.writeLock();
         try {
@@ -168,7 +168,7 @@ public final class OffsetTable {
             summary = TableSummary.EMPTY;
             held = 0;
             heapBytes = 0;
-            refusal = "its content was taken over by another table";
+            refusal = "its content was moved to another table";
             return heir;
         } finally {
             lock.unlockWrite(stamp);
@@ -177,11 +177,11 @@ public final class OffsetTable {
 
     private void requireUsable() {
         if (refusal != null) {
-            throw new IllegalStateException("The table can't be used after index=" + summary.index() + ": " + refusal);
+            throw new IllegalStateException("the table is unusable after index=" + summary.index() + ": " + refusal);
         }
     }
 
-    /** What readers are given; every call of it is made under the read lock. */
+    /** The view passed to readers. Its methods are called only under the read lock. */
     private final class View implements OffsetView {
 
         @Override
@@ -211,23 +211,23 @@ public final class OffsetTable {
     }
 
     /**
-     * Collects the positions of a table that is loaded from a file. One thread uses it, for one table. The table
-     * computes its own positions and hash; a loader compares them with what the file says.
+     * Builds one table from the positions in a file. The table computes its own position count and hash, which the
+     * loader compares with those recorded in the file. Not thread-safe.
      */
     public static final class Builder {
 
         private @Nullable RowDirectory rows = new RowDirectory();
 
-        /** The row of the last put, known to be valid. */
+        /** Row key of the last put, which has already been validated. */
         private String lastRow = "";
 
         /**
-         * Sets one position; the last value wins. Positions that come row by row cost least. Raises the table's
+         * Sets one position; the last value wins. Fastest when positions arrive grouped by row. Raises the table's
          * format level to the one that the row's names need.
          *
-         * @param row a row key as {@link RowKey#of} makes it
-         * @throws IllegalArgumentException the queue id or the offset is out of its range
-         * @throws InvalidPositionException the row key is not one
+         * @param row a row key created by {@link RowKey#of}
+         * @throws IllegalArgumentException if the queue id or the offset is out of range
+         * @throws InvalidPositionException if the row key is invalid
          */
         public void put(String row, int queueId, long offset) {
             if (!row.equals(lastRow)) {
@@ -238,9 +238,9 @@ public final class OffsetTable {
         }
 
         /**
-         * Has a position held that was put before.
+         * Marks a previously added position as held.
          *
-         * @return false when there is no such position with this offset, or it is held already, and nothing was done
+         * @return false, with no change, if no such position has this offset or if it is already held
          */
         public boolean hold(String row, int queueId, long offset) {
             RowDirectory content = requireUnbuilt();
@@ -257,7 +257,7 @@ public final class OffsetTable {
             requireUnbuilt().raiseFormatLevel(level);
         }
 
-        /** The table with this place in the log; nothing may be put any more. */
+        /** Builds the table at the given log index and term. The builder cannot be used afterwards. */
         public OffsetTable build(long index, long term, long timeMillis, long commands) {
             RowDirectory content = requireUnbuilt();
             rows = null;
@@ -276,7 +276,7 @@ public final class OffsetTable {
         private RowDirectory requireUnbuilt() {
             RowDirectory content = rows;
             if (content == null) {
-                throw new IllegalStateException("The table is built already");
+                throw new IllegalStateException("the table has already been built");
             }
             return content;
         }

@@ -1,26 +1,25 @@
 package io.tidemark.core.offset;
 
 /**
- * The table as a reader sees it: whole, at the boundary of one log entry. It is valid only inside the call that
- * handed it out.
+ * A consistent, read-only view of the table between two log entries. It is valid only during {@link OffsetTable#read}.
  */
 public interface OffsetView {
 
-    /** What {@link #offset} returns for a position that does not exist. */
+    /** Returned by {@link #offset} for a position that does not exist. */
     long NONE = -1;
 
     /** Where in the log this view stands, and what it holds. */
     TableSummary summary();
 
-    /** The offset at {@code key}: the next message to read, at least 0, or {@link #NONE}. */
+    /** Returns the offset at {@code key} (the next message to read, at least 0), or {@link #NONE}. */
     long offset(PositionKey key);
 
-    /** Whether a reset set the position at {@code key} and nobody has taken it over since. */
+    /** Returns whether the position is held: it was reset and has not been released since. */
     boolean held(PositionKey key);
 
-    /** How many positions a selection holds. It looks at every row, unless the selection is of a single one. */
+    /** Returns the number of selected positions. Scans all rows unless the selection names a single row. */
     long positionsIn(RowSelection selection);
 
-    /** About how much of the heap a selection takes. It looks as {@link #positionsIn} does. */
+    /** Returns the estimated heap usage of the selected rows, in bytes. Scans like {@link #positionsIn}. */
     long heapBytesOf(RowSelection selection);
 }

@@ -3,14 +3,15 @@ package io.tidemark.core.offset;
 import java.util.Comparator;
 
 /**
- * Names one position: a row and a queue of it. The order is what keeps a hash map fast whose keys a stranger made collide.
+ * Identifies a position by row and queue id. Keys are comparable so that a {@code HashMap} stays fast even if a client
+ * chooses names whose hash codes collide.
  *
  * @param row the row's key, see {@link RowKey}
  * @param queueId 0 to 65,535
  */
 public record PositionKey(String row, int queueId) implements Comparable<PositionKey> {
 
-    /** The greatest queue id. */
+    /** Maximum queue id. */
     public static final int QUEUE_ID_MAX = 65_535;
 
     private static final Comparator<PositionKey> ORDER =
@@ -24,10 +25,11 @@ public record PositionKey(String row, int queueId) implements Comparable<Positio
     }
 
     /**
-     * The key of a queue as clients name it.
+     * Creates a key from the names that a client sends.
      *
      * @param broker the broker's name, or "" for the default table
-     * @throws InvalidPositionException names the first part that breaks RocketMQ's rules
+     * @throws InvalidPositionException if a part violates RocketMQ's rules; the exception identifies the first invalid
+     *     part
      */
     public static PositionKey of(String broker, String topic, String group, int queueId) {
         return new PositionKey(RowKey.of(broker, topic, group), queueId);

@@ -5,21 +5,21 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row as the table stores it: offsets in the order of their queue ids, in one primitive array. Only the table's
- * writer changes it, and only while its segment calls it its own; afterwards a frozen view may be reading it.
+ * The stored form of a row: one primitive array of offsets, sorted by queue id. Only the table's writer modifies a row,
+ * and only while a current segment owns it. Otherwise a frozen view may be reading it.
  *
- * <p>A position is stored as a <i>word</i>: its offset, with the sign bit set while a reset holds it. So being held
- * takes no room and is copied and hashed with the offset.
+ * <p>Each position is stored as a <i>word</i>: the offset, with the sign bit set if the position is held. The held flag
+ * therefore needs no extra memory and is copied and hashed with the offset.
  */
 final class Row implements OffsetRow {
 
-    /** By hash, as an unsigned number, and by key where two hashes are equal. */
+    /** Orders rows by unsigned hash, then by key. */
     static final Comparator<Row> ORDER =
             ((Comparator<Row>) (one, other) -> Long.compareUnsigned(one.hash, other.hash)).thenComparing(Row::key);
 
     private static final long HELD = Long.MIN_VALUE;
 
-    /** Up to so many positions a row has no room to spare: most rows stop growing within their first second. */
+    /** Rows with up to this many positions have no spare capacity, because most rows stop growing within a second. */
     private static final int EXACT_MAX = 8;
 
     private static final long[] NO_WORDS = {};
@@ -28,24 +28,24 @@ final class Row implements OffsetRow {
     private final long hash;
 
     /**
-     * The positions. Invariant: an array of up to {@link #EXACT_MAX} words is full. A longer one may have room to spare, and its
-     * last word is the number of positions: a field for it would make every row 8 bytes larger.
+     * One word per position. Invariant: an array of up to {@link #EXACT_MAX} words is full. A longer array may have
+     * spare capacity, and its last word holds the position count. A separate size field would add 8 bytes to every row.
      */
     private long[] words;
 
     /**
-     * The queue ids, ascending; null when they are exactly 0 to size - 1, as nearly all rows are. Invariant: as long as
-     * {@code words} when not null, so a row costs what it carries and not what its greatest id is.
+     * Queue ids in ascending order, or null if they are exactly 0 to size - 1, as in nearly all rows. Invariant: if not
+     * null, same length as {@code words}. Memory use thus depends on the position count, not on the highest queue id.
      */
     private char @Nullable [] queueIds;
 
-    /** Of {@link #movedSeconds}; unsigned, which is enough until 2106. */
+    /** Value of {@link #movedSeconds}, unsigned, which lasts until 2106. */
     private int moved;
 
-    /** Of {@link #committedSeconds}, likewise. */
+    /** Value of {@link #committedSeconds}, also unsigned. */
     private int committed;
 
-    /** An empty row, for a first position that follows at once. */
+    /** Creates an empty row. The caller must insert the first position immediately. */
     Row(String key, long hash) {
         this.key = key;
         this.hash = hash;
@@ -62,14 +62,14 @@ final class Row implements OffsetRow {
         committed = original.committed;
     }
 
-    /** The same row to be changed. */
+    /** Returns a copy that the writer may modify. */
     Row copy() {
         return new Row(this);
     }
 
     /**
-     * Whether it has a key and a first position, as every row of a table. It looks at all that the row is made of, so that
-     * all of it comes from memory ({@link Segment#forEachRow}).
+     * Returns whether the row has a key and at least one position, as every stored row must. The check touches the row,
+     * its key and its words, which prefetches them into the CPU cache for {@link Segment#forEachRow}.
      */
     boolean isWhole() {
         int size = size();
@@ -80,12 +80,12 @@ final class Row implements OffsetRow {
         return key;
     }
 
-    /** {@link TableHash#rowHash} of the key. */
+    /** Returns the {@link TableHash#rowHash} of the key. */
     long hash() {
         return hash;
     }
 
-    /** Whether it stands behind the row with this hash and key in {@link #ORDER}. */
+    /** Returns whether this row sorts after the given hash and key in {@link #ORDER}. */
     boolean isAfter(long otherHash, String otherKey) {
         int order = Long.compareUnsigned(hash, otherHash);
         return order > 0 || (order == 0 && key.compareTo(otherKey) > 0);
@@ -123,7 +123,7 @@ final class Row implements OffsetRow {
         return Integer.toUnsignedLong(committed);
     }
 
-    /** How a position is stored. */
+    /** Packs an offset and its held flag into a word. */
     static long word(long offset, boolean held) {
         return held ? offset | HELD : offset;
     }
@@ -136,7 +136,7 @@ final class Row implements OffsetRow {
         return words[at];
     }
 
-    /** Where the queue id stands, or, negative, the complement of where it belongs. */
+    /** Returns the index of the queue id or, if it is absent, the bitwise complement of its insertion point. */
     int find(int queueId) {
         char[] ids = queueIds;
         int size = size();
@@ -146,7 +146,7 @@ final class Row implements OffsetRow {
         return Arrays.binarySearch(ids, 0, size, (char) queueId);
     }
 
-    /** @param seconds since 1970, unsigned */
+    /** @param seconds the time of the change, in unsigned seconds since the epoch */
     void set(int at, long word, int seconds) {
         if (offset(at) != (word & ~HELD)) {
             moved = seconds;
@@ -155,12 +155,12 @@ final class Row implements OffsetRow {
         words[at] = word;
     }
 
-    /** Lets a position go that a reset holds. */
+    /** Clears a position's held flag. */
     void release(int at) {
         words[at] &= ~HELD;
     }
 
-    /** Adds a position of a new queue, at a time as above. */
+    /** Inserts a position for a new queue id; {@code seconds} is as for {@link #set}. */
     void insert(int at, int queueId, long word, int seconds) {
         moved = seconds;
         committed = seconds;

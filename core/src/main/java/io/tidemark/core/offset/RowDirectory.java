@@ -9,43 +9,44 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All rows of a table, with their number of positions and their hash. It knows neither log nor lock: the table owns one
- * and lets one thread at a time write.
+ * All rows of a table, with their position count and hash. Not thread-safe: {@link OffsetTable} does the locking and
+ * tracks the log index.
  *
- * <p>A freeze hands out a copy of the segment array and begins a new generation. Segments of an earlier generation, and their
- * rows, are never changed again: the writer copies a segment's slots and a row on its first touch. So a freeze
- * costs one small array whatever the table holds, and what it costs afterwards is spread over the commits that follow.
+ * <p>Frozen views use copy-on-write. A freeze returns a copy of the segment array and starts a new generation. Segments
+ * and rows of earlier generations are immutable: the writer copies a segment's slots, or a row, before first modifying
+ * it. A freeze therefore copies one small array regardless of table size, and the remaining cost is spread over later
+ * commits.
  */
 final class RowDirectory implements OffsetEditor {
 
     private static final int SEGMENT_BITS = 10;
 
-    /** About what a row takes beside its key's characters and its positions: three objects, two arrays, a slot. */
+    /** Estimated overhead per row, excluding key characters and positions: three objects, two arrays and a slot. */
     private static final int ROW_HEAP_BYTES = 128;
 
-    /** A queue id and an offset. */
+    /** Estimated size of a position: a queue id and an offset. */
     private static final int POSITION_HEAP_BYTES = Integer.BYTES + Long.BYTES;
 
-    /** Invariant: every segment's generation is at most this. */
+    /** Current generation, incremented by each freeze. Invariant: no segment has a higher generation. */
     private int generation;
 
     private final Segment[] segments;
     private long positions;
 
-    /** About what the rows take of the heap without their positions. */
+    /** Estimated heap usage of all rows, excluding their positions. */
     private long rowHeapBytes;
 
     private long held;
     private long hash;
     private int formatLevel = FormatLevel.OLDEST;
 
-    /** How many positions were set, removed or let go since {@link #beginChange}. */
+    /** Number of positions set, removed or released since {@link #beginChange}. */
     private int changed;
 
-    /** When what is changed now is changed, in seconds since 1970, unsigned; 0 while a file is loaded. */
+    /** Time of the current change, in unsigned seconds since the epoch; 0 while loading a file. */
     private int changeSeconds;
 
-    /** The row of the last put, if it may still be changed: a command's positions come row by row. */
+    /** Cached row of the last put, or null after a freeze or removal. A command's positions arrive grouped by row. */
     private @Nullable Row lastRow;
 
     RowDirectory() {
@@ -57,17 +58,17 @@ final class RowDirectory implements OffsetEditor {
         return positions;
     }
 
-    /** About how much of the heap all of it takes. */
+    /** Returns the estimated heap usage, in bytes. */
     long heapBytes() {
         return rowHeapBytes + POSITION_HEAP_BYTES * positions;
     }
 
-    /** How many positions a reset holds. */
+    /** Returns the number of held positions. */
     long held() {
         return held;
     }
 
-    /** Begins to count anew what is changed, at a time since 1970. */
+    /** Resets the change counter and sets the time of the next change, in milliseconds since the epoch. */
     void beginChange(long timeMillis) {
         changed = 0;
         changeSeconds = (int) (timeMillis / 1_000);
@@ -77,7 +78,7 @@ final class RowDirectory implements OffsetEditor {
         return changed;
     }
 
-    /** The {@linkplain TableHash table hash}. */
+    /** Returns the {@linkplain TableHash table hash}. */
     long hash() {
         return hash;
     }
@@ -91,33 +92,33 @@ final class RowDirectory implements OffsetEditor {
         formatLevel = Math.max(formatLevel, FormatLevel.requireSupported(level));
     }
 
-    /** The offset at {@code key}, or {@link OffsetView#NONE}. */
+    /** Returns the offset at {@code key}, or {@link OffsetView#NONE}. */
     long offset(PositionKey key) {
         Row row = find(key.row());
         int at = row == null ? -1 : row.find(key.queueId());
         return row == null || at < 0 ? OffsetView.NONE : row.offset(at);
     }
 
-    /** Whether a reset holds the position at {@code key}. */
+    /** Returns whether the position at {@code key} is held. */
     boolean held(PositionKey key) {
         Row row = held == 0 ? null : find(key.row());
         int at = row == null ? -1 : row.find(key.queueId());
         return row != null && at >= 0 && row.held(at);
     }
 
-    /** How many positions the selected rows have. */
+    /** Returns the number of positions in the selected rows. */
     long positionsIn(RowSelection selection) {
         return select(selection).stream().mapToLong(Row::size).sum();
     }
 
-    /** About how much of the heap the selected rows take. */
+    /** Returns the estimated heap usage of the selected rows, in bytes. */
     long heapBytesOf(RowSelection selection) {
         return select(selection).stream()
                 .mapToLong(row -> heapBytes(row.key()) + (long) POSITION_HEAP_BYTES * row.size())
                 .sum();
     }
 
-    /** About how much a row takes without its positions. */
+    /** Returns the estimated heap usage of a row without its positions, in bytes. */
     private static long heapBytes(String key) {
         return (long) ROW_HEAP_BYTES + key.length();
     }
@@ -214,7 +215,7 @@ final class RowDirectory implements OffsetEditor {
         lastRow = null;
     }
 
-    /** Adds a position to what is told of the table, or takes it away. */
+    /** Adds a position to the table hash and the held count ({@code sign} 1), or subtracts it ({@code sign} -1). */
     private void count(Row row, int queueId, long word, int sign) {
         hash += sign * TableHash.wordHash(row.hash(), queueId, word);
         if (Row.isHeld(word)) {
@@ -239,7 +240,7 @@ final class RowDirectory implements OffsetEditor {
         return segments[segmentOf(rowHash)].find(key, rowHash);
     }
 
-    /** The segments as they are, never to be changed again. */
+    /** Starts a new generation and returns the current segments, which are immutable from now on. */
     Segment[] freeze() {
         generation++;
         lastRow = null;
@@ -266,7 +267,7 @@ final class RowDirectory implements OffsetEditor {
         return segment;
     }
 
-    /** The high bits choose the segment, so that segments are in the order of the hashes; the low ones the slot in it. */
+    /** Selects the segment by the high bits of the hash, so that segments are in hash order. */
     static int segmentOf(long rowHash) {
         return (int) (rowHash >>> (Long.SIZE - SEGMENT_BITS));
     }

@@ -4,12 +4,12 @@ import io.tidemark.core.offset.InvalidPositionException.Field;
 import java.util.Optional;
 
 /**
- * The key of a row: {@code topic@group}, and for another broker than the default one {@code topic@group@broker}.
- * Names cannot contain an '@', so a key can be taken apart again. A key is ASCII.
+ * Creates and parses row keys: {@code topic@group} for the default broker, and {@code topic@group@broker} for any
+ * other. Keys are ASCII. Names cannot contain '@', so a key splits unambiguously.
  */
 public final class RowKey {
 
-    /** The greatest length of a key, in characters as in bytes. */
+    /** Maximum key length, in characters (and bytes). */
     public static final int LENGTH_MAX =
             NameRules.DERIVED_TOPIC_LENGTH_MAX + 1 + NameRules.GROUP_LENGTH_MAX + 1 + NameRules.BROKER_LENGTH_MAX;
 
@@ -18,12 +18,13 @@ public final class RowKey {
     private RowKey() {}
 
     /**
-     * Makes a row's key. Names consist of {@code [%|a-zA-Z0-9_-]}. Topics and brokers may also contain '.', and a
-     * topic that begins with %RETRY% may contain '+'. A topic has at most 127 characters (390 when it begins with
-     * %RETRY% or %DLQ%), a group at most 255, and a broker at most 127.
+     * Makes a row's key. Names consist of {@code [%|a-zA-Z0-9_-]}. Topics and brokers may also contain '.', and a topic
+     * that begins with %RETRY% may contain '+'. A topic has at most 127 characters (390 when it begins with %RETRY% or
+     * %DLQ%), a group at most 255, and a broker at most 127.
      *
      * @param broker the broker's name, or "" for the default table
-     * @throws InvalidPositionException names the first part that breaks RocketMQ's rules
+     * @throws InvalidPositionException if a part violates RocketMQ's rules; the exception identifies the first invalid
+     *     part
      */
     public static String of(String broker, String topic, String group) {
         NameRules.requireTopic(topic, 0, topic.length());
@@ -36,13 +37,13 @@ public final class RowKey {
     }
 
     /**
-     * Checks a key that comes from a file or from the log: that {@link #of} could have made it.
+     * Validates a key read from a file or the log, by the same rules as {@link #of}.
      *
      * @return the key
-     * @throws InvalidPositionException names the first part that breaks the rules
+     * @throws InvalidPositionException if a part is invalid; the exception identifies the first invalid part
      */
     public static String requireValid(String row) {
-        // The length first, so that no more than this is ever searched or told.
+        // Check the length first, to bound both the scan and the error message.
         if (row.length() > LENGTH_MAX) {
             throw new InvalidPositionException(
                     Field.TOPIC, "row length=%d, expected at most %d".formatted(row.length(), LENGTH_MAX));
@@ -64,7 +65,7 @@ public final class RowKey {
      * Checks a group's name.
      *
      * @return the name
-     * @throws InvalidPositionException it breaks RocketMQ's rules
+     * @throws InvalidPositionException if the name violates RocketMQ's rules
      */
     public static String requireGroup(String group) {
         NameRules.requireGroup(group, 0, group.length());
@@ -75,36 +76,39 @@ public final class RowKey {
      * Checks a topic's name.
      *
      * @return the name
-     * @throws InvalidPositionException it breaks RocketMQ's rules
+     * @throws InvalidPositionException if the name violates RocketMQ's rules
      */
     public static String requireTopic(String topic) {
         NameRules.requireTopic(topic, 0, topic.length());
         return topic;
     }
 
-    /** The topic of a valid key. */
+    /** Returns the topic of a valid key. */
     public static String topic(String row) {
         return row.substring(0, row.indexOf(SEPARATOR));
     }
 
-    /** The consumer group of a valid key. */
+    /** Returns the consumer group of a valid key. */
     public static String group(String row) {
         int afterTopic = row.indexOf(SEPARATOR);
         return row.substring(afterTopic + 1, groupEnd(row, afterTopic));
     }
 
-    /** The broker's name of a valid key, or "" for the default table. */
+    /** Returns the broker name of a valid key, or "" for the default table. */
     public static String broker(String row) {
         int afterGroup = groupEnd(row, row.indexOf(SEPARATOR));
         return afterGroup == row.length() ? "" : row.substring(afterGroup + 1);
     }
 
-    /** Whether the topic of a valid key is one that RocketMQ derives from the group: for retries or dead letters. */
+    /**
+     * Returns whether the topic of a valid key is one that RocketMQ derives from the group: for retries or dead
+     * letters.
+     */
     public static boolean isOfDerivedTopic(String row) {
         return isDerivedTopic(topic(row), group(row));
     }
 
-    /** Whether a topic is the group's retry topic, one of its POP retry topics, or its dead-letter topic. */
+    /** Returns whether a topic is the group's retry topic, one of its POP retry topics, or its dead-letter topic. */
     public static boolean isDerivedTopic(String topic, String group) {
         return topic.equals(NameRules.RETRY_PREFIX + group)
                 || retriedTopic(topic, group).isPresent()
@@ -117,18 +121,18 @@ public final class RowKey {
         return topic.startsWith(prefix) ? Optional.of(topic.substring(prefix.length())) : Optional.empty();
     }
 
-    /** Whether a valid key is of this topic; a look through a table asks it of every row, so nothing is cut out. */
+    /** Returns whether a valid key has this topic. Does not allocate, because table scans call it for every row. */
     public static boolean isOfTopic(String row, String topic) {
         return isAt(row, 0, row.indexOf(SEPARATOR), topic);
     }
 
-    /** Whether a valid key is of this consumer group. */
+    /** Returns whether a valid key has this consumer group. */
     public static boolean isOfGroup(String row, String group) {
         int afterTopic = row.indexOf(SEPARATOR);
         return isAt(row, afterTopic + 1, groupEnd(row, afterTopic), group);
     }
 
-    /** Whether a valid key is of this broker, "" for the default table. */
+    /** Returns whether a valid key has this broker; "" means the default table. */
     public static boolean isOfBroker(String row, String broker) {
         int afterGroup = groupEnd(row, row.indexOf(SEPARATOR));
         return broker.isEmpty()
@@ -140,7 +144,7 @@ public final class RowKey {
         return to - from == name.length() && row.startsWith(name, from);
     }
 
-    /** {@code topic@group} of a valid key, as RocketMQ's own table has it. */
+    /** Returns the {@code topic@group} part of a valid key, which is the key in RocketMQ's own table. */
     public static String topicAtGroup(String row) {
         return row.substring(0, groupEnd(row, row.indexOf(SEPARATOR)));
     }

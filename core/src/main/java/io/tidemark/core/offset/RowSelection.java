@@ -1,23 +1,23 @@
 package io.tidemark.core.offset;
 
 /**
- * Names rows by their topic, their group or both, of one broker or of all.
+ * Selects rows by topic, group or both, on one broker or on all brokers.
  *
- * @param topic its name, or "" for any
- * @param group its name, or "" for any
- * @param broker its name, "" for the default table, or {@link #ANY_BROKER}
+ * @param topic the topic, or "" for any
+ * @param group the group, or "" for any
+ * @param broker the broker name, "" for the default table, or {@link #ANY_BROKER}
  */
 public record RowSelection(String topic, String group, String broker) {
 
-    /** All brokers, the default one too. No broker can be called so. */
+    /** Matches all brokers, including the default one. Not a valid broker name. */
     public static final String ANY_BROKER = "*";
 
-    /** @throws InvalidPositionException names the first part that breaks RocketMQ's rules, or that nothing is named */
+    /** @throws InvalidPositionException if a name violates RocketMQ's rules, or both topic and group are empty */
     public RowSelection {
         if (topic.isEmpty() && group.isEmpty()) {
             throw new InvalidPositionException(
                     InvalidPositionException.Field.GROUP,
-                    "neither a group nor a topic is named, expected one at least");
+                    "group and topic are both missing, expected at least one");
         }
         if (!topic.isEmpty()) {
             NameRules.requireTopic(topic, 0, topic.length());
@@ -30,17 +30,17 @@ public record RowSelection(String topic, String group, String broker) {
         }
     }
 
-    /** Whether it names one row and no more. */
+    /** Returns whether the selection names exactly one row. */
     public boolean isOfOneRow() {
         return !topic.isEmpty() && !group.isEmpty() && !broker.equals(ANY_BROKER);
     }
 
-    /** The key of the one row that it names. */
+    /** Returns the key of the selected row. Requires {@link #isOfOneRow}. */
     String rowKey() {
         return RowKey.of(broker, topic, group);
     }
 
-    /** Whether it names the row with this key. */
+    /** Returns whether the selection includes the row with this key. */
     boolean matches(String row) {
         return (topic.isEmpty() || RowKey.isOfTopic(row, topic))
                 && (group.isEmpty() || RowKey.isOfGroup(row, group))

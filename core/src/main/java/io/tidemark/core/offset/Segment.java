@@ -8,26 +8,28 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the table's hash tables of rows, grown on its own so that no growth ever moves the whole table. Only the
- * table's writer changes it, and only while its generation is the table's; afterwards a frozen view may be reading it.
+ * One hash table of rows. Each segment grows independently, so a resize never rehashes the whole offset table. Only the
+ * table's writer modifies a segment, and only while it belongs to the current generation. Afterwards a frozen view may
+ * be reading it.
  */
 final class Segment {
 
-    /** Without rows, and shared: no generation equals its own, so it is copied before it is changed. */
+    /** The shared empty segment. Its generation is never current, so it is always copied before a write. */
     static final Segment EMPTY = new Segment(-1, new Row[1], 0);
 
     /**
-     * How many slots are looked at before the first of their rows is visited. Rows lie all over the heap, and visitors do
-     * too much with each for the processor to ask for the next one meanwhile; so it asks for several at once.
+     * Number of slots whose rows a scan prefetches before visiting them. Rows are scattered over the heap, and a
+     * visitor does too much work per row for the CPU to load the next row ahead. Touching several rows first overlaps
+     * their cache misses.
      */
     private static final int SLOTS_AHEAD = 16;
 
     private final int generation;
 
-    /** Open addressing with linear probing. Invariant: a power of two long, at least one slot is null. */
+    /** Open addressing with linear probing. Invariant: the length is a power of two, and at least one slot is null. */
     private @Nullable Row[] slots;
 
-    /** The slots whose rows are its own; all others may be read by a frozen view, and are copied before they are changed. */
+    /** Slots whose rows this segment owns. A frozen view may share any other row, so it is copied before a write. */
     private BitSet own = new BitSet();
 
     private int rows;
@@ -38,7 +40,7 @@ final class Segment {
         this.rows = rows;
     }
 
-    /** The same segment for a later generation; the rows are shared until one is touched. */
+    /** Returns a copy for a later generation. Each row stays shared until its first write. */
     Segment copy(int laterGeneration) {
         return new Segment(laterGeneration, slots.clone(), rows);
     }
@@ -47,13 +49,13 @@ final class Segment {
         return generation;
     }
 
-    /** The row with this key, or null. */
+    /** Returns the row with this key, or null. */
     @Nullable
     Row find(String key, long hash) {
         return slots[slotOf(key, hash)];
     }
 
-    /** The row with this key, added or copied if need be so that it is this segment's own. */
+    /** Returns a row that this segment owns for the key, creating or copying it if necessary. */
     Row writable(String key, long hash) {
         int slot = slotOf(key, hash);
         Row row = slots[slot];
@@ -68,7 +70,7 @@ final class Segment {
         return row;
     }
 
-    /** The rows that a selection names. */
+    /** Returns the rows that match a selection. */
     List<Row> select(RowSelection selection) {
         List<Row> selected = new ArrayList<>();
         for (Row row : slots) {
@@ -96,11 +98,11 @@ final class Segment {
 
     private static void requireWhole(@Nullable Row row) {
         if (row != null && !row.isWhole()) {
-            throw new IllegalStateException("The table is broken at row=" + row.key());
+            throw new IllegalStateException("the table is corrupt at row=" + row.key());
         }
     }
 
-    /** All rows in the order of their hashes. */
+    /** Returns all rows in hash order. */
     List<Row> inOrder() {
         List<Row> ordered = new ArrayList<>(rows);
         for (Row row : slots) {
@@ -112,7 +114,7 @@ final class Segment {
         return ordered;
     }
 
-    /** Takes rows out. Slots that were shared with others close up, so all that stay are put in anew. */
+    /** Removes rows. The remaining rows are reinserted, because an emptied slot would break linear probing. */
     void remove(Collection<Row> gone) {
         rows -= gone.size();
         rebuild(slots.length, gone);
@@ -130,7 +132,7 @@ final class Segment {
         return row;
     }
 
-    /** Puts all rows but those that are gone into new slots. */
+    /** Rehashes all rows except {@code gone} into a new slot array. */
     private void rebuild(int length, Collection<Row> gone) {
         @Nullable Row[] before = slots;
         BitSet ownBefore = own;
@@ -146,7 +148,7 @@ final class Segment {
         }
     }
 
-    /** The slot that holds the key, or the free one where it belongs. */
+    /** Returns the slot that holds the key, or the free slot where it would be inserted. */
     private int slotOf(String key, long hash) {
         int mask = slots.length - 1;
         int slot = SlotHash.slot(hash, mask);

@@ -1,8 +1,8 @@
 package io.tidemark.core.offset;
 
 /**
- * The order-independent 64-bit hash of a table, by which replicas at one index are shown to be equal. Everything a
- * table is compared by goes in: row keys, queue ids and offsets; index, term and time do not.
+ * The order-independent 64-bit table hash, used to check that replicas are equal at the same index. It covers row keys,
+ * queue ids, offsets and held flags, but not the index, term or time.
  *
  * <p>All arithmetic is on 64-bit words and wraps.
  *
@@ -19,9 +19,9 @@ package io.tidemark.core.offset;
  * table hash        the sum of positionHash over all positions; 0 for an empty table
  * </pre>
  *
- * <p>Being a sum, it can be kept up as positions change: subtract the old position's hash, add the new one's. {@code
- * mix} is a bijection, so a table that differs in a single offset always has another hash. It is no defence against
- * somebody who chooses offsets to make two tables collide.
+ * <p>Because the hash is a sum, it is updated incrementally: subtract the old position's hash and add the new one.
+ * {@code mix} is a bijection, so tables that differ in a single offset always have different hashes. The hash does not
+ * protect against offsets chosen deliberately to collide.
  */
 public final class TableHash {
 
@@ -31,7 +31,7 @@ public final class TableHash {
 
     private TableHash() {}
 
-    /** The hash of a row's key, of which every bit is fit to choose a segment by. */
+    /** Returns the hash of a row key. All bits are well mixed, so any of them can select a segment. */
     public static long rowHash(String row) {
         long hash = FNV_BASIS;
         for (int i = 0; i < row.length(); i++) {
@@ -40,12 +40,12 @@ public final class TableHash {
         return mix(hash);
     }
 
-    /** What one position adds to the table's hash. */
+    /** Returns one position's contribution to the table hash. */
     public static long positionHash(long rowHash, int queueId, long offset, boolean held) {
         return wordHash(rowHash, queueId, Row.word(offset, held));
     }
 
-    /** The same of a position as a {@link Row} stores it. */
+    /** Computes {@link #positionHash} from a {@link Row}'s packed word. */
     static long wordHash(long rowHash, int queueId, long word) {
         return mix(mix(rowHash + (queueId + 1) * GOLDEN_RATIO) ^ word);
     }

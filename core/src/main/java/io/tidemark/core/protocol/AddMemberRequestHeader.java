@@ -5,18 +5,18 @@ import java.util.regex.Pattern;
 /**
  * The fields of {@link RequestCode#ADD_MEMBER}.
  *
- * @param node the new node's name, as in its own settings
- * @param host where its Raft is reached, as in its own settings; an IPv6 address without brackets
+ * @param node the new node's name, as configured on that node
+ * @param host the new node's Raft host, as configured on that node; an IPv6 address has no brackets
  */
 public record AddMemberRequestHeader(String node, String host, int port) {
 
-    /** The settings are stricter; here it is seen to that names can stand in files and messages between '=' and ','. */
+    /** Looser than the settings check. Only ensures that a name is safe between '=' and ',' in files and messages. */
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException when one is missing or bad
+     * @throws InvalidFieldException if a field is missing or invalid
      */
     public static AddMemberRequestHeader from(ExtFields fields) {
         String node = fields.require(FieldName.NODE);

@@ -3,42 +3,42 @@ package io.tidemark.core.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields that answers have in common; all there are in the answer to a commit, and in an error.
+ * The fields common to responses. Commit responses and error responses have no other fields.
  *
- * @param revision the index of the write's log entry or at which the table was read, or {@link #NO_REVISION} in an
- *     error that stands nowhere in the history
- * @param stale whether it was not read linearizably
- * @param errorKind why it is no success; null in a success, and in an error of a kind that this version does not know
+ * @param revision the log index of the write or of the table that was read, or {@link #NO_REVISION} for an error that
+ *     has no revision
+ * @param stale whether the read was stale rather than linearizable
+ * @param errorKind the reason for the failure; null on success, or if this version does not know the kind
  */
 public record AnswerHeader(
         long revision, boolean stale, @Nullable ErrorKind errorKind) {
 
     public static final long NO_REVISION = -1;
 
-    /** A success: of a write, or of a read by a linearizable one. */
+    /** Creates the header for a successful write or linearizable read. */
     public static AnswerHeader success(long revision) {
         return new AnswerHeader(revision, false, null);
     }
 
-    /** A success of a read. */
+    /** Creates the header for a successful read. */
     public static AnswerHeader read(long revision, boolean stale) {
         return new AnswerHeader(revision, stale, null);
     }
 
-    /** An error that read nothing. */
+    /** Creates the header for an error without a revision. */
     public static AnswerHeader error(ErrorKind kind) {
         return new AnswerHeader(NO_REVISION, false, kind);
     }
 
-    /** A single position was read and is not there: {@link ErrorKind#NOT_FOUND}, or its stale counterpart. */
+    /** Creates the header for a read of a missing position: {@link ErrorKind#NOT_FOUND}, or its stale counterpart. */
     public static AnswerHeader notFound(long revision, boolean stale) {
         return new AnswerHeader(revision, stale, stale ? ErrorKind.STALE_NOT_FOUND : ErrorKind.NOT_FOUND);
     }
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is unreadable
+     * @throws InvalidFieldException if a field is malformed
      */
     public static AnswerHeader from(ExtFields fields) {
         String kind = fields.get(FieldName.ERROR_KIND);

@@ -16,16 +16,16 @@ import java.nio.charset.StandardCharsets;
  * each: int16 length, name   int32 length, value           both UTF-8; names and values may be empty
  * </pre>
  *
- * Bytes that are not UTF-8 become U+FFFD, as in RocketMQ; no name that counts passes its rules with one in it.
+ * Invalid UTF-8 is decoded as U+FFFD, as in RocketMQ. Name validation later rejects that character.
  */
 final class BinaryHeader {
 
-    /** Without remark and ext fields. */
+    /** Header size without remark and ext fields, in bytes. */
     private static final int FIXED_BYTES = 21;
 
     private static final int REMARK_LENGTH_AT = 13;
 
-    /** More fields than any client sends; bounds the memory that small fields take. */
+    /** Maximum number of ext fields, more than any client sends. Bounds the memory used by many tiny fields. */
     static final int EXT_FIELDS_MAX = 1024;
 
     private static final VarHandle INT16 = MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
@@ -64,7 +64,7 @@ final class BinaryHeader {
         ExtFields.Builder fields = ExtFields.builder();
         int at = from;
         while (at < to) {
-            // Six bytes for both lengths: a name may take what is left after them.
+            // The two length prefixes take six bytes; the name must fit in the rest.
             int nameLength = to - at < 6 ? -1 : (short) INT16.get(bytes, at);
             if (nameLength < 0 || nameLength > to - at - 6) {
                 throw new MalformedFrameException(
@@ -128,7 +128,7 @@ final class BinaryHeader {
 
     private static short int16(String name, int value) {
         if (value != (short) value) {
-            throw new IllegalArgumentException(name + "=" + value + ", expected 16 bits: the header is binary");
+            throw new IllegalArgumentException(name + "=" + value + ", expected a 16-bit value for a binary header");
         }
         return (short) value;
     }

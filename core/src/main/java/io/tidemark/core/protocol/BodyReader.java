@@ -2,7 +2,7 @@ package io.tidemark.core.protocol;
 
 import java.nio.charset.StandardCharsets;
 
-/** Reads a binary body from its start; every step is checked against the end before anything is allocated. */
+/** Reads a binary body sequentially. Checks every length against the remaining bytes before allocating. */
 final class BodyReader {
 
     private static final int VARINT_BYTES_MAX = 10;
@@ -25,12 +25,12 @@ final class BodyReader {
         }
     }
 
-    /** An unsigned LEB128 number of 64 bits. */
+    /** Reads an unsigned 64-bit LEB128 number. */
     long varint() {
         long value = 0;
         for (int i = 0; i < VARINT_BYTES_MAX; i++) {
             if (at == bytes.length) {
-                throw damaged("it ends inside a number");
+                throw damaged("truncated varint");
             }
             byte next = bytes[at++];
             if (i == VARINT_BYTES_MAX - 1 && (next & 0xFE) != 0) {
@@ -41,10 +41,10 @@ final class BodyReader {
                 return value;
             }
         }
-        throw damaged("a number before at=" + at + " has more than 64 bits");
+        throw damaged("the varint before at=" + at + " has more than 64 bits");
     }
 
-    /** A count of things that take at least {@code bytesEach} each. */
+    /** Reads an element count, and checks that so many elements of at least {@code bytesEach} bytes can follow. */
     int count(String what, int bytesEach) {
         long count = varint();
         if (count < 0 || count > remaining() / bytesEach) {
@@ -53,7 +53,7 @@ final class BodyReader {
         return (int) count;
     }
 
-    /** A place in a table of {@code size}. */
+    /** Reads an index into a table of {@code size} elements. */
     int index(String what, int size) {
         long index = varint();
         if (index < 0 || index >= size) {

@@ -3,7 +3,7 @@ package io.tidemark.core.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Writes a binary body into an array that grows. */
+/** Writes a binary body into a growable array. */
 final class BodyWriter {
 
     private byte[] bytes;
@@ -18,7 +18,7 @@ final class BodyWriter {
         bytes[size++] = (byte) version;
     }
 
-    /** An unsigned LEB128 number; a negative one takes ten bytes. */
+    /** Writes an unsigned LEB128 number. A negative value takes ten bytes. */
     void varint(long value) {
         reserve(10);
         long rest = value;

@@ -1,15 +1,15 @@
 package io.tidemark.core.protocol;
 
-/** The rule of requests about one broker's positions or all: {@code bname}, or {@code allBrokers=true}, or neither. */
+/** Validates a request's broker scope: it may set {@code bname} or {@code allBrokers=true}, but not both. */
 final class BrokerChoice {
 
     private BrokerChoice() {}
 
-    /** @throws InvalidFieldException when a broker is named beside all of them */
+    /** @throws InvalidFieldException if both are set */
     static void requireOne(String brokerName, boolean allBrokers) {
         if (allBrokers && !brokerName.isEmpty()) {
             throw InvalidFieldException.bad(
-                    FieldName.BROKER_NAME, brokerName, "none beside " + FieldName.ALL_BROKERS + "=true");
+                    FieldName.BROKER_NAME, brokerName, "no broker name together with " + FieldName.ALL_BROKERS + "=true");
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of a successful answer to {@link RequestCode#DELETE_OFFSETS}, {@link RequestCode#CLONE_GROUP} and {@link
- * RequestCode#RESET_OFFSETS}.
+ * The fields of a successful response to {@link RequestCode#DELETE_OFFSETS}, {@link RequestCode#CLONE_GROUP} and
+ * {@link RequestCode#RESET_OFFSETS}.
  *
  * @param revision the index of the log entry
  * @param changed how many positions were removed or written
@@ -10,9 +10,9 @@ package io.tidemark.core.protocol;
 public record ChangedResponseHeader(long revision, long changed) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is missing or unreadable
+     * @throws InvalidFieldException if a field is missing or malformed
      */
     public static ChangedResponseHeader from(ExtFields fields) {
         return new ChangedResponseHeader(fields.requireLong(FieldName.REVISION), fields.requireLong(FieldName.CHANGED));

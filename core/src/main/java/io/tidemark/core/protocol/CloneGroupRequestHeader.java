@@ -1,12 +1,12 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of {@link RequestCode#CLONE_GROUP}: whose positions are set to whose. Names are not judged here.
+ * The fields of {@link RequestCode#CLONE_GROUP}. Names are not validated here.
  *
- * @param sourceGroup the group whose offsets are taken
- * @param destinationGroup the group that gets them
- * @param topic the only topic that is cloned, or "" for all that the source reads
- * @param brokerName the broker whose positions are cloned, or "" for the default one; "" when all are meant
+ * @param sourceGroup the group to copy offsets from
+ * @param destinationGroup the group to copy offsets to
+ * @param topic the only topic to clone, or "" for all of the source group's topics
+ * @param brokerName the broker whose positions are cloned; "" for the default broker, or if {@code allBrokers} is set
  * @param allBrokers whether the positions of all brokers are cloned
  */
 public record CloneGroupRequestHeader(
@@ -15,15 +15,16 @@ public record CloneGroupRequestHeader(
     public CloneGroupRequestHeader {
         if (sourceGroup.equals(destinationGroup)) {
             throw InvalidFieldException.bad(
-                    FieldName.DESTINATION_GROUP, destinationGroup, "another group than " + FieldName.SOURCE_GROUP);
+                    FieldName.DESTINATION_GROUP, destinationGroup, "a group other than " + FieldName.SOURCE_GROUP);
         }
         BrokerChoice.requireOne(brokerName, allBrokers);
     }
 
     /**
-     * Reads the fields. A topic of blanks is none, as to RocketMQ's broker.
+     * Parses the fields. A blank topic counts as absent, as in RocketMQ's broker.
      *
-     * @throws InvalidFieldException when a group is missing, both are the same, or a broker is named beside all of them
+     * @throws InvalidFieldException if a group is missing, the groups are equal, or both a broker and
+     *     {@code allBrokers} are set
      */
     public static CloneGroupRequestHeader from(ExtFields fields) {
         return new CloneGroupRequestHeader(

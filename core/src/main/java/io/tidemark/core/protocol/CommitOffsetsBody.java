@@ -3,8 +3,8 @@ package io.tidemark.core.protocol;
 import java.util.Arrays;
 
 /**
- * The body of {@link RequestCode#COMMIT_OFFSETS}: positions with their offsets, in the sender's order. Only its form is
- * judged here; names, queue ids and offsets may still break their rules.
+ * The body of {@link RequestCode#COMMIT_OFFSETS}: positions with their offsets, in the sender's order. Only the
+ * encoding is validated here; names, queue ids and offsets may still be invalid.
  *
  * <pre>
  * uint8 version = 1
@@ -16,7 +16,7 @@ import java.util.Arrays;
  */
 public final class CommitOffsetsBody {
 
-    /** The greatest number of positions in a batch, of commits or of queries. */
+    /** Maximum number of positions in a commit batch or a query batch. */
     public static final int POSITIONS_MAX = 65_536;
 
     private static final int VERSION = 1;
@@ -34,9 +34,10 @@ public final class CommitOffsetsBody {
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @throws InvalidFieldException names {@code body}, {@code positions} or a part of one of them
+     * @throws InvalidFieldException if the body is malformed; the field is {@code body}, {@code positions} or a part of
+     *     a position
      */
     public static CommitOffsetsBody decode(byte[] bytes) {
         BodyReader in = new BodyReader(bytes);
@@ -60,17 +61,17 @@ public final class CommitOffsetsBody {
         return out.toBytes();
     }
 
-    /** The positions, at least one. */
+    /** Returns the positions, at least one. */
     public PositionList positions() {
         return positions;
     }
 
-    /** The offset of the i-th position. */
+    /** Returns the offset of the i-th position. */
     public long offset(int i) {
         return offsets[i];
     }
 
-    /** Collects positions; one thread, one use. */
+    /** Builds one body. Not thread-safe and not reusable. */
     public static final class Builder {
 
         private final PositionList.Builder positions = new PositionList.Builder();
@@ -90,9 +91,9 @@ public final class CommitOffsetsBody {
         }
 
         /**
-         * The body.
+         * Builds the body.
          *
-         * @throws InvalidFieldException when there is none, or more than {@link #POSITIONS_MAX}
+         * @throws InvalidFieldException if there are no positions, or more than {@link #POSITIONS_MAX}
          */
         public CommitOffsetsBody build() {
             return new CommitOffsetsBody(positions.build(), Arrays.copyOf(offsets, positions.size()));

@@ -1,10 +1,12 @@
 package io.tidemark.core.protocol;
 
-/** What a read may rely on: the value of the ext field {@code consistency}. */
+/** The consistency level of a read, sent in the ext field {@code consistency}. */
 public enum Consistency {
     /** Sees every commit that was acknowledged before the read began, on any node. The default. */
     LINEARIZABLE("linearizable"),
-    /** Sees what the asked node has applied so far; answered without a leader too, and labelled {@code stale}. */
+    /**
+     * Sees what the receiving node has applied so far. Works without a leader; the response is marked {@code stale}.
+     */
     STALE("stale");
 
     private final String wireName;
@@ -14,9 +16,9 @@ public enum Consistency {
     }
 
     /**
-     * What the request asks for.
+     * Returns the level that a request asks for.
      *
-     * @throws InvalidFieldException when the field is there and has another value
+     * @throws InvalidFieldException if the field has an unknown value
      */
     public static Consistency from(ExtFields fields) {
         String value = fields.get(FieldName.CONSISTENCY);
@@ -29,14 +31,14 @@ public enum Consistency {
         throw InvalidFieldException.bad(FieldName.CONSISTENCY, value, "linearizable or stale");
     }
 
-    /** The field, or none for the default: for requests that have no other fields. */
+    /** Returns the ext fields for a request that has no other fields. They are empty for the default level. */
     public ExtFields toFields() {
         ExtFields.Builder fields = ExtFields.builder();
         addTo(fields);
         return fields.build();
     }
 
-    /** Adds the field, or none for the default. */
+    /** Adds the field unless this is the default level. */
     void addTo(ExtFields.Builder fields) {
         if (this != LINEARIZABLE) {
             fields.add(FieldName.CONSISTENCY, wireName);

@@ -1,12 +1,12 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of {@link RequestCode#DELETE_OFFSETS}: which positions are deleted. Names are not judged here.
+ * The fields of {@link RequestCode#DELETE_OFFSETS}, which select the positions to delete. Names are not validated here.
  *
- * @param consumerGroup the group whose positions go, or "" for those of every group
- * @param topic the topic whose positions go, or "" for those of every topic; not both are ""
- * @param brokerName the broker whose positions go, or "" for the default one; "" when all are meant
- * @param allBrokers whether the positions of all brokers go
+ * @param consumerGroup the group, or "" for every group
+ * @param topic the topic, or "" for every topic; group and topic cannot both be ""
+ * @param brokerName the broker; "" for the default broker, or if {@code allBrokers} is set
+ * @param allBrokers whether to delete on all brokers
  */
 public record DeleteOffsetsRequestHeader(String consumerGroup, String topic, String brokerName, boolean allBrokers) {
 
@@ -20,9 +20,10 @@ public record DeleteOffsetsRequestHeader(String consumerGroup, String topic, Str
     }
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException when neither a group nor a topic is named, or a broker beside all of them
+     * @throws InvalidFieldException if both group and topic are missing, or both a broker and {@code allBrokers} are
+     *     set
      */
     public static DeleteOffsetsRequestHeader from(ExtFields fields) {
         return new DeleteOffsetsRequestHeader(

@@ -3,15 +3,15 @@ package io.tidemark.core.protocol;
 /**
  * The fields of {@link RequestCode#DESCRIBE_GROUP}.
  *
- * @param after the key of the last row of the page before, {@code topic@group} or {@code topic@group@broker}, or "" to
- *     begin with the first
+ * @param after the last row key of the previous page, {@code topic@group} or {@code topic@group@broker}, or "" for the
+ *     first page
  */
 public record DescribeGroupRequestHeader(String consumerGroup, String after, Consistency consistency) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is missing or unreadable; names are not judged here
+     * @throws InvalidFieldException if a field is missing or malformed; names are not validated here
      */
     public static DescribeGroupRequestHeader from(ExtFields fields) {
         return new DescribeGroupRequestHeader(

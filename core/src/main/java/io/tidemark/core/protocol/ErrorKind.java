@@ -3,45 +3,48 @@ package io.tidemark.core.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a request was not answered with success, for programs: the value of the ext field {@code errorKind}. With every
- * kind but {@link #OUTCOME_UNKNOWN} nothing was or will be applied.
+ * The machine-readable reason for a failed request, sent in the ext field {@code errorKind}. Every kind except
+ * {@link #OUTCOME_UNKNOWN} guarantees that the request was not applied and never will be.
  */
 public enum ErrorKind {
-    /** A bound on queued work is reached, or a limit on this client. */
+    /** A work queue is full, or the client has reached a limit. */
     BUSY(ResponseCode.SYSTEM_BUSY),
-    /** No leader or no quorum within the time a request may wait. */
+    /** No leader or quorum was available before the request timed out. */
     UNAVAILABLE(ResponseCode.SERVICE_NOT_AVAILABLE),
-    /** Proposed, but not known whether it was or will be applied. */
+    /** The write was proposed, but it is unknown whether it was or will be applied. */
     OUTCOME_UNKNOWN(ResponseCode.OUTCOME_UNKNOWN),
     /**
-     * No room on the log's disk, or the table is at its bound, or at the part of it that is left to commits, or to this
-     * account.
+     * The log disk is full, or the table has reached its size limit, the share of that limit available to commits, or
+     * the account's limit.
      */
     NO_SPACE(ResponseCode.NO_SPACE),
     /** The positions do not fit one log entry. */
     TOO_LARGE(ResponseCode.INVALID_PARAMETER),
     /**
-     * A position was reset, and nobody has taken it over since. RocketMQ's request 15 is answered 0 all the same, as its
-     * broker does.
+     * A position is held: it was reset and has not been released since. RocketMQ's request 15 still gets code 0, as it
+     * does from a broker.
      */
     HELD(ResponseCode.SYSTEM_ERROR),
-    /** A field is missing or bad; the remark names it. */
+    /** A field is missing or invalid; the remark names it. */
     INVALID_FIELD(ResponseCode.INVALID_PARAMETER),
-    /** The request is not signed as it has to be, or its account may not do this; the remark says what it lacks. */
+    /** The request lacks a valid signature, or its account lacks permission; the remark says what is missing. */
     NO_PERMISSION(ResponseCode.NO_PERMISSION),
-    /** The position does not exist, by a linearizable read. */
+    /** A linearizable read found that the position does not exist. */
     NOT_FOUND(ResponseCode.QUERY_NOT_FOUND),
     /** A stale read found nothing. */
     STALE_NOT_FOUND(ResponseCode.STALE_NOT_FOUND),
-    /** There is no such topic: its name breaks the rules, or it is the retry topic of a group without positions. */
+    /** The topic does not exist: its name is invalid, or it is the retry topic of a group without positions. */
     NO_TOPIC(ResponseCode.TOPIC_NOT_EXIST),
-    /** Asked who of a group is connected, which nodes do not know. */
+    /** The request asked for a group's connected consumers, which nodes do not track. */
     NOT_ONLINE(ResponseCode.CONSUMER_NOT_ONLINE),
     /** The request code is not known. */
     UNSUPPORTED(ResponseCode.REQUEST_CODE_NOT_SUPPORTED),
-    /** The request cannot be carried out as it stands: an administrative one, or a table too large for a frame. */
+    /**
+     * The request was rejected: an administrative operation is not possible as requested, or the table is too large for
+     * a frame.
+     */
     REFUSED(ResponseCode.SYSTEM_ERROR),
-    /** A fault of the node that was found before anything was proposed. */
+    /** The node hit an internal error before proposing anything. */
     INTERNAL(ResponseCode.SYSTEM_ERROR);
 
     private final int code;
@@ -50,12 +53,12 @@ public enum ErrorKind {
         this.code = code;
     }
 
-    /** The response code that goes with it. */
+    /** Returns the corresponding response code. */
     public int code() {
         return code;
     }
 
-    /** The kind with this name, or null for one that this version does not know. */
+    /** Returns the kind with this name, or null if this version does not know it. */
     public static @Nullable ErrorKind named(String name) {
         for (ErrorKind kind : VALUES) {
             if (kind.name().equals(name)) {

@@ -5,14 +5,14 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ext fields of a header: names and values in the order of the wire. There are a handful, so a lookup is a scan
- * and no map is built. Immutable.
+ * The immutable ext fields of a header, in wire order. A header has only a few fields, so lookups scan an array instead
+ * of building a map.
  */
 public final class ExtFields {
 
     public static final ExtFields EMPTY = new ExtFields(new String[0], 0);
 
-    /** Name, value, name, value; filled up to twice the size. */
+    /** Alternating names and values. The first {@code 2 * size} elements are in use. */
     private final String[] pairs;
 
     private final int size;
@@ -22,7 +22,7 @@ public final class ExtFields {
         this.size = size;
     }
 
-    /** One field. */
+    /** Creates an instance with a single field. */
     public static ExtFields of(String name, String value) {
         return new ExtFields(new String[] {name, value}, 1);
     }
@@ -39,17 +39,19 @@ public final class ExtFields {
         return size == 0;
     }
 
-    /** The name of the i-th field. */
+    /** Returns the name of the i-th field. */
     public String name(int i) {
         return pairs[2 * i];
     }
 
-    /** The value of the i-th field. */
+    /** Returns the value of the i-th field. */
     public String value(int i) {
         return pairs[2 * i + 1];
     }
 
-    /** The value, or null when there is no such field. Of equal names the last counts, as in RocketMQ's map. */
+    /**
+     * Returns the value, or null if the field is absent. If a name is repeated, the last value wins, as in RocketMQ.
+     */
     public @Nullable String get(String name) {
         for (int i = size - 1; i >= 0; i--) {
             if (pairs[2 * i].equals(name)) {
@@ -59,16 +61,16 @@ public final class ExtFields {
         return null;
     }
 
-    /** The value, or {@code absent} when there is no such field. */
+    /** Returns the value, or {@code absent} if there is no such field. */
     public String getOr(String name, String absent) {
         String value = get(name);
         return value == null ? absent : value;
     }
 
     /**
-     * The value.
+     * Returns the value of a required field.
      *
-     * @throws InvalidFieldException when there is no such field
+     * @throws InvalidFieldException if the field is absent
      */
     public String require(String name) {
         String value = get(name);
@@ -79,9 +81,9 @@ public final class ExtFields {
     }
 
     /**
-     * The value as a number.
+     * Returns the value of a required numeric field.
      *
-     * @throws InvalidFieldException when there is no such field or it is not a 32-bit number
+     * @throws InvalidFieldException if the field is absent or not a 32-bit integer
      */
     public int requireInt(String name) {
         String value = require(name);
@@ -93,9 +95,9 @@ public final class ExtFields {
     }
 
     /**
-     * The value as a number.
+     * Returns the value of a required numeric field.
      *
-     * @throws InvalidFieldException when there is no such field or it is not a 64-bit number
+     * @throws InvalidFieldException if the field is absent or not a 64-bit integer
      */
     public long requireLong(String name) {
         String value = require(name);
@@ -107,9 +109,9 @@ public final class ExtFields {
     }
 
     /**
-     * Whether the field is there and {@code true}.
+     * Returns the value of a boolean field, or false if it is absent.
      *
-     * @throws InvalidFieldException when it is there and neither {@code true} nor {@code false}
+     * @throws InvalidFieldException if the value is neither {@code true} nor {@code false}
      */
     public boolean flag(String name) {
         String value = get(name);
@@ -122,7 +124,7 @@ public final class ExtFields {
         throw InvalidFieldException.bad(name, value, "true or false");
     }
 
-    /** The same fields and one more behind them, which counts before others of its name. */
+    /** Returns a copy with one field appended, which overrides earlier fields of the same name. */
     public ExtFields with(String name, String value) {
         Builder more = builder();
         forEach(more::add);
@@ -135,7 +137,7 @@ public final class ExtFields {
         }
     }
 
-    /** Equal when the same fields stand in the same order. */
+    /** Compares the fields, including their order. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ExtFields that
@@ -162,10 +164,10 @@ public final class ExtFields {
         return text.append('}').toString();
     }
 
-    /** Collects fields in order; one thread, one use. */
+    /** Collects fields in order. Not thread-safe and not reusable. */
     public static final class Builder {
 
-        /** Enough for a commit with all that RocketMQ's client adds. */
+        /** Initial capacity: enough for a commit with all the fields that RocketMQ's client adds. */
         private static final int EXPECTED_FIELDS = 6;
 
         private String[] pairs = new String[2 * EXPECTED_FIELDS];
@@ -192,7 +194,7 @@ public final class ExtFields {
             return value.isEmpty() ? this : add(name, value);
         }
 
-        /** Adds {@code name=true}, or nothing. */
+        /** Adds {@code name=true} if {@code value} is true. */
         public Builder addFlag(String name, boolean value) {
             return value ? add(name, "true") : this;
         }

@@ -1,6 +1,6 @@
 package io.tidemark.core.protocol;
 
-/** The names of ext fields on the wire. The first block is RocketMQ's, the second ours. */
+/** The wire names of ext fields. RocketMQ's names come first, then Tidemark's. */
 public final class FieldName {
 
     public static final String CONSUMER_GROUP = "consumerGroup";
@@ -13,9 +13,9 @@ public final class FieldName {
 
     /** The group's name in requests that are older than {@link #CONSUMER_GROUP}. */
     public static final String GROUP_NAME = "groupName";
-    /** The same in the requests 222 and 343. */
+    /** The group's name in requests 222 and 343. */
     public static final String GROUP = "group";
-    /** Whether a group's offsets go with it. */
+    /** Whether deleting a group also deletes its offsets. */
     public static final String CLEAN_OFFSET = "cleanOffset";
     /** Which of RocketMQ's configurations are to be written to files. */
     public static final String CONFIG_TYPE = "configType";
@@ -28,61 +28,59 @@ public final class FieldName {
 
     /** The account that signed the request. */
     public static final String ACCESS_KEY = "AccessKey";
-    /** What only that account can have made of the request, see {@link RequestSigner}. */
+    /** The request's signature; see {@link RequestSigner}. */
     public static final String SIGNATURE = "Signature";
-    /**
-     * Sent by clients of RocketMQ that have a temporary account; signed like any other field, and of no meaning here.
-     */
+    /** Sent by RocketMQ clients with temporary credentials. Covered by the signature and otherwise ignored. */
     public static final String SECURITY_TOKEN = "SecurityToken";
 
     public static final String SOURCE_GROUP = "srcGroup";
     public static final String DESTINATION_GROUP = "destGroup";
 
-    /** What a read may rely on, see {@link Consistency}. */
+    /** The consistency level of a read; see {@link Consistency}. */
     public static final String CONSISTENCY = "consistency";
-    /** Where in the history an answer stands: the index of the write's log entry, or at which the table was read. */
+    /** The log index of the write, or the index at which the table was read. */
     public static final String REVISION = "revision";
-    /** {@code true} in an answer that was not read linearizably. */
+    /** {@code true} in the response to a stale read. */
     public static final String STALE = "stale";
-    /** Why it is not a success, see {@link ErrorKind}. */
+    /** The reason for a failure; see {@link ErrorKind}. */
     public static final String ERROR_KIND = "errorKind";
     /** {@code true} in a request about the tables of all brokers. */
     public static final String ALL_BROKERS = "allBrokers";
-    /** {@code true} in a query by who goes on from what it reads: positions that a reset holds are let go. */
+    /** {@code true} in a query from a consumer that will resume at the returned offsets. Releases held positions. */
     public static final String TAKE_OVER = "takeOver";
-    /** The last one of the page before; what comes behind it is asked for. */
+    /** The pagination cursor: the last key of the previous page. */
     public static final String AFTER = "after";
-    /** What a name has to contain, whatever its case. */
+    /** A substring that names must contain, ignoring case. */
     public static final String SEARCH = "search";
-    /** How many are asked for at most. */
+    /** The maximum number of results. */
     public static final String MAX = "max";
-    /** {@code true} in an answer behind which there is more. */
+    /** {@code true} in a response if more pages follow. */
     public static final String MORE = "more";
     /** How many positions a change removed or wrote. */
     public static final String CHANGED = "changed";
-    /** The byte of a snapshot's file with which a part begins. */
+    /** The byte offset in the snapshot file at which a part starts. */
     public static final String FROM = "from";
-    /** How many bytes a snapshot's file has. */
+    /** The size of the snapshot file, in bytes. */
     public static final String BYTES = "bytes";
-    /** {@code true} in a commit that a person made, and no consumer: the node's audit log tells of it. */
+    /** {@code true} in a commit made by an operator rather than a consumer. The node records it in its audit log. */
     public static final String BY_OPERATOR = "byOperator";
     /** By how much a reset moves offsets; request 222 only. */
     public static final String SHIFT = "shift";
     /** The node that an administrative request is about. */
     public static final String NODE = "node";
-    /** Where the Raft of a node that is to be added is reached, host:port. */
+    /** The Raft address of the node to add, as host:port. */
     public static final String RAFT = "raft";
-    /** {@code false} when an administrative request did one step and should be asked again. */
+    /** {@code false} if an administrative request completed one step and should be sent again. */
     public static final String DONE = "done";
 
-    /** Not a field: what errors call a body that cannot be read. */
+    /** Not a wire field: the name that errors use for a malformed body. */
     public static final String BODY = "body";
-    /** Not a field: what errors call the list in a batch's body. */
+    /** Not a wire field: the name that errors use for a batch's position list. */
     public static final String POSITIONS = "positions";
 
     private FieldName() {}
 
-    /** What errors call a part of one position of a batch: {@code positions[17].queueId}. */
+    /** Returns the name that errors use for part of a position in a batch, such as {@code positions[17].queueId}. */
     public static String ofPosition(int index, String part) {
         return POSITIONS + '[' + index + "]." + part;
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The body of a successful answer to {@link RequestCode#LIST_GROUPS}, a JSON object with this member: a page of the
- * groups that have positions. A reader skips members that it does not know.
+ * The JSON body of a successful response to {@link RequestCode#LIST_GROUPS}: one page of the groups that have
+ * positions. Decoders skip unknown members.
  *
- * @param groups in the order of their names; none behind the last group
+ * @param groups the groups, sorted by name; empty after the last group
  */
 public record GroupListBody(List<Group> groups) {
 
@@ -16,14 +16,15 @@ public record GroupListBody(List<Group> groups) {
     }
 
     /**
-     * One group, counted over all brokers.
+     * Statistics for one group, across all brokers.
      *
-     * @param topics how many different topics it has positions of
-     * @param positions how many positions it has
-     * @param brokers of how many brokers
-     * @param movedMillis when one of its offsets last changed, in milliseconds since 1970 by the leader's clock; 0 when that
-     *     was before the asked node loaded its table
-     * @param committedMillis when somebody last committed or reset one of its offsets, whether or not that changed it; likewise
+     * @param topics the number of distinct topics in which the group has positions
+     * @param positions the number of positions
+     * @param brokers the number of brokers on which the group has positions
+     * @param movedMillis when an offset last changed, in milliseconds since the epoch by the leader's clock; 0 if that
+     *     was before the responding node loaded its table
+     * @param committedMillis when an offset was last committed or reset, even to the same value; same unit and meaning
+     *     of 0 as {@code movedMillis}
      */
     public record Group(String group, int topics, long positions, int brokers, long movedMillis, long committedMillis) {
 
@@ -37,11 +38,11 @@ public record GroupListBody(List<Group> groups) {
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @throws InvalidFieldException names {@code body}
+     * @throws InvalidFieldException if the body is malformed
      */
     public static GroupListBody decode(byte[] bytes) {
-        return JsonBody.decode(bytes, GroupListBody.class, "no list of groups");
+        return JsonBody.decode(bytes, GroupListBody.class, "not a list of groups");
     }
 }

@@ -4,9 +4,8 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * The body of a successful answer to {@link RequestCode#DESCRIBE_GROUP} and {@link RequestCode#LIST_OFFSETS}: a page of one
- * group's or all groups' positions with their offsets, whole rows, the queues of a row in the order of their ids. Only its
- * form is judged here.
+ * The body of a successful response to {@link RequestCode#DESCRIBE_GROUP} or {@link RequestCode#LIST_OFFSETS}: one page
+ * of positions with their offsets. A page contains whole rows, each sorted by queue id. Names are not validated here.
  *
  * <pre>
  * uint8 version = 1
@@ -18,7 +17,7 @@ import java.util.BitSet;
  *            for each row: varint moved, varint committed            seconds since 1970, or 0
  * </pre>
  *
- * Varints are unsigned LEB128 of 64 bits. Unlike a request, a page may be empty: behind the last row there is none.
+ * Varints are unsigned 64-bit LEB128. Unlike a request, a page may be empty, which happens after the last row.
  */
 public final class GroupOffsetsBody {
 
@@ -29,7 +28,7 @@ public final class GroupOffsetsBody {
     private final PositionList positions;
     private final long[] offsets;
 
-    /** Places of positions. */
+    /** Indexes of the held positions. */
     private final BitSet held;
 
     private final RowTimes times;
@@ -41,7 +40,7 @@ public final class GroupOffsetsBody {
         this.times = times;
     }
 
-    /** For each row, when it moved and when it was committed. */
+    /** For each row, the times of the last offset change and the last commit. */
     private static final class RowTimes {
 
         long[] moved;
@@ -63,9 +62,10 @@ public final class GroupOffsetsBody {
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @throws InvalidFieldException names {@code body}, {@code positions} or a part of one of them
+     * @throws InvalidFieldException if the body is malformed; the field is {@code body}, {@code positions} or a part of
+     *     a position
      */
     public static GroupOffsetsBody decode(byte[] bytes) {
         BodyReader in = new BodyReader(bytes);
@@ -120,37 +120,40 @@ public final class GroupOffsetsBody {
         return out.toBytes();
     }
 
-    /** The positions; none behind the last row. */
+    /** Returns the positions; empty for a page after the last row. */
     public PositionList positions() {
         return positions;
     }
 
-    /** The next message to read at the i-th position. */
+    /** Returns the offset of the i-th position: the next message to read. */
     public long offset(int i) {
         return offsets[i];
     }
 
-    /** Whether a reset holds the i-th position: commits to it count only after somebody took it over. */
+    /** Returns whether the i-th position is held. Commits to a held position take no effect until it is released. */
     public boolean held(int i) {
         return held.get(i);
     }
 
     /**
-     * When an offset of a row last changed, in seconds since 1970 by the leader's clock; 0 when that was before the asked
-     * node loaded its table.
+     * Returns when an offset in the row last changed, in seconds since the epoch by the leader's clock. Returns 0 if
+     * that was before the responding node loaded its table.
      *
-     * @param row as {@link PositionList#rowOf} tells it
+     * @param row a row index from {@link PositionList#rowOf}
      */
     public long movedSeconds(int row) {
         return times.moved[row];
     }
 
-    /** When somebody last committed or reset an offset of a row, whether or not that changed it; otherwise as above. */
+    /**
+     * Returns when an offset in the row was last committed or reset, even to the same value. The unit and the meaning
+     * of 0 are as for {@link #movedSeconds}.
+     */
     public long committedSeconds(int row) {
         return times.committed[row];
     }
 
-    /** Collects positions; one thread, one use. */
+    /** Builds one body. Not thread-safe and not reusable. */
     public static final class Builder {
 
         private final PositionList.Builder positions = new PositionList.Builder();
@@ -177,8 +180,8 @@ public final class GroupOffsetsBody {
         }
 
         /**
-         * Tells of the row of the position that was just added what {@link GroupOffsetsBody#movedSeconds} and
-         * {@link GroupOffsetsBody#committedSeconds} tell.
+         * Sets {@link GroupOffsetsBody#movedSeconds} and {@link GroupOffsetsBody#committedSeconds} for the row of the
+         * most recently added position.
          */
         public Builder rowTimes(long movedSeconds, long committedSeconds) {
             int row = positions.lastRow();
@@ -191,9 +194,9 @@ public final class GroupOffsetsBody {
         }
 
         /**
-         * The body.
+         * Builds the body.
          *
-         * @throws InvalidFieldException when there are more than {@link CommitOffsetsBody#POSITIONS_MAX}
+         * @throws InvalidFieldException if there are more than {@link CommitOffsetsBody#POSITIONS_MAX} positions
          */
         public GroupOffsetsBody build() {
             PositionList built = positions.build(0);

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a node listens, in settings and requests alike: {@code host:port}, an IPv6 address in brackets.
+ * A node's address, written as {@code host:port} in settings and requests. IPv6 addresses are written in brackets.
  *
  * @param host a name or an IP address, without brackets
  */
@@ -13,22 +13,22 @@ public record HostPort(String host, int port) {
 
     private static final int PORT_MAX = 65_535;
 
-    /** A name or an IPv4 address; containers' names have underscores. */
+    /** A host name or an IPv4 address. Underscores are allowed because container names contain them. */
     private static final String NAME = "[A-Za-z0-9._-]{1,255}";
 
-    /** An IPv6 address, perhaps with its zone. */
+    /** An IPv6 address with an optional zone. */
     private static final String IPV6 = "[0-9A-Fa-f.:]{2,45}(?:%[A-Za-z0-9._-]{1,64})?";
 
     private static final Pattern HOST = Pattern.compile(NAME + "|" + IPV6);
 
     private static final Pattern HOST_PORT = Pattern.compile("(?:(" + NAME + ")|\\[(" + IPV6 + ")]):([0-9]{1,5})");
 
-    /** Whether it is a name or an IP address, without brackets. */
+    /** Returns whether the text is a host name or an IP address without brackets. */
     public static boolean isHost(String text) {
         return HOST.matcher(text).matches();
     }
 
-    /** Reads {@code host:port}; empty when it is none, or the port not 1 to 65,535. */
+    /** Parses {@code host:port}. Returns empty if the text is malformed or the port is outside 1 to 65,535. */
     public static Optional<HostPort> parse(String text) {
         Matcher parts = HOST_PORT.matcher(text);
         if (!parts.matches()) {

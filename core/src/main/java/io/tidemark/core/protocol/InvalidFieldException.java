@@ -1,6 +1,6 @@
 package io.tidemark.core.protocol;
 
-/** A field of a well-formed frame is missing or bad; the sender's error, answered with the field's name. */
+/** Signals a missing or invalid field in a well-formed frame. This is a client error; the response names the field. */
 public final class InvalidFieldException extends IllegalArgumentException {
 
     private static final long serialVersionUID = 1L;
@@ -10,8 +10,8 @@ public final class InvalidFieldException extends IllegalArgumentException {
     private final String field;
 
     /**
-     * @param field its name on the wire, or of a place in a body: {@code positions[17].queueId}
-     * @param message the bad value and what was expected; one line
+     * @param field the field's wire name, or a path within the body such as {@code positions[17].queueId}
+     * @param message one line with the invalid value and the expected one
      */
     public InvalidFieldException(String field, String message) {
         super(message);
@@ -26,12 +26,12 @@ public final class InvalidFieldException extends IllegalArgumentException {
         return new InvalidFieldException(field, field + "=" + shown(value) + ", expected " + expected);
     }
 
-    /** The field's name. */
+    /** Returns the field's name. */
     public String field() {
         return field;
     }
 
-    /** A value that came from outside, short enough and safe for a remark or a line of a log. */
+    /** Truncates and sanitizes an untrusted value for use in a remark or a log line. */
     public static String shown(String value) {
         int length = Math.min(value.length(), SHOWN_CHARS_MAX);
         StringBuilder shown = new StringBuilder(length + 24);

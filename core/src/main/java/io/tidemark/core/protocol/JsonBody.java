@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 
-/** Writes and reads bodies that are one JSON object. Members that a reader does not know are skipped. */
+/** Encodes and decodes bodies that consist of one JSON object. Decoding skips unknown members. */
 final class JsonBody {
 
     private static final JsonMapper JSON = JsonMapper.builder()
@@ -18,15 +18,15 @@ final class JsonBody {
         try {
             return JSON.writeValueAsBytes(body);
         } catch (JacksonException e) {
-            throw new IllegalStateException("cannot be written as JSON: " + body, e);
+            throw new IllegalStateException("cannot encode as JSON: " + body, e);
         }
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @param mistaken what to say of bytes that are none, such as "no list of groups"
-     * @throws InvalidFieldException names {@code body}
+     * @param mistaken the error text for a malformed body, such as "not a list of groups"
+     * @throws InvalidFieldException if the body is malformed
      */
     static <T> T decode(byte[] bytes, Class<T> kind, String mistaken) {
         String problem;
@@ -39,7 +39,7 @@ final class JsonBody {
         } catch (JacksonException e) {
             problem = e.getOriginalMessage();
         } catch (IOException e) {
-            problem = String.valueOf(e.getMessage()); // the bytes are no text at all
+            problem = String.valueOf(e.getMessage()); // invalid character encoding
         }
         throw new InvalidFieldException(
                 FieldName.BODY, "body: " + mistaken + ": " + InvalidFieldException.shown(problem));

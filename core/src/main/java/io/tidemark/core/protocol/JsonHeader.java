@@ -12,22 +12,23 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header as a JSON object, written like RocketMQ 5.5.0 does it: no spaces, members in alphabetical order, those
- * without a value left out.
+ * The JSON header codec. Encodes like RocketMQ 5.5.0: no spaces, members in alphabetical order, null members omitted.
  *
- * <p>Read leniently where RocketMQ is: any order, unknown members skipped, missing numbers 0, numbers as strings and
- * numbers or booleans as values of ext fields taken, null values as if absent, unknown languages kept as unknown. Not
- * accepted: bytes that are not UTF-8, anything after the object, objects or arrays as ext field values.
+ * <p>Decoding is lenient where RocketMQ's is. Members may come in any order, and unknown members are skipped. Missing
+ * numbers are 0, and numbers may be quoted. Ext field values may be numbers or booleans. Null counts as absent, and an
+ * unrecognized language is kept as unknown.
+ *
+ * <p>Decoding rejects invalid UTF-8, content after the object, and objects or arrays as ext field values.
  */
 final class JsonHeader {
 
     private static final int NESTING_DEPTH_MAX = 16;
 
-    /** RocketMQ's longest has 36 characters. */
+    /** Maximum length of a member name. RocketMQ's longest has 36 characters. */
     private static final int NAME_CHARS_MAX = 512;
 
-    // Names come from outside: interning them would let anyone fill the JVM's string table. Some 12,000 are kept by
-    // Jackson to be found again, which would be gigabytes of long ones.
+    // Member names are untrusted. Interning is off so that clients cannot fill the JVM's string table. Name length is
+    // limited because Jackson caches about 12,000 names, which could otherwise take gigabytes.
     private static final JsonFactory JSON = new JsonFactoryBuilder()
             .configure(JsonFactory.Feature.INTERN_FIELD_NAMES, false)
             .streamReadConstraints(StreamReadConstraints.builder()
@@ -52,17 +53,18 @@ final class JsonHeader {
     }
 
     static RemotingCommand decode(byte[] bytes, int from, int length, byte[] body) throws MalformedFrameException {
-        // Given bytes, Jackson would guess UTF-16 and UTF-32 too, and take much for UTF-8 that is not.
+        // Decode UTF-8 here: given bytes, Jackson would also auto-detect UTF-16 and UTF-32, and accept some invalid
+        // UTF-8.
         try {
             CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, length));
             try (JsonParser parser = JSON.createParser(text.array(), text.arrayOffset(), text.length())) {
                 return decode(parser, body);
             }
         } catch (IOException | RuntimeException e) {
-            // Jackson tells of some bad input by unchecked exceptions. Its messages quote the input: only the class is
-            // passed on.
+            // Jackson reports some bad input with unchecked exceptions. Its messages quote the input, so our message
+            // includes only the exception's class name.
             throw new MalformedFrameException(
-                    "headerLength=" + length + " is no JSON header: "
+                    "headerLength=" + length + " is not a valid JSON header: "
                             + e.getClass().getSimpleName(),
                     e);
         }
@@ -167,7 +169,7 @@ final class JsonHeader {
                 + 1;
         ExtFields fields = command.extFields();
         if (!fields.isEmpty()) {
-            // A colon in each, a comma between them, a brace after them.
+            // Two bytes per field: a colon, plus a comma or the closing brace.
             length += EXT_FIELDS.length + 2L * fields.size();
             for (int i = 0; i < fields.size(); i++) {
                 length += JsonText.quotedLength(fields.name(i)) + JsonText.quotedLength(fields.value(i));

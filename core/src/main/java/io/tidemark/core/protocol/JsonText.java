@@ -4,13 +4,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Writes strings and numbers of a JSON header straight into the frame. A generator would need a buffer of its own,
- * and refuses the lone surrogates that a client's name may bring into a remark; here they become '?', as in the
- * binary header.
+ * Writes the strings and numbers of a JSON header directly into the frame. A Jackson generator would need its own
+ * buffer and would reject lone surrogates, which a client-supplied name can bring into a remark. This class writes them
+ * as '?', like the binary header.
  */
 final class JsonText {
 
-    /** What follows the backslash for each ASCII character: 0 none, 'u' four hex digits. */
+    /** The escape letter for each ASCII character: 0 for no escape, 'u' for a four-digit hex escape. */
     private static final byte[] ESCAPES = escapes();
 
     private static final byte[] HEX = "0123456789abcdef".getBytes(StandardCharsets.US_ASCII);
@@ -32,7 +32,7 @@ final class JsonText {
         return escapes;
     }
 
-    /** The bytes of a string with its quotes. */
+    /** Returns the encoded size of a string including its quotes, in bytes. */
     static long quotedLength(String text) {
         long length = 2 + Utf8.length(text);
         for (int i = 0; i < text.length(); i++) {
@@ -86,7 +86,7 @@ final class JsonText {
         }
     }
 
-    /** The bytes of a number. */
+    /** Returns the encoded size of a number, in bytes. */
     static int numberLength(int value) {
         int length = value < 0 ? 2 : 1;
         for (int rest = value / 10; rest != 0; rest /= 10) {

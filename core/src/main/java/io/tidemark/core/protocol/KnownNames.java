@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The field names that nearly every frame has, found by their bytes so that reading one makes no new String. Length,
- * first and last byte choose a slot; no two of the names share one.
+ * A lookup table for common field names, so that decoding them allocates no String. The slot is computed from a name's
+ * length, first byte and last byte. No two known names share a slot.
  */
 final class KnownNames {
 
@@ -26,7 +26,7 @@ final class KnownNames {
             FieldName.DONE,
             FieldName.ACCESS_KEY,
             FieldName.SIGNATURE,
-            // Sent by RocketMQ's clients, of no meaning here.
+            // Sent by RocketMQ clients and ignored by Tidemark.
             FieldName.SECURITY_TOKEN,
             "setZeroIfNotFound",
             "ns",
@@ -36,7 +36,7 @@ final class KnownNames {
 
     private KnownNames() {}
 
-    /** The text of these bytes; for a known name always the same String. */
+    /** Decodes a field name. Returns a shared String instance for a known name. */
     static String read(byte[] bytes, int at, int length) {
         if (length == 0) {
             return "";

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /** RocketMQ's {@code LanguageCode}: a JSON header names the sender's language, a binary one has its number. */
 final class LanguageNames {
 
-    /** The place in the list is the number. */
+    /** Language names, indexed by code. */
     private static final String[] NAMES = {
         "JAVA", "CPP", "DOTNET", "PYTHON", "DELPHI", "ERLANG", "RUBY", "OTHER", "HTTP", "GO", "PHP", "OMS", "RUST",
         "NODE_JS"

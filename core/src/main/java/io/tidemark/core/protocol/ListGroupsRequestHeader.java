@@ -3,27 +3,27 @@ package io.tidemark.core.protocol;
 /**
  * The fields of {@link RequestCode#LIST_GROUPS}.
  *
- * @param search what the names of the groups have to contain, whatever its case; "" for all
- * @param after the last group of the page before, or "" to begin with the first
- * @param max how many groups are asked for at most, 1 to {@link #MAX_MOST}
+ * @param search a substring that group names must contain, ignoring case; "" matches all groups
+ * @param after the last group of the previous page, or "" for the first page
+ * @param max the page size, 1 to {@link #MAX_MOST}
  */
 public record ListGroupsRequestHeader(String search, String after, int max, Consistency consistency) {
 
-    /** As many groups as a page can have. */
+    /** Maximum page size, in groups. */
     public static final int MAX_MOST = 10_000;
 
-    /** As many as a page has when nothing is said of it. */
+    /** Default page size, in groups. */
     public static final int MAX_DEFAULT = 1_000;
 
-    /** Asks for groups of any name. */
+    /** Creates a header without a search filter. */
     public ListGroupsRequestHeader(String after, int max, Consistency consistency) {
         this("", after, max, consistency);
     }
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is unreadable or out of its range
+     * @throws InvalidFieldException if a field is malformed or out of range
      */
     public static ListGroupsRequestHeader from(ExtFields fields) {
         int max = fields.get(FieldName.MAX) == null ? MAX_DEFAULT : fields.requireInt(FieldName.MAX);

@@ -3,15 +3,15 @@ package io.tidemark.core.protocol;
 /**
  * The fields of {@link RequestCode#LIST_OFFSETS}.
  *
- * @param after the key of the last row of the page before, {@code topic@group} or {@code topic@group@broker}, or "" to
- *     begin with the first
+ * @param after the last row key of the previous page, {@code topic@group} or {@code topic@group@broker}, or "" for the
+ *     first page
  */
 public record ListOffsetsRequestHeader(String after, Consistency consistency) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is unreadable
+     * @throws InvalidFieldException if a field is malformed
      */
     public static ListOffsetsRequestHeader from(ExtFields fields) {
         return new ListOffsetsRequestHeader(fields.getOr(FieldName.AFTER, ""), Consistency.from(fields));

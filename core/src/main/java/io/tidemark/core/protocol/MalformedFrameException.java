@@ -2,7 +2,7 @@ package io.tidemark.core.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-/** Bytes that are not a frame. What follows them cannot be trusted either, so the connection is closed. */
+/** Signals bytes that are not a valid frame. The rest of the stream cannot be trusted, so the connection is closed. */
 public final class MalformedFrameException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -1,21 +1,21 @@
 package io.tidemark.core.protocol;
 
 /**
- * The field of {@link RequestCode#PROMOTE_MEMBER}, {@link RequestCode#REMOVE_MEMBER}, {@link
- * RequestCode#REPLACE_MEMBER} and {@link RequestCode#TRANSFER_LEADERSHIP}.
+ * The field of {@link RequestCode#PROMOTE_MEMBER}, {@link RequestCode#REMOVE_MEMBER},
+ * {@link RequestCode#REPLACE_MEMBER} and {@link RequestCode#TRANSFER_LEADERSHIP}.
  *
- * @param node the node's name, or its raft address where nobody has told the name; or "" to let the leader choose, which
- *     only a transfer may do
+ * @param node the node's name, or its Raft address if the name is unknown; for a leadership transfer only, "" lets the
+ *     leader choose
  */
 public record MemberRequestHeader(String node) {
 
-    /** As many characters as a name or an address can have. A longer one would be kept, logged and echoed. */
+    /** Maximum length of a name or an address. Limited because the value is stored, logged and echoed. */
     private static final int NODE_LENGTH_MAX = 264;
 
     /**
-     * Reads the field of a request that may leave the choice open.
+     * Parses the fields of a request in which the node is optional.
      *
-     * @throws InvalidFieldException when it is too long for a node's name
+     * @throws InvalidFieldException if the value is too long
      */
     public static MemberRequestHeader from(ExtFields fields) {
         String node = fields.getOr(FieldName.NODE, "");
@@ -27,9 +27,9 @@ public record MemberRequestHeader(String node) {
     }
 
     /**
-     * Reads the fields of a request that must name a node.
+     * Parses the fields of a request that must name a node.
      *
-     * @throws InvalidFieldException when no node is named, or none that can be
+     * @throws InvalidFieldException if the node is missing or the value is too long
      */
     public static MemberRequestHeader requiredFrom(ExtFields fields) {
         MemberRequestHeader header = from(fields);

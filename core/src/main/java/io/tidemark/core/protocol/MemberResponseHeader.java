@@ -1,14 +1,14 @@
 package io.tidemark.core.protocol;
 
 /**
- * The field of a successful answer to a request that changes who is a member or who leads.
+ * The field of a successful response to a membership change or a leadership transfer.
  *
  * @param done false when a step was taken and the request should be sent again
  */
 public record MemberResponseHeader(boolean done) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
      * @throws InvalidFieldException when the field is missing or unreadable
      */

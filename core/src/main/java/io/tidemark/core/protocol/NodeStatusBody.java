@@ -4,22 +4,22 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The body of an answer to {@link RequestCode#NODE_STATUS}, a JSON object with these members: what a node knows of
- * itself and its cluster. A reader skips members that it does not know.
+ * The JSON body of a response to {@link RequestCode#NODE_STATUS}: a node's view of itself and its cluster. Decoders
+ * skip unknown members.
  *
- * @param name the node's own
+ * @param name the node's name
  * @param role {@code LEADER}, {@code FOLLOWER}, {@code LEARNER} or {@code CANDIDATE}
- * @param client where clients reach the node, host:port
- * @param term the Raft term it last heard of through a leader
- * @param applied the log index up to which its table stands
+ * @param client the node's client address, as host:port
+ * @param term the latest Raft term that the node learned from a leader
+ * @param applied the last log index applied to the table
  * @param tableHash the hash of its table, 16 hex digits
  * @param clusterId the cluster's UUID, or "" before the node belongs to one
- * @param brokerName what the default broker, whose name is "" in positions, is called as well
+ * @param brokerName the name of the default broker, which positions store as ""
  * @param leader the leader's name, or "" when none is known
- * @param leaderClient where clients reach the leader, or "" when it is not known
+ * @param leaderClient the leader's client address, or "" if it is unknown
  * @param positions how many positions its table holds
- * @param members the configuration in force
- * @param trouble one line for each thing that needs a person's eye; empty when all is well
+ * @param members the current Raft configuration
+ * @param trouble active warnings, one line each; empty if there are none
  */
 public record NodeStatusBody(
         String name,
@@ -52,8 +52,8 @@ public record NodeStatusBody(
     /**
      * One member of the configuration.
      *
-     * @param raft where its Raft is reached, host:port
-     * @param client where clients reach it, host:port, or "" as long as the node that is asked has not heard it
+     * @param raft the member's Raft address, as host:port
+     * @param client the member's client address, as host:port, or "" if the responding node has not learned it yet
      */
     public record Member(String name, String raft, String client, boolean voter) {
 
@@ -69,11 +69,11 @@ public record NodeStatusBody(
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @throws InvalidFieldException names {@code body}
+     * @throws InvalidFieldException if the body is malformed
      */
     public static NodeStatusBody decode(byte[] bytes) {
-        return JsonBody.decode(bytes, NodeStatusBody.class, "no status of a node");
+        return JsonBody.decode(bytes, NodeStatusBody.class, "not a node status");
     }
 }

@@ -1,19 +1,19 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of a successful answer to {@link RequestCode#LIST_GROUPS}, {@link RequestCode#DESCRIBE_GROUP} and
+ * The fields of a successful response to {@link RequestCode#LIST_GROUPS}, {@link RequestCode#DESCRIBE_GROUP} and
  * {@link RequestCode#LIST_OFFSETS}.
  *
- * @param revision the index at which the table was read; another page is read at its own
- * @param stale whether it was not read linearizably
- * @param more whether there is more behind this page
+ * @param revision the index at which the table was read; each page may have a different revision
+ * @param stale whether the read was stale rather than linearizable
+ * @param more whether more pages follow
  */
 public record PageResponseHeader(long revision, boolean stale, boolean more) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is missing or unreadable
+     * @throws InvalidFieldException if a field is missing or malformed
      */
     public static PageResponseHeader from(ExtFields fields) {
         return new PageResponseHeader(

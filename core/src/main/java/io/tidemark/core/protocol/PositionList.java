@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The positions of a batch in the sender's order: a table of strings, a table of rows (broker, topic, group) that refer
- * to it, and for each position its row and its queue id.
+ * The positions of a batch, in the sender's order. The encoding has a string table, a row table whose entries (broker,
+ * topic, group) refer to those strings, and a row index and queue id for each position.
  *
  * <pre>
  * varint n   n strings: varint length, UTF-8
@@ -19,10 +19,10 @@ public final class PositionList {
 
     private final String[] strings;
 
-    /** Broker, topic, group, broker, topic, group: places in {@link #strings}. */
+    /** Three indexes into {@link #strings} per row: broker, topic and group. */
     private final int[] rows;
 
-    /** Row, queue id, row, queue id. */
+    /** Two values per position: row index and queue id. */
     private final int[] positions;
 
     private PositionList(String[] strings, int[] rows, int[] positions) {
@@ -31,17 +31,17 @@ public final class PositionList {
         this.positions = positions;
     }
 
-    /** How many positions there are; at least 1, but for an empty page of a group. */
+    /** Returns the number of positions. It is at least 1, except in an empty response page. */
     public int size() {
         return positions.length / 2;
     }
 
-    /** How many different (broker, topic, group) they name. */
+    /** Returns the number of rows (broker, topic, group). */
     public int rowCount() {
         return rows.length / 3;
     }
 
-    /** The broker's name of a row, "" for the default one. */
+    /** Returns a row's broker name, or "" for the default broker. */
     public String broker(int row) {
         return strings[rows[3 * row]];
     }
@@ -54,7 +54,7 @@ public final class PositionList {
         return strings[rows[3 * row + 2]];
     }
 
-    /** Which row a position is in. */
+    /** Returns the index of a position's row. */
     public int rowOf(int position) {
         return positions[2 * position];
     }
@@ -63,7 +63,7 @@ public final class PositionList {
         return positions[2 * position + 1];
     }
 
-    /** About as many bytes as it takes, and {@code more} for each position. */
+    /** Estimates the encoded size in bytes, with {@code more} extra bytes per position. */
     int expectedBytes(int more) {
         return 16 + 40 * strings.length + 4 * rows.length + (4 + more) * size();
     }
@@ -120,10 +120,10 @@ public final class PositionList {
         return size;
     }
 
-    /** Collects positions; strings and rows that were seen before are referred to. */
+    /** Collects positions, deduplicating strings and rows. */
     static final class Builder {
 
-        /** Its order keeps the map fast whatever names a stranger has committed. */
+        /** Comparable so that the hash map stays fast even if a client has committed names whose hash codes collide. */
         private record Row(String broker, String topic, String group) implements Comparable<Row> {
 
             private static final Comparator<Row> ORDER =
@@ -145,7 +145,7 @@ public final class PositionList {
             return size;
         }
 
-        /** Which row the position is in that was added last. */
+        /** Returns the row index of the most recently added position. */
         int lastRow() {
             return positions[2 * size - 2];
         }
@@ -184,7 +184,7 @@ public final class PositionList {
             return build(1);
         }
 
-        /** The list, which may be empty if {@code sizeMin} is 0. */
+        /** Builds the list, which may be empty if {@code sizeMin} is 0. */
         PositionList build(int sizeMin) {
             requireSize(size, sizeMin);
             return new PositionList(

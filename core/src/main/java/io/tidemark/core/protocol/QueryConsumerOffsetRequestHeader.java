@@ -1,8 +1,8 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of request 14. RocketMQ's {@code setZeroIfNotFound} is accepted and has no effect: without the queue
- * nobody can tell whether its first message is still there.
+ * The fields of request 14, {@link RequestCode#QUERY_CONSUMER_OFFSET}. RocketMQ's {@code setZeroIfNotFound} is accepted
+ * and ignored: Tidemark stores no messages, so it cannot check whether a queue's first message still exists.
  *
  * @param brokerName the broker's name, or "" for the default one
  */
@@ -10,9 +10,9 @@ public record QueryConsumerOffsetRequestHeader(
         String consumerGroup, String topic, int queueId, String brokerName, Consistency consistency) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is missing or unreadable; ranges are not judged here
+     * @throws InvalidFieldException if a field is missing or malformed; ranges are not validated here
      */
     public static QueryConsumerOffsetRequestHeader from(ExtFields fields) {
         return new QueryConsumerOffsetRequestHeader(

@@ -1,18 +1,18 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of a successful answer to request 14.
+ * The fields of a successful response to request 14.
  *
  * @param offset the next message to read
  * @param revision the index at which the table was read
- * @param stale whether it was not read linearizably
+ * @param stale whether the read was stale rather than linearizable
  */
 public record QueryConsumerOffsetResponseHeader(long offset, long revision, boolean stale) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is missing or unreadable
+     * @throws InvalidFieldException if a field is missing or malformed
      */
     public static QueryConsumerOffsetResponseHeader from(ExtFields fields) {
         return new QueryConsumerOffsetResponseHeader(

@@ -1,8 +1,8 @@
 package io.tidemark.core.protocol;
 
 /**
- * The body of {@link RequestCode#QUERY_OFFSETS}: the positions that are asked for, in the sender's order. Only its form
- * is judged here; names and queue ids may still break their rules.
+ * The body of {@link RequestCode#QUERY_OFFSETS}: the requested positions, in the sender's order. Only the encoding is
+ * validated here; names and queue ids may still be invalid.
  *
  * <pre>
  * uint8 version = 1
@@ -28,9 +28,10 @@ public final class QueryOffsetsBody {
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @throws InvalidFieldException names {@code body}, {@code positions} or a part of one of them
+     * @throws InvalidFieldException if the body is malformed; the field is {@code body}, {@code positions} or a part of
+     *     a position
      */
     public static QueryOffsetsBody decode(byte[] bytes) {
         BodyReader in = new BodyReader(bytes);
@@ -47,12 +48,12 @@ public final class QueryOffsetsBody {
         return out.toBytes();
     }
 
-    /** The positions, at least one. */
+    /** Returns the positions, at least one. */
     public PositionList positions() {
         return positions;
     }
 
-    /** Collects positions; one thread, one use. */
+    /** Builds one body. Not thread-safe and not reusable. */
     public static final class Builder {
 
         private final PositionList.Builder positions = new PositionList.Builder();
@@ -66,9 +67,9 @@ public final class QueryOffsetsBody {
         }
 
         /**
-         * The body.
+         * Builds the body.
          *
-         * @throws InvalidFieldException when there is none, or more than {@link CommitOffsetsBody#POSITIONS_MAX}
+         * @throws InvalidFieldException if there are no positions, or more than {@link CommitOffsetsBody#POSITIONS_MAX}
          */
         public QueryOffsetsBody build() {
             return new QueryOffsetsBody(positions.build());

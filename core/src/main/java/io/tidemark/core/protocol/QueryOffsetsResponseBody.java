@@ -1,7 +1,7 @@
 package io.tidemark.core.protocol;
 
 /**
- * The body of a successful answer to {@link RequestCode#QUERY_OFFSETS}: an offset, or none, for each position of the
+ * The body of a successful response to {@link RequestCode#QUERY_OFFSETS}: an offset, or none, for each position of the
  * request, in its order.
  *
  * <pre>
@@ -23,7 +23,7 @@ public final class QueryOffsetsResponseBody {
     }
 
     /**
-     * An answer.
+     * Creates a response body.
      *
      * @param offsets at least 0 each, or {@link #NONE}
      */
@@ -35,9 +35,9 @@ public final class QueryOffsetsResponseBody {
     }
 
     /**
-     * Reads a body.
+     * Decodes a body.
      *
-     * @throws InvalidFieldException names {@code body} or an offset
+     * @throws InvalidFieldException if the body is malformed or an offset is invalid
      */
     public static QueryOffsetsResponseBody decode(byte[] bytes) {
         BodyReader in = new BodyReader(bytes);
@@ -76,7 +76,7 @@ public final class QueryOffsetsResponseBody {
         return offsets[i] != NONE;
     }
 
-    /** The next message to read at the i-th position, or {@link #NONE}. */
+    /** Returns the offset of the i-th position (the next message to read), or {@link #NONE}. */
     public long offset(int i) {
         return offsets[i];
     }

@@ -3,21 +3,21 @@ package io.tidemark.core.protocol;
 /**
  * The fields of {@link RequestCode#READ_SNAPSHOT}.
  *
- * @param revision the snapshot that an answer before has named, or {@link #NEW} for one that is taken now
- * @param from the byte of its file with which the part begins
+ * @param revision the snapshot's revision from an earlier response, or {@link #NEW} to take a new snapshot
+ * @param from the byte offset in the snapshot file at which the part starts
  */
 public record ReadSnapshotRequestHeader(long revision, long from) {
 
-    /** A snapshot that holds everything which was acknowledged before the request. */
+    /** Requests a new snapshot, which includes every write acknowledged before the request. */
     public static final long NEW = 0;
 
     /** The request for the first part of a new snapshot. */
     public static final ReadSnapshotRequestHeader FIRST = new ReadSnapshotRequestHeader(NEW, 0);
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is unreadable, or missing beside the other one
+     * @throws InvalidFieldException if a field is malformed, or only one of the two fields is present
      */
     public static ReadSnapshotRequestHeader from(ExtFields fields) {
         if (fields.get(FieldName.REVISION) == null && fields.get(FieldName.FROM) == null) {

@@ -3,18 +3,17 @@ package io.tidemark.core.protocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request or response as it stands in a frame. Immutable, but for the body's bytes, which are not copied and must
- * not be changed.
+ * A decoded request or response frame. Immutable, except that the body array is not copied and must not be modified.
  */
 public final class RemotingCommand {
 
     /** The number of Java in RocketMQ's list of languages. */
     public static final int LANGUAGE_JAVA = 0;
 
-    /** What {@link #languageCode} is when a JSON header has a name that is in no list, or none. */
+    /** The {@link #languageCode} of a JSON header whose language is missing or unknown. */
     public static final int LANGUAGE_UNKNOWN = 255;
 
-    /** The version number that RocketMQ 5.5.0 sends, and so do we. */
+    /** The version number sent by RocketMQ 5.5.0 and by Tidemark. */
     public static final int VERSION = 513;
 
     private static final int RESPONSE_FLAG = 1;
@@ -52,24 +51,24 @@ public final class RemotingCommand {
         this.body = body;
     }
 
-    /** A request with a binary header and no body. */
+    /** Creates a request with a binary header and no body. */
     public static RemotingCommand request(int code, int opaque, ExtFields extFields) {
         return request(code, opaque, extFields, NO_BODY);
     }
 
-    /** A request with a binary header. */
+    /** Creates a request with a binary header. */
     public static RemotingCommand request(int code, int opaque, ExtFields extFields, byte[] body) {
         return new RemotingCommand(
                 SerializeType.ROCKETMQ, code, LANGUAGE_JAVA, VERSION, opaque, 0, null, extFields, body);
     }
 
-    /** The answer to {@code request}, with its opaque and its header serialization, and without a body. */
+    /** Creates a response without a body, using the request's opaque and header serialization. */
     public static RemotingCommand response(
             RemotingCommand request, int code, @Nullable String remark, ExtFields extFields) {
         return response(request, code, remark, extFields, NO_BODY);
     }
 
-    /** The answer to {@code request}, with its opaque and its header serialization. */
+    /** Creates a response, using the request's opaque and header serialization. */
     public static RemotingCommand response(
             RemotingCommand request, int code, @Nullable String remark, ExtFields extFields, byte[] body) {
         return new RemotingCommand(
@@ -84,54 +83,54 @@ public final class RemotingCommand {
                 body);
     }
 
-    /** The same command with another header serialization. */
+    /** Returns a copy with the given header serialization. */
     public RemotingCommand withSerializeType(SerializeType other) {
         return new RemotingCommand(other, code, languageCode, version, opaque, flag, remark, extFields, body);
     }
 
-    /** The same command with other ext fields. */
+    /** Returns a copy with the given ext fields. */
     public RemotingCommand withExtFields(ExtFields other) {
         return new RemotingCommand(serializeType, code, languageCode, version, opaque, flag, remark, other, body);
     }
 
-    /** The same request, but nobody waits for its answer. */
+    /** Returns a copy marked as oneway, which gets no response. */
     public RemotingCommand asOneway() {
         return new RemotingCommand(
                 serializeType, code, languageCode, version, opaque, flag | ONEWAY_FLAG, remark, extFields, body);
     }
 
-    /** The same command without remark, ext fields and body: all that answering it takes. */
+    /** Returns a copy without remark, ext fields and body. The copy is sufficient to create a response. */
     public RemotingCommand withoutContent() {
         return new RemotingCommand(
                 serializeType, code, languageCode, version, opaque, flag, null, ExtFields.EMPTY, NO_BODY);
     }
 
-    /** How the header is, or is to be, written. */
+    /** Returns the header serialization. */
     public SerializeType serializeType() {
         return serializeType;
     }
 
-    /** A {@link RequestCode} or a {@link ResponseCode}, or one that is in neither. */
+    /** Returns the {@link RequestCode} or {@link ResponseCode}, which may be one that Tidemark does not know. */
     public int code() {
         return code;
     }
 
-    /** The sender's language by RocketMQ's numbers, also when it is in no list. */
+    /** Returns the sender's RocketMQ language code, which may be one that Tidemark does not know. */
     public int languageCode() {
         return languageCode;
     }
 
-    /** The sender's version by RocketMQ's numbers. */
+    /** Returns the sender's RocketMQ version number. */
     public int version() {
         return version;
     }
 
-    /** What a response has in common with its request. */
+    /** Returns the correlation id that matches a response to its request. */
     public int opaque() {
         return opaque;
     }
 
-    /** Bit 0: a response; bit 1: a oneway request. */
+    /** Returns the flags: bit 0 marks a response, and bit 1 a oneway request. */
     public int flag() {
         return flag;
     }
@@ -140,12 +139,12 @@ public final class RemotingCommand {
         return (flag & RESPONSE_FLAG) != 0;
     }
 
-    /** Whether nobody waits for an answer; then none may be sent, not even an error. */
+    /** Returns whether this is a oneway request, which must get no response, not even an error. */
     public boolean isOneway() {
         return (flag & ONEWAY_FLAG) != 0;
     }
 
-    /** A text for people. */
+    /** Returns the human-readable remark, or null. */
     public @Nullable String remark() {
         return remark;
     }
@@ -154,7 +153,7 @@ public final class RemotingCommand {
         return extFields;
     }
 
-    /** The bytes after the header, empty when there are none; not a copy. */
+    /** Returns the body array itself, not a copy. It is empty if the frame has no body. */
     public byte[] body() {
         return body;
     }

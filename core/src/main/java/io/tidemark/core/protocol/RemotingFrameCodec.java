@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Reads and writes frames. Stateless; any thread.
+ * Encodes and decodes remoting frames. Stateless and thread-safe.
  *
  * <pre>
  * int32    L   length of all that follows: 4 + H + B
@@ -17,10 +17,10 @@ import java.nio.ByteOrder;
  */
 public final class RemotingFrameCodec {
 
-    /** The greatest frame with its length word, as RocketMQ's decoder counts it. */
+    /** Maximum frame size in bytes, including the length word, as RocketMQ's decoder counts it. */
     public static final int FRAME_BYTES_MAX = 16 << 20;
 
-    /** The greatest header. RocketMQ has no such bound; no header of its own comes near. */
+    /** Maximum header size, in bytes. RocketMQ has no such limit, but its headers are far smaller. */
     public static final int HEADER_BYTES_MAX = 1 << 20;
 
     private static final int WORD_BYTES = 4;
@@ -28,10 +28,10 @@ public final class RemotingFrameCodec {
     private RemotingFrameCodec() {}
 
     /**
-     * Judges a length word before anything is read or allocated by it.
+     * Validates a frame's length word before the caller reads or allocates that many bytes.
      *
-     * @param length L, what a frame begins with
-     * @throws MalformedFrameException when no frame can begin with it
+     * @param length L, the frame's first word
+     * @throws MalformedFrameException if the length is out of range
      */
     public static void checkLength(int length) throws MalformedFrameException {
         if (length < WORD_BYTES || length > FRAME_BYTES_MAX - WORD_BYTES) {
@@ -41,11 +41,11 @@ public final class RemotingFrameCodec {
     }
 
     /**
-     * Reads a frame.
+     * Decodes a frame.
      *
-     * @param frame its remaining bytes are the frame without its length word; they are all taken, and nothing refers
-     *     to them afterwards. The byte order does not matter.
-     * @throws MalformedFrameException when they are not a frame; nothing else is thrown because of what they hold
+     * @param frame a buffer of any byte order whose remaining bytes are the frame without its length word. All of them
+     *     are consumed, and the result keeps no reference to the buffer.
+     * @throws MalformedFrameException if the frame is malformed; bad input causes no other exception
      */
     public static RemotingCommand decode(ByteBuffer frame) throws MalformedFrameException {
         int length = frame.remaining();
@@ -87,9 +87,9 @@ public final class RemotingFrameCodec {
     }
 
     /**
-     * How many bytes the frame has, with its length word.
+     * Returns the encoded frame size in bytes, including the length word.
      *
-     * @throws IllegalArgumentException when the command cannot be a frame, see {@link #encode(RemotingCommand,
+     * @throws IllegalArgumentException if the header or the frame is too large; see {@link #encode(RemotingCommand,
      *     ByteBuffer)}
      */
     public static int encodedLength(RemotingCommand command) {
@@ -105,7 +105,7 @@ public final class RemotingFrameCodec {
         return (int) length;
     }
 
-    /** The frame with its length word. See {@link #encode(RemotingCommand, ByteBuffer)} for what it refuses. */
+    /** Encodes a frame, including its length word. See {@link #encode(RemotingCommand, ByteBuffer)} for the limits. */
     public static byte[] encode(RemotingCommand command) {
         ByteBuffer frame = ByteBuffer.allocate(encodedLength(command));
         encode(command, frame);
@@ -119,8 +119,8 @@ public final class RemotingFrameCodec {
      * Writes the frame with its length word.
      *
      * @param target big endian, with at least {@link #encodedLength} bytes remaining
-     * @throws IllegalArgumentException when the command cannot be a frame: it is larger than {@link #FRAME_BYTES_MAX},
-     *     or its header than {@link #HEADER_BYTES_MAX}, or a number does not fit the binary header
+     * @throws IllegalArgumentException if the frame exceeds {@link #FRAME_BYTES_MAX}, the header exceeds
+     *     {@link #HEADER_BYTES_MAX}, or a number does not fit the binary header
      */
     public static void encode(RemotingCommand command, ByteBuffer target) {
         if (target.order() != ByteOrder.BIG_ENDIAN) {

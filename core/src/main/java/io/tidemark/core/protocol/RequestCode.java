@@ -1,8 +1,8 @@
 package io.tidemark.core.protocol;
 
 /**
- * What a request asks for. Those below 11,001 are RocketMQ's; the block from there on is ours: RocketMQ 5.5.0 uses
- * nothing between 5,001 and 200,050, and a binary header carries no code above 32,767.
+ * Request codes. Codes below 11,001 are RocketMQ's, and Tidemark's start at 11,001. RocketMQ 5.5.0 uses no code between
+ * 5,001 and 200,050, and a binary header cannot carry a code above 32,767.
  */
 public final class RequestCode {
 
@@ -31,41 +31,50 @@ public final class RequestCode {
     public static final int GET_TOPIC_CONFIG = 351;
     public static final int EXPORT_ROCKSDB_CONFIG_TO_JSON = 355;
 
-    /** Several positions, atomically; body {@link CommitOffsetsBody}. */
+    /** Commits several positions atomically; body {@link CommitOffsetsBody}. */
     public static final int COMMIT_OFFSETS = 11_001;
-    /** Several positions at one revision; body {@link QueryOffsetsBody}, answered with {@link QueryOffsetsResponseBody}. */
+    /**
+     * Reads several positions at one revision; body {@link QueryOffsetsBody}, response
+     * {@link QueryOffsetsResponseBody}.
+     */
     public static final int QUERY_OFFSETS = 11_002;
-    /** What a node knows of itself and its cluster; answered with {@link NodeStatusBody}. */
+    /** Returns a node's view of itself and its cluster; response {@link NodeStatusBody}. */
     public static final int NODE_STATUS = 11_003;
     /** One step of {@code member replace}; header {@link MemberRequestHeader}. */
     public static final int REPLACE_MEMBER = 11_004;
-    /** Hands leadership over; header {@link MemberRequestHeader}. */
+    /** Transfers leadership; header {@link MemberRequestHeader}. */
     public static final int TRANSFER_LEADERSHIP = 11_005;
 
-    /** Takes a node in as a learner; header {@link AddMemberRequestHeader}. */
+    /** Adds a node as a learner; header {@link AddMemberRequestHeader}. */
     public static final int ADD_MEMBER = 11_006;
-    /** One step of making a learner a voter; header {@link MemberRequestHeader}. */
+    /** One step of promoting a learner to a voter; header {@link MemberRequestHeader}. */
     public static final int PROMOTE_MEMBER = 11_007;
-    /** One step of taking a member out; header {@link MemberRequestHeader}. */
+    /** One step of removing a member; header {@link MemberRequestHeader}. */
     public static final int REMOVE_MEMBER = 11_008;
 
-    /** The groups that have positions, in pages; header {@link ListGroupsRequestHeader}, answered with {@link GroupListBody}. */
+    /**
+     * Lists a page of the groups that have positions; header {@link ListGroupsRequestHeader}, response
+     * {@link GroupListBody}.
+     */
     public static final int LIST_GROUPS = 11_009;
-    /** A group's positions, in pages; header {@link DescribeGroupRequestHeader}, answered with {@link GroupOffsetsBody}. */
+    /**
+     * Lists a page of one group's positions; header {@link DescribeGroupRequestHeader}, response
+     * {@link GroupOffsetsBody}.
+     */
     public static final int DESCRIBE_GROUP = 11_010;
     /** Deletes positions by group, topic or both. */
     public static final int DELETE_OFFSETS = 11_011;
-    /** Sets a group's positions to those of another one. */
+    /** Copies one group's positions to another group. */
     public static final int CLONE_GROUP = 11_012;
-    /** Sets positions and holds them until they are taken over; body {@link CommitOffsetsBody}. */
+    /** Sets positions and holds them until a {@code takeOver} query releases them; body {@link CommitOffsetsBody}. */
     public static final int RESET_OFFSETS = 11_013;
-    /** Has the node that is asked write its snapshot now. */
+    /** Makes the receiving node write a snapshot now. */
     public static final int WRITE_SNAPSHOT = 11_014;
-    /** All positions, in pages; header {@link ListOffsetsRequestHeader}, answered with {@link GroupOffsetsBody}. */
+    /** Lists a page of all positions; header {@link ListOffsetsRequestHeader}, response {@link GroupOffsetsBody}. */
     public static final int LIST_OFFSETS = 11_015;
     /**
-     * The whole table as a file, part by part; header {@link ReadSnapshotRequestHeader}, answered with {@link
-     * SnapshotPartHeader} and the part's bytes.
+     * Downloads one part of a snapshot file; header {@link ReadSnapshotRequestHeader}, response
+     * {@link SnapshotPartHeader} with the part as its body.
      */
     public static final int READ_SNAPSHOT = 11_016;
 

@@ -10,12 +10,12 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Signs requests, and checks signatures, as RocketMQ's {@code AclClientRPCHook} does: an HMAC-SHA1 over the values of
- * all ext fields but the signature, in the order of their names, and the body. Any thread.
+ * Signs requests and verifies signatures like RocketMQ's {@code AclClientRPCHook}. The signature is an HMAC-SHA1 over
+ * the values of all other ext fields, sorted by name, followed by the body. Thread-safe.
  *
- * <p>Neither the request's code is in it nor a time, a field's name, or where one value ends and the next begins. So
- * who sees a request can send it again, and can alter it: make another request, other fields and other offsets of the
- * same characters. Only TLS keeps it from being seen.
+ * <p>The signature does not cover the request code, a timestamp, the field names or the boundaries between values. An
+ * eavesdropper can therefore replay a request, or rearrange the same characters into a different request with different
+ * fields and offsets. Only TLS prevents eavesdropping.
  */
 public final class RequestSigner {
 
@@ -23,18 +23,18 @@ public final class RequestSigner {
 
     private final SecretKeySpec key;
 
-    /** @param secretKey what only the account and the nodes know; not empty */
+    /** @param secretKey the secret shared by the account and the nodes; not empty */
     public RequestSigner(String secretKey) {
         key = new SecretKeySpec(secretKey.getBytes(StandardCharsets.UTF_8), ALGORITHM);
     }
 
-    /** The same request with the account's name and its signature. */
+    /** Returns a copy of the request with the account name and signature added. */
     public RemotingCommand sign(RemotingCommand request, String accessKey) {
         ExtFields named = request.extFields().with(FieldName.ACCESS_KEY, accessKey);
         return request.withExtFields(named.with(FieldName.SIGNATURE, signature(named, request.body())));
     }
 
-    /** Whether the request has the right signature. How long it takes tells nothing of the right one. */
+    /** Returns whether the request's signature is valid. The comparison takes constant time. */
     public boolean hasSigned(RemotingCommand request) {
         String told = request.extFields().getOr(FieldName.SIGNATURE, "");
         return MessageDigest.isEqual(
@@ -44,7 +44,7 @@ public final class RequestSigner {
 
     private String signature(ExtFields fields, byte[] body) {
         Map<String, String> byName = new TreeMap<>();
-        fields.forEach(byName::put); // of equal names the last counts, here as for who reads the field
+        fields.forEach(byName::put); // the last duplicate wins, as in ExtFields.get
         byName.remove(FieldName.SIGNATURE);
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
@@ -52,7 +52,7 @@ public final class RequestSigner {
             byName.values().forEach(value -> mac.update(value.getBytes(StandardCharsets.UTF_8)));
             return Base64.getEncoder().encodeToString(mac.doFinal(body));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JVM knows no " + ALGORITHM, e);
+            throw new IllegalStateException("this JVM does not support " + ALGORITHM, e);
         }
     }
 }

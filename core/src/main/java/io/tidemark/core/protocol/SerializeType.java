@@ -2,7 +2,7 @@ package io.tidemark.core.protocol;
 
 import org.jspecify.annotations.Nullable;
 
-/** How a frame's header is written; every frame names its own. */
+/** The serialization of a frame's header. Each frame declares its own. */
 public enum SerializeType {
     JSON(0),
     /** RocketMQ's binary header. */
@@ -14,7 +14,7 @@ public enum SerializeType {
         this.code = code;
     }
 
-    /** The number in the frame's second word. */
+    /** Returns the code stored in the frame's second word. */
     public int code() {
         return code;
     }

@@ -1,17 +1,17 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of a successful answer to {@link RequestCode#READ_SNAPSHOT}, whose body is the part.
+ * The fields of a successful response to {@link RequestCode#READ_SNAPSHOT}, whose body is the part.
  *
- * @param revision the log index up to which the snapshot has everything; names it in the requests for further parts
- * @param bytes how many its whole file has
+ * @param revision the snapshot's last log index, which identifies it in requests for further parts
+ * @param bytes the size of the whole snapshot file, in bytes
  */
 public record SnapshotPartHeader(long revision, long bytes) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is missing or unreadable
+     * @throws InvalidFieldException if a field is missing or malformed
      */
     public static SnapshotPartHeader from(ExtFields fields) {
         return new SnapshotPartHeader(fields.requireLong(FieldName.REVISION), fields.requireLong(FieldName.BYTES));

@@ -1,7 +1,7 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of request 15.
+ * The fields of request 15, {@link RequestCode#UPDATE_CONSUMER_OFFSET}.
  *
  * @param commitOffset the next message to read
  * @param brokerName the broker's name, or "" for the default one
@@ -10,9 +10,9 @@ public record UpdateConsumerOffsetRequestHeader(
         String consumerGroup, String topic, int queueId, long commitOffset, String brokerName) {
 
     /**
-     * Reads the fields.
+     * Parses the fields.
      *
-     * @throws InvalidFieldException names the field that is missing or unreadable; ranges are not judged here
+     * @throws InvalidFieldException if a field is missing or malformed; ranges are not validated here
      */
     public static UpdateConsumerOffsetRequestHeader from(ExtFields fields) {
         return new UpdateConsumerOffsetRequestHeader(

@@ -1,11 +1,14 @@
 package io.tidemark.core.protocol;
 
-/** Counts the bytes of a text without making them. */
+/** Computes the UTF-8 length of a string without encoding it. */
 final class Utf8 {
 
     private Utf8() {}
 
-    /** As many bytes as {@link String#getBytes(java.nio.charset.Charset)} makes; a lone surrogate is one, '?'. */
+    /**
+     * Returns the length of {@link String#getBytes(java.nio.charset.Charset)} in UTF-8. A lone surrogate counts as one
+     * byte, '?'.
+     */
     static long length(String text) {
         long length = text.length();
         for (int i = 0; i < text.length(); i++) {
@@ -24,7 +27,7 @@ final class Utf8 {
         return length;
     }
 
-    /** Whether the char at {@code i} and the next one are one code point. */
+    /** Returns whether the chars at {@code i} and {@code i + 1} form a surrogate pair. */
     static boolean isPair(String text, int i) {
         return Character.isHighSurrogate(text.charAt(i))
                 && i + 1 < text.length()

@@ -1,6 +1,7 @@
 /**
- * What goes over a client's connection: RocketMQ's remoting frames, the codes, the typed headers and our own bodies.
- * Knows nothing of offsets as a domain; names and ranges are judged there.
+ * The client wire protocol: RocketMQ's remoting frames, request and response codes, typed headers and Tidemark's own
+ * bodies. Uses no other Tidemark package and does no I/O. Topic names, group names and offset ranges are validated in
+ * {@code core.offset}.
  */
 @NullMarked
 package io.tidemark.core.protocol;

@@ -4,7 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Passes bytes on until there would be too many; from then on every write fails. */
+/** An output stream that fails any write that would exceed a size limit. */
 final class BoundedOutput extends FilterOutputStream {
 
     private final long bytesMax;
@@ -13,7 +13,7 @@ final class BoundedOutput extends FilterOutputStream {
     // Invariant: bytes <= bytesMax were passed on.
     private long bytes;
 
-    /** @param positions what the table holds, for the message */
+    /** @param positions the table's position count, for the error message */
     BoundedOutput(OutputStream out, long bytesMax, long positions) {
         super(out);
         this.bytesMax = bytesMax;

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
-/** A new file that is written from begin to end and knows the CRC32C of what it was given. One thread owns it. */
+/** A sequential file output stream that computes the CRC32C of its content. Not thread-safe. */
 final class ChecksummedOutput extends OutputStream {
 
     private static final int BUFFER_BYTES = 256 * 1024;
@@ -17,14 +17,14 @@ final class ChecksummedOutput extends OutputStream {
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private final CRC32C crc = new CRC32C();
 
-    // Invariant: bytes = what is in the channel + what waits in the buffer; crc covers what is in the channel.
+    // Invariant: bytes = bytes written to the channel + bytes buffered. crc covers only the former.
     private long bytes;
 
     private ChecksummedOutput(FileChannel channel) {
         this.channel = channel;
     }
 
-    /** Creates the file; one that is there already is overwritten. */
+    /** Creates the file, overwriting any existing one. */
     static ChecksummedOutput create(Path path) throws IOException {
         return new ChecksummedOutput(FileChannel.open(
                 path, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE));
@@ -55,7 +55,7 @@ final class ChecksummedOutput extends OutputStream {
         bytes += length;
     }
 
-    /** Hands what was buffered to the operating system. */
+    /** Writes the buffered bytes to the operating system, without an fsync. */
     @Override
     public void flush() throws IOException {
         buffer.flip();
@@ -67,24 +67,24 @@ final class ChecksummedOutput extends OutputStream {
         buffer.clear();
     }
 
-    /** The CRC32C of all bytes written so far. */
+    /** Returns the CRC32C of all bytes written so far. */
     int crc32c() throws IOException {
         flush();
         return (int) crc.getValue();
     }
 
-    /** How many bytes were written so far. */
+    /** Returns the number of bytes written so far. */
     long bytes() {
         return bytes;
     }
 
-    /** Waits until everything, the file's length too, is on the disk. */
+    /** Flushes and fsyncs the file, including its metadata. */
     void force() throws IOException {
         flush();
         channel.force(true);
     }
 
-    /** Closes the file as it is; what was not forced may be lost. */
+    /** Closes the file without flushing. Data written after the last {@link #force} may be lost. */
     @Override
     public void close() throws IOException {
         channel.close();

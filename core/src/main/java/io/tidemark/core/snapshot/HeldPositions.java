@@ -3,12 +3,12 @@ package io.tidemark.core.snapshot;
 import io.tidemark.core.offset.OffsetRow;
 import java.util.stream.IntStream;
 
-/** The positions of a row that a reset holds, as a row of their own. */
+/** A view of a row that contains only its held positions. */
 final class HeldPositions implements OffsetRow {
 
     private final OffsetRow row;
 
-    /** Where the held positions stand in {@link #row}. */
+    /** Indexes of the held positions in {@link #row}. */
     private final int[] places;
 
     private HeldPositions(OffsetRow row, int[] places) {
@@ -16,7 +16,7 @@ final class HeldPositions implements OffsetRow {
         this.places = places;
     }
 
-    /** Whether a row has such a position; hardly any has. */
+    /** Returns whether the row has a held position, which is rare. */
     static boolean isAnyOf(OffsetRow row) {
         for (int i = 0; i < row.size(); i++) {
             if (row.held(i)) {
@@ -26,7 +26,7 @@ final class HeldPositions implements OffsetRow {
         return false;
     }
 
-    /** Those of a row; perhaps none. */
+    /** Returns a view of the row's held positions, which may be empty. */
     static HeldPositions of(OffsetRow row) {
         return new HeldPositions(
                 row, IntStream.range(0, row.size()).filter(row::held).toArray());

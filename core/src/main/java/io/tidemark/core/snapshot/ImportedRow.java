@@ -4,7 +4,7 @@ import io.tidemark.core.offset.OffsetRow;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** A row as a RocketMQ broker's file has it, in little memory. */
+/** A compact row read from a RocketMQ broker's file. */
 final class ImportedRow implements OffsetRow {
 
     private final String key;
@@ -17,7 +17,7 @@ final class ImportedRow implements OffsetRow {
         this.offsets = offsets;
     }
 
-    /** @param offsetByQueueId its positions, with valid ids */
+    /** @param offsetByQueueId the row's positions, whose queue ids must be valid */
     static ImportedRow of(String key, SortedMap<Integer, Long> offsetByQueueId) {
         char[] queueIds = new char[offsetByQueueId.size()];
         long[] offsets = new long[offsetByQueueId.size()];
@@ -49,7 +49,7 @@ final class ImportedRow implements OffsetRow {
         return offsets[i];
     }
 
-    /** RocketMQ's file does not tell. */
+    /** Always false: RocketMQ's file has no held flag. */
     @Override
     public boolean held(int i) {
         return false;

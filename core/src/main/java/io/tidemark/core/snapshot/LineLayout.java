@@ -5,14 +5,14 @@ import com.fasterxml.jackson.core.PrettyPrinter;
 import java.io.IOException;
 
 /**
- * Puts each entry of some objects on a line of its own, so that people can grep a table, and adds no other white
- * space.
+ * A JSON layout that puts each entry of selected objects on its own line, so that tables can be searched with grep. It
+ * adds no other white space.
  */
 final class LineLayout implements PrettyPrinter {
 
     private boolean linePerEntry;
 
-    /** Whether the entries of the object that is written now begin a new line. */
+    /** Sets whether each entry of the current object starts a new line. */
     void linePerEntry(boolean yes) {
         linePerEntry = yes;
     }

@@ -4,10 +4,10 @@ import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.TableSummary;
 
 /**
- * A snapshot that passed all its checks.
+ * A snapshot that was loaded and verified.
  *
- * @param table its positions, at its place in the log
- * @param origin who wrote it
- * @param summary the table's as it was loaded: computed from the positions, and equal to what the file says
+ * @param table the loaded table, at the snapshot's log index
+ * @param origin the cluster and node that wrote the snapshot
+ * @param summary the table's summary at load time, computed from its positions and verified against the file
  */
 public record LoadedSnapshot(OffsetTable table, SnapshotOrigin origin, TableSummary summary) {}

@@ -2,13 +2,13 @@ package io.tidemark.core.snapshot;
 
 import io.tidemark.core.offset.OffsetTable;
 
-/** A file of offsets that was read whole, of one of two kinds. */
+/** A fully loaded offset file, in Tidemark's or RocketMQ's format. */
 public sealed interface OffsetFile {
 
-    /** The positions that it holds. */
+    /** Returns the file's positions. */
     OffsetTable table();
 
-    /** Written by Tidemark: checksum, counts and table hash are right. */
+    /** A file written by Tidemark, whose checksum, counts and table hash were verified. */
     record Ours(LoadedSnapshot snapshot) implements OffsetFile {
 
         @Override
@@ -17,7 +17,7 @@ public sealed interface OffsetFile {
         }
     }
 
-    /** Written by a RocketMQ broker, or in its form: it has no checksum, so a changed digit would not be seen. */
+    /** A file in a RocketMQ broker's format. It has no checksum, so a changed digit cannot be detected. */
     record RocketMq(RocketMqOffsets offsets) implements OffsetFile {
 
         @Override

@@ -8,15 +8,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Reads a {@code consumerOffset.json} of either kind, Tidemark's or RocketMQ's, for people who have one and want to know
- * whether it is good, or to import it. A node reads its own with {@link OffsetSnapshotLoader}. Any thread may use it.
+ * Loads a {@code consumerOffset.json} in Tidemark's or RocketMQ's format, for verification or import. A node loads its
+ * own snapshot with {@link OffsetSnapshotLoader}. Thread-safe.
  *
- * <p>What cannot be read is told as what it was most likely meant to be: a file that begins as Tidemark's do, or has the
- * member {@code tidemark}, is a damaged one of Tidemark's, however little of it is left.
+ * <p>Errors refer to the file's most likely format. A file that starts like a Tidemark snapshot, or has the member
+ * {@code tidemark}, is reported as a corrupt snapshot even if most of it is missing.
  */
 public final class OffsetFileLoader {
 
-    /** RocketMQ begins its files with an indented member. */
+    /** The first bytes of a Tidemark snapshot. RocketMQ's files differ, because their first member is indented. */
     private static final String BEGIN_OF_OURS = "{\n\"dataVersion\":{\"counter\":";
 
     private static final String ADVICE = "nothing was loaded from it";
@@ -24,8 +24,8 @@ public final class OffsetFileLoader {
     /**
      * Loads a file.
      *
-     * @throws SnapshotFormatException the file cannot be trusted
-     * @throws IOException the file is missing or can't be read
+     * @throws SnapshotFormatException if the file is corrupt or in an unsupported format
+     * @throws IOException the file is missing or cannot be read
      */
     public OffsetFile load(Path file) throws IOException {
         if (SnapshotTrailer.decode(end(file)).isPresent()) {
@@ -49,7 +49,7 @@ public final class OffsetFileLoader {
         try (OffsetJsonReader json = OffsetJsonReader.lenient(file, ADVICE)) {
             return SnapshotText.format(json).isPresent();
         } catch (SnapshotFormatException e) {
-            // It is not JSON either, and RocketMQ's loader has said so better.
+            // The file is not valid JSON. The RocketMQ loader's error describes that better.
             return false;
         }
     }

@@ -20,15 +20,11 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Streams the members of a file of offsets, and names the file and the place in everything it refuses. One thread owns
- * it.
- */
+/** A streaming reader for offset files. Its errors include the file name, line and column. Not thread-safe. */
 final class OffsetJsonReader implements Closeable {
 
     /**
-     * Field names are not kept: a table has a million different ones, and Jackson's symbol table refuses to hold that
-     * many.
+     * Does not cache field names: a table can have a million distinct names, which overflows Jackson's symbol table.
      */
     private static final JsonFactory STRICT = JsonFactory.builder()
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
@@ -57,14 +53,14 @@ final class OffsetJsonReader implements Closeable {
         this.json = json;
     }
 
-    /** @param advice what to do when the file is refused */
+    /** @param advice the remedy to include in error messages */
     static OffsetJsonReader strict(Path file, String advice) throws IOException {
         InputStream bytes = Files.newInputStream(file);
         try {
             return new OffsetJsonReader(file, advice, STRICT.createParser(bytes));
         } catch (CharConversionException e) {
             bytes.close();
-            throw new SnapshotFormatException(file, "the file is not text in UTF-8", advice, e);
+            throw new SnapshotFormatException(file, "the file is not valid UTF-8", advice, e);
         }
     }
 
@@ -81,7 +77,7 @@ final class OffsetJsonReader implements Closeable {
         }
     }
 
-    /** Reads the whole file as one object, whose members {@code body} takes. */
+    /** Reads the whole file as one object, and calls {@code body} to read its members. */
     void readRoot(Body body) throws IOException {
         try {
             if (json.nextToken() == null) {
@@ -97,7 +93,7 @@ final class OffsetJsonReader implements Closeable {
         } catch (NotTextException e) {
             throw new SnapshotFormatException(file, CorruptFile.problem(file, e), advice, e);
         } catch (CharConversionException e) {
-            throw refused("the file is not text in UTF-8", json.currentLocation(), e);
+            throw refused("the file is not valid UTF-8", json.currentLocation(), e);
         }
     }
 
@@ -106,12 +102,12 @@ final class OffsetJsonReader implements Closeable {
         if (failure instanceof StreamConstraintsException) {
             return "a name or value is too long, or objects are nested too deeply";
         } else if (message.startsWith("Unexpected end-of-input")) {
-            return CorruptFile.problem(file, "the file is cut off");
+            return CorruptFile.problem(file, "the file is truncated");
         }
         return "invalid JSON: " + Excerpt.of(PARSER_DETAILS.split(message, 2)[0].strip());
     }
 
-    /** The next member's name, with its value as the current token; null at the object's end. */
+    /** Advances to the next member's value and returns its name, or null at the end of the object. */
     @Nullable
     String nextMember() throws IOException {
         String name = json.nextFieldName();
@@ -121,14 +117,14 @@ final class OffsetJsonReader implements Closeable {
         return name;
     }
 
-    /** Goes into an object, up to before its first member. */
+    /** Checks that the current token starts an object. */
     void startObject(String name) throws SnapshotFormatException {
         if (json.currentToken() != JsonToken.START_OBJECT) {
             throw refused(name + " is " + describe() + ", expected an object");
         }
     }
 
-    /** A number of at least 0 and at most 2^63 - 1. */
+    /** Returns the current value, which must be an integer from 0 to 2^63 - 1. */
     long number(String name) throws IOException {
         if (!isLong() || json.getLongValue() < 0) {
             throw refused(name + " is " + describe() + ", expected a number from 0 to " + Long.MAX_VALUE);
@@ -136,13 +132,13 @@ final class OffsetJsonReader implements Closeable {
         return json.getLongValue();
     }
 
-    /** Whether the current value is a whole number that fits a long. */
+    /** Returns whether the current value is a whole number that fits a long. */
     boolean isLong() throws IOException {
         return json.currentToken() == JsonToken.VALUE_NUMBER_INT
                 && json.getNumberType() != JsonParser.NumberType.BIG_INTEGER;
     }
 
-    /** The current value, for which {@link #isLong} holds. */
+    /** Returns the current value. Requires {@link #isLong}. */
     long longValue() throws IOException {
         return json.getLongValue();
     }
@@ -154,23 +150,23 @@ final class OffsetJsonReader implements Closeable {
         return json.getText();
     }
 
-    /** Whether the current value is an object. */
+    /** Returns whether the current value is an object. */
     boolean isObject() {
         return json.currentToken() == JsonToken.START_OBJECT;
     }
 
-    /** Passes over the current value, whatever it holds. */
+    /** Skips the current value, including nested values. */
     void skip() throws IOException {
         json.skipChildren();
     }
 
-    /** Writes the current value, with everything that it holds, as a member of another file. */
+    /** Copies the current value, including nested values, to a member of another file. */
     void copyMember(String name, JsonGenerator out) throws IOException {
         out.writeFieldName(name);
         out.copyCurrentStructure(json);
     }
 
-    /** The current value in a few words. */
+    /** Returns a short description of the current value, for error messages. */
     String describe() throws SnapshotFormatException {
         JsonToken token = json.currentToken();
         if (token == null) {
@@ -181,11 +177,11 @@ final class OffsetJsonReader implements Closeable {
                     ? abbreviate(json.getText())
                     : token == JsonToken.START_ARRAY ? "an array" : "an object";
         } catch (IOException e) {
-            throw refused("a value can't be read", json.currentLocation(), e);
+            throw refused("a value cannot be read", json.currentLocation(), e);
         }
     }
 
-    /** @param problem what is wrong at the current place */
+    /** @param problem the problem at the current token */
     SnapshotFormatException refused(String problem) {
         return refused(problem, json.currentTokenLocation(), null);
     }
@@ -195,7 +191,7 @@ final class OffsetJsonReader implements Closeable {
         return new SnapshotFormatException(file, where + problem, advice, cause);
     }
 
-    /** A text from the file, short enough for a message. */
+    /** Shortens text from the file for use in a message. */
     static String abbreviate(String text) {
         return Excerpt.of(text);
     }
@@ -205,7 +201,7 @@ final class OffsetJsonReader implements Closeable {
         json.close();
     }
 
-    /** Takes the members of an object. */
+    /** Reads the members of an object. */
     @FunctionalInterface
     interface Body {
         void read() throws IOException;

@@ -12,10 +12,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.stream.IntStream;
 
-/** Streams the members of consumerOffset.json as strict JSON in UTF-8, a row a line. One thread owns it. */
+/** Streams consumerOffset.json as strict JSON in UTF-8, with one row per line. Not thread-safe. */
 final class OffsetJsonWriter implements Closeable {
 
-    /** Neither closes the stream below nor completes JSON that was broken off. */
+    /** On close, neither closes the underlying stream nor completes unfinished JSON. */
     private static final JsonFactory JSON = JsonFactory.builder()
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT)
@@ -36,31 +36,31 @@ final class OffsetJsonWriter implements Closeable {
         json = JSON.createGenerator(out, JsonEncoding.UTF8).setPrettyPrinter(layout);
     }
 
-    /** Begins the root object: a member a line. */
+    /** Starts the root object, with one member per line. */
     void startRoot() throws IOException {
         layout.linePerEntry(true);
         json.writeStartObject();
     }
 
-    /** Begins an object whose members are tables or rows, a line each. */
+    /** Starts an object with one table or row per line. */
     void startTable(String name) throws IOException {
         json.writeObjectFieldStart(name);
         layout.linePerEntry(true);
     }
 
-    /** Begins an object whose members share a line. */
+    /** Starts an object whose members share a line. */
     void startLine(String name) throws IOException {
         json.writeObjectFieldStart(name);
         layout.linePerEntry(false);
     }
 
-    /** Ends an object and goes on with the one around it, whose members share a line. */
+    /** Ends an object and returns to an enclosing object whose members share a line. */
     void endWithinLine() throws IOException {
         json.writeEndObject();
         layout.linePerEntry(false);
     }
 
-    /** Ends an object and goes on with the one around it, whose members have a line each. */
+    /** Ends an object and returns to an enclosing object with one member per line. */
     void end() throws IOException {
         json.writeEndObject();
         layout.linePerEntry(true);
@@ -74,7 +74,7 @@ final class OffsetJsonWriter implements Closeable {
         json.writeNumberField(name, value);
     }
 
-    /** RocketMQ's {@code dataVersion}. It advances by commands only, so all replicas write the same one. */
+    /** Writes RocketMQ's {@code dataVersion}. Only commands advance it, so all replicas write the same value. */
     void dataVersion(TableSummary summary) throws IOException {
         startLine("dataVersion");
         member("counter", summary.commands());
@@ -83,7 +83,7 @@ final class OffsetJsonWriter implements Closeable {
         end();
     }
 
-    /** One row: {@code "topic@group":{"0":10,"1":20}}. */
+    /** Writes one row: {@code "topic@group":{"0":10,"1":20}}. */
     void row(String topicAtGroup, OffsetRow offsets) throws IOException {
         startLine(topicAtGroup);
         for (int i = 0; i < offsets.size(); i++) {
@@ -98,12 +98,12 @@ final class OffsetJsonWriter implements Closeable {
         end();
     }
 
-    /** Hands what was buffered to the stream below. */
+    /** Writes buffered output to the underlying stream. */
     void flush() throws IOException {
         json.flush();
     }
 
-    /** Hands over what was buffered and leaves the stream below open. */
+    /** Writes buffered output and leaves the underlying stream open. */
     @Override
     public void close() throws IOException {
         json.close();

@@ -5,14 +5,14 @@ import java.nio.file.Path;
 import java.util.OptionalLong;
 
 /**
- * Reads what {@link OffsetSnapshotWriter} wrote, and nothing else: first the checksum over all bytes, then the text,
- * then whether the positions are as many and have the hash that the file says. Any thread may use it.
+ * Loads files written by {@link OffsetSnapshotWriter} and rejects all others. It verifies the checksum, parses the
+ * JSON, and then compares the position count and table hash with those recorded in the file. Thread-safe.
  */
 public final class OffsetSnapshotLoader {
 
     private static final String DAMAGED =
-            "nothing was loaded from it; it can't be repaired by hand: the other nodes have"
-                    + " the whole table, and 'member replace' brings this node back from them";
+            "nothing was loaded from it; it cannot be repaired by hand: use 'member replace' to "
+                    + "restore this node from the other nodes, which have the whole table";
 
     private static final String TOO_NEW =
             "nothing was loaded from it; start this node with the version of Tidemark that wrote it, or a newer one";
@@ -20,15 +20,16 @@ public final class OffsetSnapshotLoader {
     /**
      * Loads a snapshot.
      *
-     * @throws SnapshotFormatException the file is not, byte for byte, what was written
-     * @throws IOException the file is missing or can't be read
+     * @throws SnapshotFormatException if the file is corrupt, was modified, or has an unsupported format
+     * @throws IOException the file is missing or cannot be read
      */
     public LoadedSnapshot load(Path file) throws IOException {
         new SnapshotChecksum(file, DAMAGED).verify();
         try (OffsetJsonReader json = OffsetJsonReader.strict(file, DAMAGED)) {
             return new SnapshotText(json).read();
         } catch (SnapshotFormatException e) {
-            // Another format may break this one's rules long before its number is read.
+            // A newer format may fail to parse before its format number is reached. Report that as unsupported, not
+            // corrupt.
             requireKnownFormat(file, e);
             throw e;
         }

@@ -15,8 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Writes a frozen table as {@code consumerOffset.json}: strict JSON that a RocketMQ broker loads, streamed, so that no more is kept than
- * references to the other brokers' rows. {@link OffsetSnapshotLoader} reads it. Any thread may use it.
+ * Writes a frozen table as {@code consumerOffset.json}, in strict JSON that a RocketMQ broker can load. Output is
+ * streamed: only references to other brokers' rows and to held positions are buffered. {@link OffsetSnapshotLoader}
+ * reads the file. Thread-safe.
  *
  * <pre>
  * {
@@ -38,10 +39,9 @@ import java.util.TreeMap;
 public final class OffsetSnapshotWriter {
 
     /**
-     * Writes the file and forces it to the disk; a file that is there is overwritten. The caller renames it and forces
-     * the directory.
+     * Writes and fsyncs the file, overwriting any existing one. The caller must rename it and fsync the directory.
      *
-     * @throws IOException the file may be there in part; without its trailer it is refused by the loader
+     * @throws IOException if writing fails; a partial file may remain, which the loader rejects if it has no trailer
      */
     public SnapshotFile write(FrozenOffsets offsets, SnapshotOrigin origin, Path path) throws IOException {
         try (ChecksummedOutput file = ChecksummedOutput.create(path);
@@ -61,9 +61,10 @@ public final class OffsetSnapshotWriter {
      * Writes {@code dataVersion} and {@code offsetTable} of the default broker: what a RocketMQ slave reads from
      * GET_ALL_CONSUMER_OFFSET (43) as a ConsumerOffsetSerializeWrapper.
      *
-     * @param body neither flushed nor closed
-     * @param bytesMax how many bytes the reader can take
-     * @throws OffsetTableTooLargeException as soon as there are more; a part was written then
+     * @param body the destination, which is neither flushed nor closed
+     * @param bytesMax the maximum output size, in bytes
+     * @throws OffsetTableTooLargeException as soon as the output would exceed {@code bytesMax}; partial output may have
+     *     been written
      */
     public void writeOffsetTable(FrozenOffsets offsets, OutputStream body, long bytesMax) throws IOException {
         TableSummary summary = offsets.summary();
@@ -81,7 +82,7 @@ public final class OffsetSnapshotWriter {
         }
     }
 
-    /** All members but the trailer; the root object stays open for it. */
+    /** Writes all members except the trailer, and leaves the root object open. */
     private void writeMembers(FrozenOffsets offsets, SnapshotOrigin origin, OffsetJsonWriter json) throws IOException {
         TableSummary summary = offsets.summary();
         WrittenPositions written = new WrittenPositions();
@@ -135,6 +136,6 @@ public final class OffsetSnapshotWriter {
         written.requireAll(summary);
     }
 
-    /** A row that waits until all rows of its kind are found: a table hands them out in no order. */
+    /** A row that is buffered until its section is written, because the table yields rows in no particular order. */
     private record OtherRow(String key, OffsetRow offsets) {}
 }

@@ -2,7 +2,7 @@ package io.tidemark.core.snapshot;
 
 import java.io.IOException;
 
-/** The default broker's table does not fit the number of bytes that its reader can take. */
+/** Signals that the default broker's table exceeds the size limit of a response. */
 public final class OffsetTableTooLargeException extends IOException {
 
     private static final long serialVersionUID = 1L;
@@ -14,7 +14,7 @@ public final class OffsetTableTooLargeException extends IOException {
         this.bytesMax = bytesMax;
     }
 
-    /** The limit that was given. */
+    /** Returns the limit, in bytes. */
     public long bytesMax() {
         return bytesMax;
     }

@@ -2,17 +2,17 @@ package io.tidemark.core.snapshot;
 
 import io.tidemark.core.offset.PositionKey;
 
-/** A queue id as a file's field name. */
+/** Parses queue ids, which offset files store as field names. */
 final class QueueId {
 
-    /** What {@link #parse} returns for a name that is no queue id. */
+    /** Returned by {@link #parse} for an invalid queue id. */
     static final int NONE = -1;
 
     private static final int DIGITS_MAX = 5;
 
     private QueueId() {}
 
-    /** The number, or {@link #NONE} unless the name is one from 0 to 65,535 in its only spelling. */
+    /** Returns the queue id, or {@link #NONE} unless the name is a number from 0 to 65,535 without leading zeros. */
     static int parse(String name) {
         int length = name.length();
         if (length == 0 || length > DIGITS_MAX || (length > 1 && name.charAt(0) == '0')) {

@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The entries of a file of offsets that no Tidemark table can hold: the first of them with what is wrong, and how many
- * there are in all. Belongs to whoever reads the file, and changes no more once that is done.
+ * Collects the invalid entries of an offset file: the first 1,000 with their reasons, and the total count. Not
+ * thread-safe. Only the file's reader modifies it, and only while reading.
  */
 public final class RefusedEntries {
 
-    /** How many are told one by one. A file may have a million of them, and all for the same reason. */
+    /** Maximum number of entries reported individually. A file may have a million, all invalid for the same reason. */
     static final int TOLD_MAX = 1_000;
 
     private final List<String> told = new ArrayList<>();
@@ -19,10 +19,10 @@ public final class RefusedEntries {
     private long count;
 
     /**
-     * Leaves an entry out.
+     * Records a rejected entry.
      *
-     * @param entry where it stands: a row's name, {@code topic@group} as a rule, or a line
-     * @param reason what is wrong with it, or with which of its queues
+     * @param entry the entry's location: usually a row name ({@code topic@group}), or a line
+     * @param reason why the entry, or one of its queues, is invalid
      */
     public void refuse(String entry, String reason) {
         count++;
@@ -31,15 +31,15 @@ public final class RefusedEntries {
         }
     }
 
-    /** How many there are in all. */
+    /** Returns the total number of rejected entries. */
     public long count() {
         return count;
     }
 
     /**
-     * What people are told of them: a line for each of the first 1,000, then how many more there are.
+     * Returns a report with one line for each of the first 1,000 entries, followed by the number of remaining entries.
      *
-     * @param file the name that each line begins with
+     * @param file the file name that prefixes each line
      */
     public List<String> lines(Path file) {
         List<String> lines = new ArrayList<>();

@@ -4,13 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Reads a {@code consumerOffset.json} (or its {@code .bak}) that a RocketMQ broker wrote, of 4.x as of 5.x, to import
- * it. Any thread may use it.
+ * Loads a {@code consumerOffset.json} (or its {@code .bak}) from a RocketMQ 4.x or 5.x broker, for import. Thread-safe.
  *
- * <p>The file as a whole is taken or refused: one that is empty, cut off or has no {@code offsetTable} is never an
- * empty table. Single entries are another matter. RocketMQ checks neither names nor offsets when it stores them, so
- * files that have lived for years hold a few that nobody can use; they are left out and told by name, and it is for
- * whoever imports to go on without them or not.
+ * <p>A file that is empty, truncated or has no {@code offsetTable} is rejected, never treated as an empty table.
+ * Individual invalid entries are skipped and reported by name, and the caller decides whether to import without them.
+ * Long-lived files contain a few, because RocketMQ validates neither names nor offsets when it stores them.
  *
  * <p>Broadcast rows and {@code lmqOffsetTable} are valid, but only the broker uses them: they are counted and named.
  * Other members are ignored. As in RocketMQ, the last of several equal keys wins.
@@ -18,13 +16,14 @@ import java.nio.file.Path;
 public final class RocketMqOffsetLoader {
 
     private static final String ADVICE =
-            "nothing was loaded from it; take the broker's consumerOffset.json.bak, or the file of its slave";
+            "nothing was loaded from it; use the broker's consumerOffset.json.bak, or the file of "
+                    + "its slave";
 
     /**
      * Loads a broker's file.
      *
-     * @throws SnapshotFormatException the file as a whole can't be trusted
-     * @throws IOException the file is missing or can't be read
+     * @throws SnapshotFormatException if the file as a whole is invalid
+     * @throws IOException the file is missing or cannot be read
      */
     public RocketMqOffsets load(Path file) throws IOException {
         try (OffsetJsonReader json = OffsetJsonReader.lenient(file, ADVICE)) {

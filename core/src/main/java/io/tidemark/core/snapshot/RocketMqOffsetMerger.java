@@ -26,7 +26,7 @@ public final class RocketMqOffsetMerger {
     private static final JsonFactory JSON =
             JsonFactory.builder().disable(StreamWriteFeature.AUTO_CLOSE_TARGET).build();
 
-    /** Decides a position that both sides have. */
+    /** Decides which offset wins for a position that both Tidemark and the broker have. */
     public enum Precedence {
         /** Tidemark's offset wins: the group is known to commit there. */
         TIDEMARK,

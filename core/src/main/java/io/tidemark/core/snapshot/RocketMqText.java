@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One pass over the text of a RocketMQ broker's file. */
+/** A single-pass parser for a RocketMQ broker's offset file. */
 final class RocketMqText {
 
     /** Ends the rows of a 5.x broker's {@code BroadcastOffsetManager}. A broker's file never names a broker in a row. */
@@ -25,7 +25,7 @@ final class RocketMqText {
     private final RefusedEntries refused = new RefusedEntries();
     private boolean tableFound;
 
-    /** By topic@group. A row that comes again replaces the one before, as it does in RocketMQ. */
+    /** Rows by topic@group. A repeated row replaces the earlier one, as in RocketMQ. */
     private final Map<String, ImportedRow> rows = new LinkedHashMap<>();
 
     RocketMqText(OffsetJsonReader json) {

@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
-/** Compares a snapshot's bytes with its {@linkplain SnapshotTrailer trailer}, before anything reads them as text. */
+/** Verifies a snapshot's checksum against its {@linkplain SnapshotTrailer trailer} before the file is parsed. */
 final class SnapshotChecksum {
 
     private static final int BUFFER_BYTES_MAX = 256 * 1024;
@@ -18,13 +18,13 @@ final class SnapshotChecksum {
     private final Path file;
     private final String advice;
 
-    /** @param advice what to do when the file is refused */
+    /** @param advice the remedy to include in error messages */
     SnapshotChecksum(Path file, String advice) {
         this.file = file;
         this.advice = advice;
     }
 
-    /** @throws SnapshotFormatException the file has no trailer, or other bytes before it than the trailer says */
+    /** @throws SnapshotFormatException if the trailer is missing or the checksum does not match */
     void verify() throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             long bytes = channel.size();
@@ -35,8 +35,8 @@ final class SnapshotChecksum {
                 throw new SnapshotFormatException(
                         file,
                         "bytes=" + bytes
-                                + " and they don't end with the member crc32c; the file is cut off, was changed,"
-                                + " or was not written by Tidemark",
+                                + " and no crc32c trailer; the file is truncated, was modified, or "
+                                        + "was not written by Tidemark",
                         advice);
             }
             int actual = crc32c(channel, bytes - SnapshotTrailer.BYTES);
@@ -44,8 +44,8 @@ final class SnapshotChecksum {
                 HexFormat hex = HexFormat.of();
                 throw new SnapshotFormatException(
                         file,
-                        "crc32c=" + hex.toHexDigits(expected.getAsInt()) + " is written in it, but its bytes=" + bytes
-                                + " have crc32c=" + hex.toHexDigits(actual) + "; the file is damaged or was changed",
+                        "crc32c=" + hex.toHexDigits(expected.getAsInt()) + " is in the trailer, but the file's bytes=" + bytes
+                                + " have crc32c=" + hex.toHexDigits(actual) + "; the file is corrupt or was modified",
                         advice);
             }
         }
@@ -74,7 +74,7 @@ final class SnapshotChecksum {
 
     private static void requireMore(int count) throws EOFException {
         if (count < 0) {
-            throw new EOFException("The file became shorter while it was read");
+            throw new EOFException("the file was truncated while it was being read");
         }
     }
 }

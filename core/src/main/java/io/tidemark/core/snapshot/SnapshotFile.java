@@ -3,9 +3,9 @@ package io.tidemark.core.snapshot;
 import java.nio.file.Path;
 
 /**
- * A snapshot as it lies on the disk, whole and forced.
+ * A complete snapshot file that has been fsynced.
  *
  * @param bytes the file's length, trailer included
- * @param crc32c what its trailer says, over all bytes before the trailer
+ * @param crc32c the checksum in the trailer, computed over all preceding bytes
  */
 public record SnapshotFile(Path path, long bytes, int crc32c) {}

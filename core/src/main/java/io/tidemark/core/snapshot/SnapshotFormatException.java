@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of offsets is damaged, foreign or too new: nothing of it was loaded. The message names the file, what is wrong
- * with it and what to do.
+ * Signals that an offset file is corrupt, in a foreign format or too new, and that nothing was loaded from it. The
+ * message gives the file, the problem and the remedy.
  */
 public final class SnapshotFormatException extends IOException {
 
@@ -25,12 +25,12 @@ public final class SnapshotFormatException extends IOException {
         this.problem = problem;
     }
 
-    /** The file that was refused. */
+    /** Returns the rejected file. */
     public Path file() {
         return Path.of(file);
     }
 
-    /** What is wrong and, where that is known, at which line and column; without what a node should do about it. */
+    /** Returns the problem, with line and column if known, but without the advice for a node. */
     public String problem() {
         return problem;
     }

@@ -1,20 +1,20 @@
 package io.tidemark.core.snapshot;
 
 /**
- * Who wrote a snapshot; of an installed one it is the leader that sent it.
+ * The cluster and node that wrote a snapshot. For an installed snapshot, the node is the leader that sent it.
  *
  * @param clusterId the cluster's UUID
- * @param nodeId the node's name, or what an export has in its place
+ * @param nodeId the node's name, or a marker for an export
  */
 public record SnapshotOrigin(String clusterId, String nodeId) {
 
     private static final String EXPORT = "export";
 
-    /** No node can have this name. */
+    /** Marks a partial export. Not a valid node name. */
     private static final String EXPORT_OF_A_PART = "export of a part";
 
     /**
-     * That of an export.
+     * Returns the origin of an export.
      *
      * @param whole whether all positions of the cluster were exported
      */
@@ -22,7 +22,7 @@ public record SnapshotOrigin(String clusterId, String nodeId) {
         return new SnapshotOrigin(clusterId, whole ? EXPORT : EXPORT_OF_A_PART);
     }
 
-    /** Whether the cluster had other positions besides. */
+    /** Returns whether this is a partial export, which may omit some of the cluster's positions. */
     public boolean isOfAPart() {
         return nodeId.equals(EXPORT_OF_A_PART);
     }

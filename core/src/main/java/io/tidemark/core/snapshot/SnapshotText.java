@@ -13,15 +13,15 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over the text of a snapshot, whose layout {@link OffsetSnapshotWriter} draws. A member that this version
- * does not know is refused, since it may be a part of the table.
+ * A single-pass parser for the snapshot layout described on {@link OffsetSnapshotWriter}. It rejects unknown members,
+ * because they may contain table data.
  */
 final class SnapshotText {
 
     private final OffsetJsonReader json;
     private final OffsetTable.Builder positions = new OffsetTable.Builder();
 
-    /** The members that are no tables, by the names of their objects and their own. */
+    /** Scalar members by dotted path, such as {@code tidemark.index}. */
     private final Map<String, Long> numbers = new HashMap<>();
 
     private final Map<String, String> texts = new HashMap<>();
@@ -32,7 +32,7 @@ final class SnapshotText {
         this.json = json;
     }
 
-    /** The format's number, with everything else passed over; nothing if there is none. */
+    /** Reads only the format number, skipping everything else. Returns empty if there is none. */
     static OptionalLong format(OffsetJsonReader json) throws IOException {
         OptionalLong[] found = {OptionalLong.empty()};
         json.readRoot(() -> {
@@ -132,10 +132,10 @@ final class SnapshotText {
         }
     }
 
-    /** Positions that stand in the tables before, once more. */
+    /** Reads the held positions, each of which must repeat a position from an earlier table. */
     private void readHeld() throws IOException {
         if (hasHeld) {
-            throw json.refused("tidemark.held is there twice");
+            throw json.refused("tidemark.held appears twice");
         }
         hasHeld = true;
         json.startObject("tidemark.held");
@@ -144,7 +144,7 @@ final class SnapshotText {
             readRow(key, (queueId, offset) -> {
                 if (!positions.hold(key, queueId, offset)) {
                     throw json.refused("tidemark.held has queue " + queueId + " of " + OffsetJsonReader.abbreviate(key)
-                            + " at " + offset + ", which no table has, or twice");
+                            + " at " + offset + ", which matches no position or is listed twice");
                 }
             });
         }
@@ -198,7 +198,7 @@ final class SnapshotText {
 
     private void requireNew(String path, @Nullable Object before) throws SnapshotFormatException {
         if (before != null) {
-            throw json.refused(path + " is there twice");
+            throw json.refused(path + " appears twice");
         }
     }
 
@@ -224,7 +224,7 @@ final class SnapshotText {
         return value;
     }
 
-    /** Takes the positions of a row. */
+    /** Receives the positions of a row. */
     @FunctionalInterface
     private interface PositionReader {
         void position(int queueId, long offset) throws IOException;

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 import java.util.OptionalInt;
 
 /**
- * The last 21 bytes of every snapshot, of this format and of those to come: the root object's last member and its end.
+ * The last 21 bytes of every snapshot, in current and future formats: the root object's last member and closing brace.
  *
  * <pre>
  *   "crc32c":"xxxxxxxx"}\n      xxxxxxxx: CRC32C of all bytes before the trailer, 8 lower-case hex digits
@@ -28,7 +28,7 @@ final class SnapshotTrailer {
         return (BEGIN + HEX.toHexDigits(crc32c) + END).getBytes(ISO_8859_1);
     }
 
-    /** The checksum in these bytes, or nothing if they are not, to the bit, what {@link #encode} makes. */
+    /** Returns the checksum, or empty if the bytes do not exactly match the format of {@link #encode}. */
     static OptionalInt decode(byte[] trailer) {
         String text = new String(trailer, ISO_8859_1);
         if (text.length() != BYTES || !text.startsWith(BEGIN) || !text.endsWith(END)) {

@@ -5,8 +5,8 @@ import io.tidemark.core.offset.TableHash;
 import io.tidemark.core.offset.TableSummary;
 
 /**
- * The count and hash of the positions that went into a file, computed anew: a file that does not hold what its summary
- * says must never get a trailer.
+ * Recomputes the count and hash of the positions written to a file. A file whose content does not match its summary
+ * must never get a trailer.
  */
 final class WrittenPositions {
 
@@ -21,11 +21,14 @@ final class WrittenPositions {
         positions += offsets.size();
     }
 
-    /** @throws IllegalStateException the table does not hold what it says: it is broken, not the file */
+    /**
+     * @throws IllegalStateException if the table's content does not match its summary, which means that the table in
+     *     memory is corrupt
+     */
     void requireAll(TableSummary summary) {
         if (positions != summary.positions() || hash != summary.hash()) {
             throw new IllegalStateException(
-                    "The table at index=%d holds positions=%d tableHash=%016x, but its summary says positions=%d tableHash=%016x"
+                    "table at index=%d has positions=%d tableHash=%016x, but its summary has positions=%d tableHash=%016x"
                             .formatted(summary.index(), positions, hash, summary.positions(), summary.hash()));
         }
     }

@@ -1,6 +1,7 @@
 /**
- * The table as a file: {@code consumerOffset.json}, which is the Raft snapshot and what a RocketMQ broker loads. The
- * layout is drawn in docs/snapshot-format.md.
+ * Reads and writes {@code consumerOffset.json}, which is both the Raft snapshot and a file that a RocketMQ broker can
+ * load. The layout is described in docs/snapshot-format.md. Within Tidemark, uses only {@code core.offset} and
+ * {@code core.file}.
  */
 @NullMarked
 package io.tidemark.core.snapshot;

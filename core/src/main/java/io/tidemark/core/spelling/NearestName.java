@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Finds the name that somebody may have meant: the one with the fewest letters to change. */
+/** Suggests a correction for a mistyped name, by edit distance. */
 public final class NearestName {
 
     private NearestName() {}
 
-    /** The candidate nearest to {@code wrong}, without regard to case. */
+    /** Returns the candidate nearest to {@code wrong}, ignoring case. */
     public static String of(String wrong, List<String> candidates) {
         String lower = wrong.toLowerCase(Locale.ROOT);
         return candidates.stream()

@@ -1,4 +1,7 @@
-/** Suggestions for mistyped settings, commands and options. Internal: not part of the Java API. */
+/**
+ * Suggestions for mistyped settings, commands and options. Internal: not part of the Java API. Uses no other Tidemark
+ * package.
+ */
 @NullMarked
 package io.tidemark.core.spelling;
 

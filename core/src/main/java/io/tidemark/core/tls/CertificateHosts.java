@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The hosts that a certificate is for: those which its subjectAltName has, as who connects to one looks at it (RFC 6125). */
+/** Matches host names against a certificate's subjectAltName, as a TLS client does (RFC 6125). */
 public final class CertificateHosts {
 
     /** Kinds of names in a certificate (RFC 5280, GeneralName). */
@@ -21,7 +21,7 @@ public final class CertificateHosts {
     private CertificateHosts() {}
 
     /**
-     * Whether a host is among them.
+     * Returns whether the certificate is valid for the host.
      *
      * @param host a name or a literal address
      */
@@ -35,19 +35,19 @@ public final class CertificateHosts {
                                     ? name.get(0).equals(IP_ADDRESS) && isSameAddress((String) name.get(1), host)
                                     : name.get(0).equals(DNS_NAME) && covers((String) name.get(1), host));
         } catch (CertificateParsingException e) {
-            return false; // and so say those who connect
+            return false; // clients reject such a certificate too
         }
     }
 
     private static boolean isSameAddress(String one, String other) {
         try {
-            return InetAddress.getByName(one).equals(InetAddress.getByName(other)); // of literals: nobody is asked
+            return InetAddress.getByName(one).equals(InetAddress.getByName(other)); // literals: no DNS lookup
         } catch (UnknownHostException e) {
             return false;
         }
     }
 
-    /** Whether a name, whose first label may be an asterisk, stands for the host. */
+    /** Returns whether a DNS name, whose first label may be a wildcard, matches the host. */
     private static boolean covers(String name, String host) {
         int dot = host.indexOf('.');
         return name.equalsIgnoreCase(host)

@@ -11,46 +11,46 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What one end of a connection shows the other: its certificate, and the key that proves it.
+ * The TLS identity of one end of a connection: a certificate chain and its private key.
  *
- * @param chain the own certificate, then those between it and its authority
+ * @param chain the leaf certificate, followed by any intermediate CA certificates
  */
 public record Identity(PrivateKey key, List<X509Certificate> chain) {
 
     private static final byte[] PROBE = {1};
 
-    /** How long before its end a certificate should be renewed. */
+    /** How long before expiry a certificate should be renewed. */
     private static final Duration RENEWAL = Duration.ofDays(14);
 
     public Identity {
         chain = List.copyOf(chain);
     }
 
-    /** When the own certificate expires. */
+    /** Returns when the leaf certificate expires. */
     public Instant validUntil() {
         return chain.get(0).getNotAfter().toInstant();
     }
 
-    /** Says that the own certificate has expired, or will within two weeks; empty when it is good for longer. */
+    /** Returns a warning if the leaf certificate has expired or expires within two weeks. */
     public Optional<String> expiry(Instant now) {
         Instant end = validUntil();
         if (now.isBefore(end.minus(RENEWAL))) {
             return Optional.empty();
         }
-        return Optional.of("the certificate of " + this + (now.isBefore(end) ? " expires" : " has expired") + " on "
+        return Optional.of("the certificate of " + this + (now.isBefore(end) ? " expires" : " expired") + " on "
                 + end + ", renew it");
     }
 
     /**
-     * Whether those who connect to this host, and verify it, take the own certificate for it.
+     * Returns whether the leaf certificate passes host name verification for this host.
      *
-     * @param host a name or a literal address, as they are told it
+     * @param host the host name or IP address that clients connect to
      */
     public boolean isFor(String host) {
         return CertificateHosts.include(chain.get(0), host);
     }
 
-    /** Whether the public key verifies what the private key signs. */
+    /** Returns whether the public key verifies what the private key signs. */
     static boolean belongTogether(PrivateKey key, PublicKey publicKey) {
         if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
@@ -73,7 +73,7 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /** Without the key. */
+    /** Returns the certificate's subject, never the key. */
     @Override
     public String toString() {
         return chain.get(0).getSubjectX500Principal().getName();

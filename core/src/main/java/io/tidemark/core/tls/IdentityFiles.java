@@ -6,11 +6,11 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 
 /**
- * The PEM files of an {@link Identity}; both may be the same one.
+ * The PEM files of an {@link Identity}. The certificate and the key may be in the same file.
  *
- * @param certificate the own certificate, then those between it and its authority
+ * @param certificate the leaf certificate, followed by any intermediate CA certificates
  * @param key the private key
- * @param keyPassword that the key is encrypted with, or ""
+ * @param keyPassword the password of an encrypted key, or ""
  */
 public record IdentityFiles(Path certificate, Path key, String keyPassword) {
 
@@ -18,12 +18,12 @@ public record IdentityFiles(Path certificate, Path key, String keyPassword) {
         List<X509Certificate> chain = PemFile.read(certificate).certificates();
         PrivateKey privateKey = PemFile.read(key).privateKey(keyPassword);
         if (!Identity.belongTogether(privateKey, chain.get(0).getPublicKey())) {
-            throw new PemException(key, "its key is not the one of the first certificate in " + certificate, null);
+            throw new PemException(key, "the private key does not match the first certificate in " + certificate, null);
         }
         return new Identity(privateKey, chain);
     }
 
-    /** Without the password. */
+    /** Returns the file paths, never the password. */
     @Override
     public String toString() {
         return certificate + ", " + key;

@@ -3,7 +3,7 @@ package io.tidemark.core.tls;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** A file of a certificate or a key cannot be used. */
+/** Signals an unusable certificate file or key file. */
 public final class PemException extends Exception {
 
     private static final long serialVersionUID = 1L;

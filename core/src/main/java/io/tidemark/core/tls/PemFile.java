@@ -31,17 +31,17 @@ import javax.crypto.spec.PBEKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file in PEM (RFC 7468): certificates, a private key, or both.
+ * A PEM file (RFC 7468) with certificates, a private key, or both.
  *
- * <p>Netty reads such files too, but hands out no key, so nobody could tell that it belongs to another certificate before
- * the first client fails.
+ * <p>Netty can read PEM files too, but does not expose the key. A key that does not match its certificate would then go
+ * unnoticed until the first client failed.
  */
 public final class PemFile {
 
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
 
-    /** Keys name their algorithm in a way that only the right factory reads. */
+    /** The key algorithms to try in turn. A key factory can only parse keys of its own algorithm. */
     private static final List<String> KEY_ALGORITHMS = List.of("RSA", "EC", "EdDSA");
 
     private final Path file;
@@ -54,17 +54,17 @@ public final class PemFile {
 
     private record Block(String label, String text) {}
 
-    /** Reads a file, whatever blocks it holds. */
+    /** Reads all PEM blocks of a file. */
     public static PemFile read(Path file) throws PemException {
         String text;
         try {
             text = Files.readString(file, ISO_8859_1);
         } catch (NoSuchFileException e) {
-            throw new PemException(file, "there is no such file", e);
+            throw new PemException(file, "no such file", e);
         } catch (AccessDeniedException e) {
-            throw new PemException(file, "this user may not read it", e);
+            throw new PemException(file, "permission denied", e);
         } catch (IOException e) {
-            throw new PemException(file, "it cannot be read: " + e.getMessage(), e);
+            throw new PemException(file, "cannot read the file: " + e.getMessage(), e);
         }
         List<Block> blocks = new ArrayList<>();
         Matcher block = BLOCK.matcher(text);
@@ -74,7 +74,7 @@ public final class PemFile {
         return new PemFile(file, List.copyOf(blocks));
     }
 
-    /** The certificates in their order, at least one. */
+    /** Returns the certificates in file order, at least one. */
     public List<X509Certificate> certificates() throws PemException {
         List<X509Certificate> certificates = new ArrayList<>();
         for (Block block : blocks) {
@@ -83,7 +83,7 @@ public final class PemFile {
             }
         }
         if (certificates.isEmpty()) {
-            throw problem("it has no -----BEGIN CERTIFICATE-----, so it is no certificate in PEM", null);
+            throw problem("not a PEM certificate: no -----BEGIN CERTIFICATE----- block found", null);
         }
         return List.copyOf(certificates);
     }
@@ -93,26 +93,26 @@ public final class PemFile {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
             return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes(block)));
         } catch (CertificateException e) {
-            throw problem("its certificate number " + number + " is damaged", e);
+            throw problem("certificate number " + number + " is corrupt", e);
         }
     }
 
     /**
-     * The private key.
+     * Returns the first private key.
      *
-     * @param password that it is encrypted with; unused when it is not
+     * @param password the key's password; ignored if the key is not encrypted
      */
     public PrivateKey privateKey(String password) throws PemException {
         Block block = blocks.stream()
                 .filter(candidate -> candidate.label().endsWith("PRIVATE KEY"))
                 .findFirst()
-                .orElseThrow(() -> problem("it has no -----BEGIN PRIVATE KEY-----, so it is no key in PEM", null));
+                .orElseThrow(() -> problem("not a PEM private key: no -----BEGIN PRIVATE KEY----- block found", null));
         return switch (block.label()) {
             case "PRIVATE KEY" -> key(new PKCS8EncodedKeySpec(bytes(block)));
             case "ENCRYPTED PRIVATE KEY" -> key(decrypted(bytes(block), password));
             default ->
                 throw problem(
-                        "it has an " + block.label() + ", expected one in PKCS #8; make it: openssl pkcs8 -topk8 -in "
+                        "unsupported key format " + block.label() + ", expected PKCS #8; convert it with: openssl pkcs8 -topk8 -in "
                                 + file + " -out NEW-FILE",
                         null);
         };
@@ -120,12 +120,12 @@ public final class PemFile {
 
     private PKCS8EncodedKeySpec decrypted(byte[] encrypted, String password) throws PemException {
         if (password.isEmpty()) {
-            throw problem("its key is encrypted, and there is no password for it", null);
+            throw problem("the private key is encrypted, but no password was given", null);
         }
         try {
             EncryptedPrivateKeyInfo key = new EncryptedPrivateKeyInfo(encrypted);
             AlgorithmParameters parameters = key.getAlgParameters();
-            // The JDK's ciphers know PBES2, which says nothing by itself, by what its parameters are called.
+            // The JDK names a PBES2 cipher after its parameters, because "PBES2" alone identifies no algorithm.
             String algorithm = String.valueOf(parameters);
             SecretKey secret =
                     SecretKeyFactory.getInstance(algorithm).generateSecret(new PBEKeySpec(password.toCharArray()));
@@ -133,10 +133,11 @@ public final class PemFile {
             cipher.init(Cipher.DECRYPT_MODE, secret, parameters);
             return key.getKeySpec(cipher);
         } catch (InvalidKeySpecException e) {
-            throw problem("its password is another one", e);
+            throw problem("wrong password for the private key", e);
         } catch (IOException | GeneralSecurityException e) {
             throw problem(
-                    "its key is damaged, or encrypted in an old way; encrypt it anew: openssl pkcs8 -topk8 -in " + file
+                    "the private key is corrupt or uses unsupported legacy encryption; re-encrypt "
+                            + "it with: openssl pkcs8 -topk8 -in " + file
                             + " -out NEW-FILE",
                     e);
         }
@@ -147,19 +148,19 @@ public final class PemFile {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(encoded);
             } catch (InvalidKeySpecException e) {
-                // A key of another algorithm: the next one may read it.
+                // The key uses a different algorithm; try the next one.
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this JVM knows no " + algorithm, e);
+                throw new IllegalStateException("this JVM does not support " + algorithm, e);
             }
         }
-        throw problem("its key is damaged, or none of " + String.join(", ", KEY_ALGORITHMS), null);
+        throw problem("the private key is corrupt, or its algorithm is not one of " + String.join(", ", KEY_ALGORITHMS), null);
     }
 
     private byte[] bytes(Block block) throws PemException {
         try {
             return Base64.getMimeDecoder().decode(block.text());
         } catch (IllegalArgumentException e) {
-            throw problem("its " + block.label() + " is damaged", e);
+            throw problem("the " + block.label() + " block is corrupt", e);
         }
     }
 

@@ -7,20 +7,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The PEM files that a port speaks TLS with.
+ * The PEM files that configure TLS on a port.
  *
  * @param own the port's certificate and key
- * @param trusted authorities that the certificates of the other end must come from; empty when none are asked for
+ * @param trusted the CA certificates that must have issued the peer's certificate; empty if no peer certificate is
+ *     required
  */
 public record TlsFiles(IdentityFiles own, Optional<Path> trusted) {
 
-    /** All of them. */
+    /** Returns the paths of all files. */
     public List<Path> paths() {
         return Stream.concat(Stream.of(own.certificate(), own.key()), trusted.stream())
                 .toList();
     }
 
-    /** The trusted authorities; none when there is no file of them. */
+    /** Returns the trusted CA certificates, or an empty list if no CA file is configured. */
     public List<X509Certificate> authorities() throws PemException {
         return trusted.isPresent() ? PemFile.read(trusted.get()).certificates() : List.of();
     }

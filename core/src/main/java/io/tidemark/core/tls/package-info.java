@@ -1,4 +1,7 @@
-/** Certificates and keys in PEM files, for every port and client that speaks TLS; no network. */
+/**
+ * Loads and checks the PEM certificates and keys for all TLS ports and clients. Opens no connections and uses no other
+ * Tidemark package.
+ */
 @NullMarked
 package io.tidemark.core.tls;
 

@@ -166,13 +166,13 @@ class AccountsTest {
                 "a.secretKey: q7/Gc2Rk0aXwN1pV= | 2: expected ACCOUNT.secretKey=SECRET",
                 "q7/Gc2Rk0aXwN1pV | 2: expected ACCOUNT.secretKey=SECRET",
                 "a b.secretKey=q7/Gc2Rk0aXwN1pV | 2: expected ACCOUNT.secretKey=SECRET",
-                "good.secretKey=q7/Gc2Rk0aXwN1pV | 2: this is at line 1 already",
+                "good.secretKey=q7/Gc2Rk0aXwN1pV | 2: duplicate key, first set at line 1",
                 "a.or.ders@billing=GET | 2: a.or.secretKey is missing",
                 "good.a*b@billing=GET | 2: expected TOPIC@GROUP",
                 "good.orders@=GET | 2: expected TOPIC@GROUP",
                 "good.orders@a@b=GET | 2: expected TOPIC@GROUP",
-                "anonymous.secretKey=q7/Gc2Rk0aXwN1pV | 2: anonymous stands for requests without a signature",
-                "anonymous.connectionsMax=1 | 2: anonymous stands for requests without a signature",
+                "anonymous.secretKey=q7/Gc2Rk0aXwN1pV | 2: anonymous is the account for unsigned requests",
+                "anonymous.connectionsMax=1 | 2: anonymous is the account for unsigned requests",
                 "good.connectionsMax=-1 | 2: good.connectionsMax, expected a number",
                 "good.commitsPerSecondMax=12345678 | 2: good.commitsPerSecondMax, expected a number",
                 "good.positionsMax=20,000 | 2: good.positionsMax, expected a number"
@@ -199,10 +199,10 @@ class AccountsTest {
 
     @Test
     void aFileWithoutAnAccountIsNone() {
-        assertThat(refused("").problems()).singleElement().asString().contains("there is no account");
+        assertThat(refused("").problems()).singleElement().asString().contains("the file defines no account");
         assertThat(refused("# a.secretKey=" + SECRET).problems()).hasSize(1);
         assertThat(catchThrowableOfType(AccountsException.class, () -> Accounts.read(directory.resolve("none"))))
-                .hasMessageEndingWith("none: there is no such file");
+                .hasMessageEndingWith("none: no such file");
     }
 
     private Account account(String... grants) throws Exception {

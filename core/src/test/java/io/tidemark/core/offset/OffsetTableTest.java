@@ -111,7 +111,7 @@ class OffsetTableTest {
         assertThat(table.summary()).isEqualTo(before);
         assertThatThrownBy(() -> offset(ROW, 0))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("The table can't be used after index=1: a change failed half-way");
+                .hasMessage("the table is unusable after index=1: a command failed while it was being applied");
         assertThatThrownBy(table::freeze).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> put(3, ROW, 0, 13)).isInstanceOf(IllegalStateException.class);
     }

@@ -150,7 +150,7 @@ class TableChangesTest {
 
     @Test
     void aSelectionNamesSomething() {
-        assertThatThrownBy(() -> new RowSelection("", "", "")).hasMessageContaining("neither a group nor a topic");
+        assertThatThrownBy(() -> new RowSelection("", "", "")).hasMessageContaining("group and topic are both missing");
         assertThatThrownBy(() -> new RowSelection("a b", "G", "")).isInstanceOf(InvalidPositionException.class);
         assertThatThrownBy(() -> new RowSelection("A", "G", "b@c")).isInstanceOf(InvalidPositionException.class);
     }

@@ -84,7 +84,7 @@ class AdministrationHeadersTest {
 
         assertThatThrownBy(() -> CloneGroupRequestHeader.from(fields))
                 .isInstanceOf(InvalidFieldException.class)
-                .hasMessage("destGroup=G, expected another group than srcGroup");
+                .hasMessage("destGroup=G, expected a group other than srcGroup");
     }
 
     @Test

@@ -163,7 +163,7 @@ class GroupBodiesTest {
                 "_\0\0\0\r"
             })
     void whatIsNoListOfGroupsIsRefused(String text) {
-        assertInvalid(() -> GroupListBody.decode(text.getBytes(UTF_8)), "body", "no list of groups");
+        assertInvalid(() -> GroupListBody.decode(text.getBytes(UTF_8)), "body", "not a list of groups");
     }
 
     @Test

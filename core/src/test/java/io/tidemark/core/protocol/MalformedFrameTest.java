@@ -250,7 +250,7 @@ class MalformedFrameTest {
         for (String member : List.of("remark", "unknown")) {
             String bad = new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
             byte[] header = ("{\"" + member + "\":\"" + bad + "\"}").getBytes(StandardCharsets.ISO_8859_1);
-            assertRefused(payload(0, header.length, header), "is no JSON header");
+            assertRefused(payload(0, header.length, header), "is not a valid JSON header");
         }
     }
 
@@ -263,7 +263,7 @@ class MalformedFrameTest {
 
     @Test
     void jsonThatBeginsWithAByteOrderMarkIsRefused() {
-        assertRefused(json("\uFEFF{\"code\":15}"), "is no JSON header");
+        assertRefused(json("\uFEFF{\"code\":15}"), "is not a valid JSON header");
     }
 
     private static void assertRefused(ByteBuffer payload, String message) {

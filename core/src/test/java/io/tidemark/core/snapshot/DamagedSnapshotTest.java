@@ -103,7 +103,7 @@ class DamagedSnapshotTest {
             TopicTest@CG_order":{"0":250 | T+@CG":{"0":250   | the name 'T+@CG'
             "format":1             | "format":2             | tidemark.format=2, expected 1
             "format":1             | "format":4             | format=4
-            "format":1             | "format":1,"format":1  | tidemark.format is there twice
+            "format":1             | "format":1,"format":1  | tidemark.format appears twice
             "format":1,            | NOTHING                | tidemark.format is missing
             "index":42,            | NOTHING                | tidemark.index is missing
             "index":42             | "index":"42"           | tidemark.index
@@ -129,11 +129,11 @@ class DamagedSnapshotTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             "format":2             | "format":1             | tidemark.format=1, expected 2
             {"1":251,"3"           | {"3"                   | tidemark.tableHash=
-            "1":251,"3":9223372036854775807}\\n}} | "1":252}\\n}} | which no table has
-            "held":{\\n"TopicTest@CG_order" | "held":{\\n"TopicTest@CG_other" | which no table has
-            "held":{\\n"TopicTest@CG_order" | "held":{\\n"x"    | which no table has
-            "held":{               | "held":{},"held":{     | tidemark.held is there twice
-            {"1":251,"3"           | {"1":251,"1":251,"3"   | or twice
+            "1":251,"3":9223372036854775807}\\n}} | "1":252}\\n}} | which matches no position
+            "held":{\\n"TopicTest@CG_order" | "held":{\\n"TopicTest@CG_other" | which matches no position
+            "held":{\\n"TopicTest@CG_order" | "held":{\\n"x"    | which matches no position
+            "held":{               | "held":{},"held":{     | tidemark.held appears twice
+            {"1":251,"3"           | {"1":251,"1":251,"3"   | or is listed twice
             {\\n"TopicTest@CG_order":{"1":251,"3":9223372036854775807}\\n} | {} | tidemark.held is empty
             """)
     void heldPositionsAreChecked(String old, String changed, String problem) throws IOException {

@@ -55,7 +55,7 @@ class OffsetFileLoaderTest {
         for (int length = 30; length < whole.length(); length += 7) {
             assertThat(refusal(write(whole.substring(0, length))).problem())
                     .as("length=" + length)
-                    .contains("don't end with the member crc32c");
+                    .contains("no crc32c trailer");
         }
     }
 
@@ -63,14 +63,14 @@ class OffsetFileLoaderTest {
     void aChangedDigitOfAFileOfTidemarkIsToldByItsChecksum() throws IOException {
         String changed = Files.readString(OURS).replaceFirst(":250", ":251");
 
-        assertThat(refusal(write(changed)).problem()).contains("the file is damaged or was changed");
+        assertThat(refusal(write(changed)).problem()).contains("the file is corrupt or was modified");
     }
 
     @Test
     void aFileOfTidemarkThatWasLaidOutAnewIsToldAsOurs() throws IOException {
         String changed = Files.readString(OURS).replace("\n", " ");
 
-        assertThat(refusal(write(changed)).problem()).contains("don't end with the member crc32c");
+        assertThat(refusal(write(changed)).problem()).contains("no crc32c trailer");
     }
 
     @Test

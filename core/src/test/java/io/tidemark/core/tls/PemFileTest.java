@@ -55,8 +55,8 @@ class PemFileTest {
         assertThat(encrypted.privateKey("sesame"))
                 .isEqualTo(PemFile.read(file("node.key")).privateKey(""));
         assertThatThrownBy(() -> encrypted.privateKey(""))
-                .hasMessage(file("encrypted.key") + ": its key is encrypted, and there is no password for it");
-        assertThatThrownBy(() -> encrypted.privateKey("other")).hasMessageEndingWith("its password is another one");
+                .hasMessage(file("encrypted.key") + ": the private key is encrypted, but no password was given");
+        assertThatThrownBy(() -> encrypted.privateKey("other")).hasMessageEndingWith("wrong password for the private key");
     }
 
     @Test
@@ -77,7 +77,7 @@ class PemFileTest {
 
         assertThatThrownBy(() -> new IdentityFiles(file("node.crt"), file("other.key"), "").read())
                 .hasMessage(
-                        file("other.key") + ": its key is not the one of the first certificate in " + file("node.crt"));
+                        file("other.key") + ": the private key does not match the first certificate in " + file("node.crt"));
     }
 
     @Test
@@ -102,7 +102,7 @@ class PemFileTest {
         assertThat(identity.expiry(end.minus(Duration.ofDays(15)))).isEmpty();
         assertThat(identity.expiry(end.minus(Duration.ofDays(13))))
                 .contains("the certificate of CN=node expires on " + end + ", renew it");
-        assertThat(identity.expiry(end)).contains("the certificate of CN=node has expired on " + end + ", renew it");
+        assertThat(identity.expiry(end)).contains("the certificate of CN=node expired on " + end + ", renew it");
     }
 
     @Test
@@ -113,14 +113,14 @@ class PemFileTest {
         Files.writeString(file("torn.key"), "-----BEGIN PRIVATE KEY-----\nMC4C\n-----END PRIVATE KEY-----\n");
 
         assertThatThrownBy(() -> PemFile.read(file("torn.crt")).certificates())
-                .hasMessageEndingWith("its certificate number 2 is damaged");
+                .hasMessageEndingWith("certificate number 2 is corrupt");
         assertThatThrownBy(() -> PemFile.read(file("torn.key")).privateKey(""))
-                .hasMessageContaining("its key is damaged");
+                .hasMessageContaining("the private key is corrupt");
         assertThatThrownBy(() -> PemFile.read(file("node.key")).certificates())
                 .hasMessageContaining("no -----BEGIN CERTIFICATE-----");
         assertThatThrownBy(() -> PemFile.read(file("node.crt")).privateKey(""))
                 .hasMessageContaining("no -----BEGIN PRIVATE KEY-----");
-        assertThatThrownBy(() -> PemFile.read(file("none"))).hasMessage(file("none") + ": there is no such file");
+        assertThatThrownBy(() -> PemFile.read(file("none"))).hasMessage(file("none") + ": no such file");
     }
 
     private Path file(String name) {

@@ -82,7 +82,7 @@ class PeerTlsTest {
         Troubles troubles = new Troubles();
         PeerTls tls = PeerTls.load(authority.issueExpired("old", "IP:127.0.0.1"), troubles);
         tls.refresh();
-        assertThat(troubles.lines()).singleElement().asString().contains("TLS between nodes", "CN=old has expired");
+        assertThat(troubles.lines()).singleElement().asString().contains("TLS between nodes", "CN=old expired on");
 
         TlsFiles files = authority.issue("old", "IP:127.0.0.1");
         tls.refresh();
@@ -90,7 +90,7 @@ class PeerTlsTest {
 
         Files.delete(files.own().key());
         tls.refresh();
-        assertThat(troubles.lines()).singleElement().asString().contains("old.key: there is no such file");
+        assertThat(troubles.lines()).singleElement().asString().contains("old.key: no such file");
     }
 
     @Test

@@ -133,7 +133,7 @@ class AccessControlTest {
     void aFileThatEverybodyCanReadIsATrouble() throws Exception {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         access.refresh();
-        assertThat(troubles.lines()).singleElement().asString().contains("READ THE SECRETS", "chmod 600");
+        assertThat(troubles.lines()).singleElement().asString().contains("IS WORLD-READABLE", "chmod 600");
 
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
         access.refresh();

@@ -79,11 +79,11 @@ class ServerTlsTest {
         files = authority.issueExpired("node", "IP:127.0.0.1");
         try (CapturedLog log = new CapturedLog(ServerTls.class);
                 ServedStore served = serve(ServedStore.defaults())) {
-            assertThat(log.lines()).singleElement().asString().contains("CN=node has expired");
+            assertThat(log.lines()).singleElement().asString().contains("CN=node expired on");
             await().untilAsserted(() -> assertThat(served.troubles.lines())
                     .singleElement()
                     .asString()
-                    .contains("TLS for clients", "CN=node has expired"));
+                    .contains("TLS for clients", "CN=node expired on"));
 
             authority.issue("node", "IP:127.0.0.1");
             await().until(() -> served.troubles.lines().isEmpty());

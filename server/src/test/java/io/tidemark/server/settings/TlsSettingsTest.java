@@ -107,13 +107,13 @@ class TlsSettingsTest {
                 .satisfiesExactly(
                         certificate -> assertThat(certificate)
                                 .startsWith(conf + ":5: tls.server.certPath=" + text)
-                                .endsWith("it has no -----BEGIN CERTIFICATE-----, so it is no certificate in PEM"),
+                                .endsWith("not a PEM certificate: no -----BEGIN CERTIFICATE----- block found"),
                         key -> assertThat(key)
                                 .startsWith(conf + ":6: tls.server.keyPath=/nowhere/node.key")
-                                .endsWith("there is no such file"),
+                                .endsWith("no such file"),
                         trusted -> assertThat(trusted)
                                 .startsWith(conf + ":8: tls.server.trustCertPath=" + directory)
-                                .contains("it cannot be read"));
+                                .contains("cannot read the file"));
         assertThat(problems("""
                 tls.server.mode=enforcing
                 tls.server.certPath=%s
@@ -122,7 +122,7 @@ class TlsSettingsTest {
                 .singleElement()
                 .asString()
                 .startsWith(conf + ":6: tls.server.keyPath=" + other.own().key())
-                .endsWith("its key is not the one of the first certificate in "
+                .endsWith("the private key does not match the first certificate in "
                         + node.own().certificate());
     }
 
@@ -162,7 +162,7 @@ class TlsSettingsTest {
         assertThat(problems(enabled + "tls.http.trustCertPath=/nowhere"))
                 .singleElement()
                 .asString()
-                .contains("tls.http.trustCertPath=/nowhere", "there is no such file");
+                .contains("tls.http.trustCertPath=/nowhere", "no such file");
     }
 
     @Test
