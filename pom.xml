@@ -29,20 +29,20 @@
         <module>bench</module>
     </modules>
 
-    <!-- Every version of the build is pinned here and nowhere else. -->
+    <!-- All dependency and plugin versions are pinned here and nowhere else. -->
     <properties>
         <maven.compiler.release>17</maven.compiler.release>
         <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
         <jraft.version>1.4.1</jraft.version>
-        <!-- 4.1.138 to 4.1.140 lack the native jars that their own netty-all names. -->
+        <!-- 4.1.138 to 4.1.140 lack the native jars that their netty-all depends on. -->
         <netty.version>4.1.137.Final</netty.version>
         <jackson.version>2.22.4</jackson.version>
         <hessian.version>3.5.6</hessian.version>
-        <!-- What jraft-core is generated with; later 3.25.x warn of its classes at every start. -->
+        <!-- The version that generated jraft-core's classes. Later 3.25.x releases warn about them at every start. -->
         <protobuf.version>3.25.5</protobuf.version>
-        <!-- Newer than what jraft-core asks for, and what RocketMQ has, beside which the tests run. -->
+        <!-- Newer than jraft-core requires. Matches RocketMQ, which shares a class path with it in the tests. -->
         <guava.version>32.0.1-jre</guava.version>
         <commons-lang3.version>3.20.0</commons-lang3.version>
         <slf4j.version>2.0.20</slf4j.version>
@@ -61,7 +61,7 @@
         <rocketmq.version>5.5.0</rocketmq.version>
         <!-- The 4.x release that tests run in a class loader or process of its own. -->
         <rocketmq4.version>4.9.7</rocketmq4.version>
-        <!-- Peers that scripts/peers measures; no part of the build. -->
+        <!-- Systems that scripts/peers benchmarks. The build does not use them. -->
         <rheakv.version>1.3.15.bugfix</rheakv.version>
         <kafka.version>4.3.1</kafka.version>
         <jetcd.version>0.8.5</jetcd.version>
@@ -79,7 +79,7 @@
         <!-- Test JVMs per module. Modules whose tests start nodes or brokers use one. -->
         <forkCount>2</forkCount>
 
-        <!-- Nodes start without it as well, but slower; it is made by classes of the tests. -->
+        <!-- The class archive only speeds up node startup. Test classes create it, so it is skipped with them. -->
         <start-archive.skip>${maven.test.skip}</start-archive.skip>
         <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
@@ -295,7 +295,7 @@
                     <artifactId>maven-clean-plugin</artifactId>
                     <version>${maven-clean-plugin.version}</version>
                     <executions>
-                        <!-- Jars of another version, this module's or others', must not stay on the class path below. -->
+                        <!-- Removes stale jars, of this module or its dependencies, from the class path below. -->
                         <execution>
                             <id>empty-class-path</id>
                             <phase>prepare-package</phase>
@@ -353,7 +353,7 @@
                     <artifactId>maven-dependency-plugin</artifactId>
                     <version>${maven-dependency-plugin.version}</version>
                     <executions>
-                        <!-- The class path of a started process: target/lib holds this module's jar and all it needs. -->
+                        <!-- Runtime class path: target/lib holds this module's jar and all its dependencies. -->
                         <execution>
                             <id>runtime-class-path</id>
                             <phase>package</phase>
@@ -410,7 +410,8 @@
                         <arg>-Xlint:all</arg>
                         <arg>-Werror</arg>
                         <arg>-parameters</arg>
-                        <!-- Otherwise the JVM generates classes where strings are first joined: in a start, in a move of leadership. -->
+                        <!-- Otherwise the JVM generates classes on first use of each string concatenation, which
+                             slows startup and leadership transfer. -->
                         <arg>-XDstringConcat=inline</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
@@ -467,7 +468,7 @@
     </build>
 
     <profiles>
-        <!-- The package for operators, which scripts/package and scripts/test build; other builds do without. -->
+        <!-- The release package. Only scripts/package and scripts/test build it. -->
         <profile>
             <id>dist</id>
             <modules>

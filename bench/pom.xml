@@ -11,7 +11,7 @@
 
     <artifactId>tidemark-bench</artifactId>
     <name>Tidemark bench</name>
-    <description>How fast it is: JMH benchmarks and a load generator.</description>
+    <description>JMH benchmarks, a load generator and comparisons with other systems.</description>
 
     <properties>
         <forkCount>1</forkCount>
@@ -30,7 +30,7 @@
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-failover</artifactId>
         </dependency>
-        <!-- Real nodes are started from what it is built to; nothing here is compiled against it. -->
+        <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
         <dependency>
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-server</artifactId>
@@ -55,7 +55,7 @@
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
-        <!-- JRaft alone, to compare with. -->
+        <!-- Plain JRaft, as a baseline. -->
         <dependency>
             <groupId>com.alipay.sofa</groupId>
             <artifactId>jraft-core</artifactId>

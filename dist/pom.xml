@@ -12,15 +12,15 @@
     <artifactId>tidemark-dist</artifactId>
     <packaging>pom</packaging>
     <name>Tidemark dist</name>
-    <description>What an operator installs: target/tidemark-VERSION.tar.gz of the whole tree. scripts/package makes it.</description>
+    <description>The release package, target/tidemark-VERSION.tar.gz in the project root. Built by scripts/package.</description>
 
     <properties>
         <forkCount>1</forkCount>
     </properties>
 
     <dependencies>
-        <!-- The package keeps what the command line needs (compile) apart from what only a node needs (provided). What both
-             need has the wider scope, compile. -->
+        <!-- The package separates the command line's dependencies (scope compile) from server-only ones (scope
+             provided). Shared dependencies have scope compile. -->
         <dependency>
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-cli</artifactId>
@@ -56,8 +56,8 @@
                             <acceptPomPackaging>true</acceptPomPackaging>
                             <excludedGroups>io\.tidemark</excludedGroups>
                             <excludedScopes>test</excludedScopes>
-                            <!-- A library under another licence, or under none, ends the build: somebody has to read it first, and to
-                                 put its text into src/licenses unless the jar has it. -->
+                            <!-- The build fails on a library with any other licence, or with none. Review the
+                                 licence first, and add its text to src/licenses unless the jar contains it. -->
                             <failOnMissing>true</failOnMissing>
                             <failOnBlacklist>true</failOnBlacklist>
                             <includedLicenses>
@@ -67,7 +67,7 @@
                                 <includedLicense>EPL-2.0</includedLicense>
                                 <includedLicense>MIT</includedLicense>
                             </includedLicenses>
-                            <!-- The name in front stands for the others. -->
+                            <!-- The first name is canonical; the others are its aliases. -->
                             <licenseMerges>
                                 <licenseMerge>Apache-2.0|Apache 2.0|Apache License 2.0|Apache License, Version 2.0|The Apache License, Version 2.0</licenseMerge>
                                 <licenseMerge>Apache-2.0|The Apache Software License, Version 2.0|The Apache Software License, version 2.0</licenseMerge>
@@ -79,7 +79,7 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- Maven skips this one when it is offline (-o); the package cannot be put together then. -->
+            <!-- Maven skips this goal in offline mode (-o), so the package cannot be assembled offline. -->
             <plugin>
                 <groupId>org.cyclonedx</groupId>
                 <artifactId>cyclonedx-maven-plugin</artifactId>
@@ -104,7 +104,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-clean-plugin</artifactId>
             </plugin>
-            <!-- target/lib holds what the command line needs, like every module's, and target/lib/server what a node needs besides. -->
+            <!-- target/lib holds the command line's jars, and target/lib/server the additional jars for a node. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-dependency-plugin</artifactId>
@@ -145,7 +145,7 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- The test is of the package, so it comes after it. -->
+            <!-- Tests the package, so it runs after packaging. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
@@ -171,7 +171,7 @@
                         </goals>
                         <configuration>
                             <systemPropertyVariables>
-                                <!-- What the node writes is enough to read. -->
+                                <!-- Silences the test's own logging; the node's log is sufficient. -->
                                 <slf4j.provider>org.slf4j.helpers.NOP_FallbackServiceProvider</slf4j.provider>
                                 <slf4j.internal.verbosity>WARN</slf4j.internal.verbosity>
                                 <tidemark.package>${project.basedir}/../target/tidemark-${project.version}.tar.gz</tidemark.package>

@@ -11,7 +11,7 @@
 
     <artifactId>tidemark-failover</artifactId>
     <name>Tidemark failover</name>
-    <description>What clients saw of a cluster that was injured, and the checks of it.</description>
+    <description>Fault injection tests that record and check client histories.</description>
 
     <dependencies>
         <dependency>
@@ -39,7 +39,7 @@
             <artifactId>archunit-junit5</artifactId>
             <scope>test</scope>
         </dependency>
-        <!-- Puts seeded bugs into nodes, as an agent; no class path has it. -->
+        <!-- A Java agent that injects seeded bugs into nodes. It is on no class path. -->
         <dependency>
             <groupId>org.jboss.byteman</groupId>
             <artifactId>byteman</artifactId>

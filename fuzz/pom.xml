@@ -11,16 +11,16 @@
 
     <artifactId>tidemark-fuzz</artifactId>
     <name>Tidemark fuzz</name>
-    <description>Fuzz tests of everything that reads bytes from outside.</description>
+    <description>Fuzz tests for all parsers of untrusted input.</description>
 
     <properties>
         <forkCount>1</forkCount>
-        <!-- 1: each test makes new inputs; 0: it runs those that are kept, and ends alike each time. -->
+        <!-- 1: generate new inputs; 0: replay the saved inputs deterministically. -->
         <fuzz>0</fuzz>
-        <!-- How long each test fuzzes, and after how many inputs it ends before that; 0: as many as there is time for. -->
+        <!-- Time limit and input limit for each test. An input limit of 0 means unlimited. -->
         <fuzz.duration>10s</fuzz.duration>
         <fuzz.inputs>0</fuzz.inputs>
-        <!-- Of all choices; 0: another one each time. -->
+        <!-- Random seed; 0 picks a new seed for each run. -->
         <fuzz.seed>0</fuzz.seed>
     </properties>
 
@@ -53,7 +53,7 @@
             <testResource>
                 <directory>src/test/resources</directory>
             </testResource>
-            <!-- Seeds: what every released version and RocketMQ itself have written. -->
+            <!-- Seed inputs: data written by every released version and by RocketMQ. -->
             <testResource>
                 <directory>../core/src/test/resources</directory>
                 <includes>
@@ -66,18 +66,18 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <!-- Where Jazzer keeps inputs that reached something new, and those that failed. -->
+                    <!-- Where Jazzer saves inputs that increased coverage or failed. -->
                     <workingDirectory>${project.build.directory}</workingDirectory>
                     <systemPropertyVariables>
                         <JAZZER_FUZZ>${fuzz}</JAZZER_FUZZ>
                         <jazzer.max_duration>${fuzz.duration}</jazzer.max_duration>
                         <jazzer.max_executions>${fuzz.inputs}</jazzer.max_executions>
-                        <!-- Arguments of libFuzzer; the first stands for the name of its program. -->
+                        <!-- libFuzzer arguments; the first is a placeholder for the program name. -->
                         <jazzer.internal.arg.0>fuzz</jazzer.internal.arg.0>
                         <jazzer.internal.arg.1>-seed=${fuzz.seed}</jazzer.internal.arg.1>
-                        <!-- New paths in these guide it; libraries have fuzz tests of their own. -->
+                        <!-- Only coverage in these classes guides the fuzzer; libraries have their own fuzz tests. -->
                         <jazzer.instrument>io.tidemark.**</jazzer.instrument>
-                        <!-- Each refused input would have a line. -->
+                        <!-- Disables logging, which would print a line for each rejected input. -->
                         <slf4j.provider>org.slf4j.helpers.NOP_FallbackServiceProvider</slf4j.provider>
                     </systemPropertyVariables>
                 </configuration>

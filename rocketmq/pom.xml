@@ -31,7 +31,7 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
-        <!-- Real nodes are started from what it is built to; nothing here is compiled against it. -->
+        <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
         <dependency>
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-server</artifactId>

@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# What all scripts share: messages, ports, finding Java 17+, and where the jars lie. Sourced, never run.
+# Shared helpers for all scripts: messages, ports, finding Java 17+ and class paths. Source this file; do not run it.
 
-# Java reads the names of files as the locale says, and finds none with other letters than ASCII's without one.
+# Java decodes file names by the locale. Without a locale it cannot open files with non-ASCII names.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
 *[Uu][Tt][Ff]*) ;;
 *) export LC_ALL=C.UTF-8 ;;
@@ -55,26 +55,26 @@ java_home_with() { # PROGRAM (java or javac)
     return 1
 }
 
-# Prints options, one a line, for the JVM in a home directory: Netty and RocksDB bring native code and use sun.misc.Unsafe,
-# which newer JVMs warn of at each start unless they are allowed to; older ones do not know the options.
+# Prints JVM options, one per line, for the given Java home. Netty and RocksDB use native code and sun.misc.Unsafe.
+# Newer JVMs warn about that at every start unless it is allowed; older JVMs do not know these options.
 access_options() { # HOME
     if (($(java_major "$1") >= 24)); then
         printf -- '--%s\n' enable-native-access=ALL-UNNAMED sun-misc-unsafe-memory-access=allow
     fi
 }
 
-# Prints the class path of a module that has a command line: cli (the tidemark command), server (a node) or one of
-# the developers'. No other place knows where the jars lie in a package and in a tree that was built.
+# Prints the class path of an executable module: cli (the tidemark command), server (a node) or a developer tool.
+# Only this function knows where the jars are in a release package and in a source tree.
 module_class_path() { # ROOT MODULE
     if [[ -d $1/lib ]]; then
-        # A package. What only a node needs has a folder of its own, so that the command line starts without it.
+        # A release package. Server-only jars have their own directory, so that the command line starts without them.
         printf '%s' "$1/lib/*"
         [[ $2 == cli ]] || printf ':%s' "$1/lib/$2/*"
         return
     fi
     local target=$1/$2/target jar found=''
     for jar in "$target/tidemark-$2"-*.jar; do
-        [[ -z $found ]] || die "several versions are built: $found $jar. Build anew: (cd $1 && mvn -q -B clean package -DskipTests)"
+        [[ -z $found ]] || die "several versions are built: $found $jar. Rebuild: (cd $1 && mvn -q -B clean package -DskipTests)"
         [[ ! -r $jar ]] || found=$jar
     done
     [[ -n $found && -d $target/lib ]] || die "not built yet. Build it: (cd $1 && mvn -q -B package -DskipTests)"

@@ -1,16 +1,16 @@
 # shellcheck shell=bash
-# What the scripts for developers share: installing what is missing, a JDK and Maven. Sourced, never run.
+# Shared helpers for developer scripts: installing a JDK, Maven and other tools. Source this file; do not run it.
 
 # shellcheck source=scripts/lib/java.sh
 source "${BASH_SOURCE[0]%/*}/java.sh"
 
-# Installs packages on a Debian where we are root; elsewhere says what is missing. A|B is the first that apt has.
+# Installs packages when run as root on Debian; otherwise reports what is missing. A|B means the first that apt has.
 apt_install() { # WHAT-FOR PACKAGE...
     local what=$1 wanted log
     local -a packages=()
     shift
     if ((EUID != 0)) || ! command -v apt-get >/dev/null; then
-        die "$what is missing. Install it (as Debian's packages are called: ${*//|/ or }) and run this again."
+        die "$what is missing. Install it (Debian packages: ${*//|/ or }) and run this again."
     fi
     log=$(mktemp)
     logged "$log" apt-get -q update
@@ -20,13 +20,13 @@ apt_install() { # WHAT-FOR PACKAGE...
     rm -f "$log"
 }
 
-# Leaves PROGRAM on the PATH. Debian's package is unpacked and not installed, since installing it starts a service.
+# Puts PROGRAM on the PATH. Debian's package is unpacked and not installed, since installing it starts a service.
 need_unpacked() { # PROGRAM PACKAGE DIRECTORY of what is unpacked
     local program=$1 package=$2 directory=$3 log
     export PATH=$PATH:$directory/usr/bin
     if command -v "$program" >/dev/null; then return; fi
-    command -v apt-get >/dev/null || die "$program is missing, and there is no apt-get to bring it. Put it on the PATH."
-    printf 'Bringing %s (Debian'"'"'s %s, into %s) ...\n' "$program" "$package" "$directory"
+    command -v apt-get >/dev/null || die "$program is missing, and apt-get is not available to download it. Put it on the PATH."
+    printf 'Downloading %s (Debian'"'"'s %s, into %s) ...\n' "$program" "$package" "$directory"
     mkdir -p "$directory"
     log=$(mktemp)
     ((EUID != 0)) || logged "$log" apt-get -q update
@@ -35,36 +35,36 @@ need_unpacked() { # PROGRAM PACKAGE DIRECTORY of what is unpacked
     rm -f "$log"
 }
 
-# Runs a command without a word, or shows its last lines and ends.
+# Runs a command silently. If it fails, prints its last lines and exits.
 logged() { # LOG COMMAND...
     local log=$1
     shift
     if ! "$@" >"$log" 2>&1 </dev/null; then
         tail -n 20 "$log" >&2
         rm -f "$log"
-        die "this failed, its last lines are above: $*"
+        die "command failed (see the output above): $*"
     fi
 }
 
-# Of A|B|... the first package that apt has, or the last.
+# Prints the first of the packages A|B|... that apt has, or else the last one.
 first_in_apt() { # NAMES
     local name
     local -a names
     IFS='|' read -ra names <<<"$1"
     for name in "${names[@]}"; do
-        # It ends well and says nothing of a package that others merely mention.
+        # For a package that other packages merely refer to, the command succeeds with no output.
         if [[ -n $(apt-cache show "$name" 2>/dev/null) ]]; then break; fi
     done
     printf '%s\n' "$name"
 }
 
-# Leaves a JDK 17+ in JAVA_HOME and Maven on the PATH.
+# Ensures that JAVA_HOME is a JDK 17+ and that Maven is on the PATH.
 need_build_tools() {
     local -a packages=()
     java_home_with javac >/dev/null || packages+=('openjdk-17-jdk-headless|default-jdk-headless')
     command -v mvn >/dev/null || packages+=(maven)
     if ((${#packages[@]} > 0)); then
-        apt_install 'what the build needs' "${packages[@]}"
+        apt_install 'build tooling' "${packages[@]}"
     fi
     JAVA_HOME=$(java_home_with javac) || die 'no JDK 17 or newer was found; install one or set JAVA_HOME.'
     export JAVA_HOME
