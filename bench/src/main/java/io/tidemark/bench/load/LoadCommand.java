@@ -35,27 +35,30 @@ import picocli.CommandLine.Spec;
         name = "load",
         mixinStandardHelpOptions = true,
         description = {
-            "Asks servers for as much as they can do, or for so much a second, in RocketMQ's frames, and tells how long"
-                    + " answers took.",
+            "Sends RocketMQ requests to servers, at maximum throughput or a fixed rate, and reports"
+                    + " latency.",
             "",
-            "First each position is committed once, then comes a warm-up, then what counts."
+            "Commits each position once, warms up, and then measures."
         },
         footer = {
             "",
             "Examples:",
             "  scripts/load --server 127.0.0.1:10921                          8 connections, 64 in flight on each",
             "  scripts/load --server 127.0.0.1:10921 --in-flight 1024 --seconds 60 --json result.json",
-            "  scripts/load --server 127.0.0.1:10921 --rate 20000             an open loop of 20,000 a second",
-            "  scripts/load --server 127.0.0.1:10921 --queries 100            linearizable queries alone",
-            "  scripts/load --server 127.0.0.1:10921 --batches 100            batches of 16 positions alone",
+            "  scripts/load --server 127.0.0.1:10921 --rate 20000             open loop at 20,000 "
+                    + "requests/s",
+            "  scripts/load --server 127.0.0.1:10921 --queries 100            only linearizable "
+                    + "queries",
+            "  scripts/load --server 127.0.0.1:10921 --batches 100            only batches of 16 "
+                    + "positions",
             "  scripts/load --server 127.0.0.1:10921 --through follower       the same through a follower",
             "  scripts/load --server 127.0.0.1:10921 --tls-ca ca.crt          the same with TLS"
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done, without an error",
-            "1:answers were errors, or a connection broke",
-            "2:wrong command line"
+            "0:finished without errors",
+            "1:error responses, or a connection failed",
+            "2:usage error"
         })
 final class LoadCommand implements Callable<Integer> {
 
@@ -82,7 +85,7 @@ final class LoadCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "HOST:PORT",
             converter = AddressConverter.class,
-            description = "Where a node listens for clients; several of them are asked in turn who leads.")
+            description = "A node's client address. With several addresses, each is asked in turn for the leader.")
     private List<ServerAddress> servers = List.of();
 
     @Option(
@@ -90,31 +93,32 @@ final class LoadCommand implements Callable<Integer> {
             paramLabel = "WHICH",
             defaultValue = "leader",
             description =
-                    "leader, follower, or given: the servers as given, also those that are no nodes of Tidemark; those must"
-                            + " answer with binary headers, and know topic load and groups group_000000 and so on"
-                            + " (default: ${DEFAULT-VALUE}).")
+                    "Where to send the load: leader, follower, or given. 'given' uses the servers "
+                            + "as listed, which need not be Tidemark nodes, but must respond with binary "
+                            + "headers and have the topic 'load' and the groups group_000000 and so on "
+                            + "(default: ${DEFAULT-VALUE}).")
     private Through through = Through.leader;
 
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
             description =
-                    "Speak TLS with the servers, whose certificates must come from those in this file (PEM). The load shows"
-                            + " none of its own.")
+                    "Use TLS, and trust the CA certificates in this PEM file. No client certificate"
+                            + " is sent.")
     private Optional<Path> authorities = Optional.empty();
 
     @Option(
             names = "--connections",
             paramLabel = "N",
             defaultValue = "8",
-            description = "How many (default: ${DEFAULT-VALUE}).")
+            description = "Number of connections (default: ${DEFAULT-VALUE}).")
     private int connections;
 
     @Option(
             names = "--in-flight",
             paramLabel = "N",
             defaultValue = "64",
-            description = "Requests without an answer on each connection at most (default: ${DEFAULT-VALUE}).")
+            description = "Maximum requests in flight per connection (default: ${DEFAULT-VALUE}).")
     private int inFlight;
 
     @Option(
@@ -122,33 +126,35 @@ final class LoadCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "0",
             description =
-                    "Requests a second in sum, answered or not: an open loop, whose latencies begin when a request"
-                            + " was due. 0 sends one whenever one was answered (default: ${DEFAULT-VALUE}).")
+                    "Total requests per second in an open loop, where latency is measured from when"
+                            + " a request was due. 0 selects a closed loop, which sends a request after each "
+                            + "response (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(
             names = "--queries",
             paramLabel = "PERCENT",
             defaultValue = "0",
-            description = "Of all requests that query a position; the others commit (default: ${DEFAULT-VALUE}).")
+            description = "Percentage of requests that query a position; the others commit (default: "
+                    + "${DEFAULT-VALUE}).")
     private int queries;
 
-    @Option(names = "--stale", description = "Queries may be answered from what the node has.")
+    @Option(names = "--stale", description = "Use stale reads for queries.")
     private boolean stale;
 
     @Option(
             names = "--batches",
             paramLabel = "PERCENT",
             defaultValue = "0",
-            description = "Of all requests that commit several positions at once, to the same offsets each time"
-                    + " (default: ${DEFAULT-VALUE}).")
+            description = "Percentage of requests that commit a batch of positions, with the same offsets each "
+                    + "time (default: ${DEFAULT-VALUE}).")
     private int batches;
 
     @Option(
             names = "--batch-positions",
             paramLabel = "N",
             defaultValue = "16",
-            description = "How many positions these have (default: ${DEFAULT-VALUE}).")
+            description = "Positions per batch (default: ${DEFAULT-VALUE}).")
     private int batchPositions;
 
     @Option(
@@ -162,33 +168,33 @@ final class LoadCommand implements Callable<Integer> {
             names = "--queues",
             paramLabel = "N",
             defaultValue = "8",
-            description = "Positions of each group (default: ${DEFAULT-VALUE}).")
+            description = "Positions per group (default: ${DEFAULT-VALUE}).")
     private int queues;
 
-    @Option(names = "--seed", paramLabel = "S", description = "Of all choices (default: another one each time).")
+    @Option(names = "--seed", paramLabel = "S", description = "Random seed (default: a new seed for each run).")
     private Optional<Long> seed = Optional.empty();
 
     @Option(
             names = "--warm-up",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "Before anything counts (default: ${DEFAULT-VALUE}).")
+            description = "Warm-up time before the measurement (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds;
 
     @Option(
             names = "--seconds",
             paramLabel = "SECONDS",
             defaultValue = "15",
-            description = "That count (default: ${DEFAULT-VALUE}).")
+            description = "Measurement time (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "Of the load (default: as many as processors, and connections at most).")
+            description = "Load generator threads (default: one per CPU, at most one per connection).")
     private Optional<Integer> threads = Optional.empty();
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Where the result is written as JSON as well.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the result to this file as JSON.")
     private Optional<Path> json = Optional.empty();
 
     LoadCommand(PrintWriter out) {

@@ -136,7 +136,7 @@ final class LoadConnection extends ByteToMessageDecoder {
                 return;
             }
             if (in.getByte(start + TYPE_AT) != SerializeType.ROCKETMQ.code()) {
-                throw new IOException("an answer has no binary header, as its request had");
+                throw new IOException("a response has no binary header, although its request had one");
             }
             answered(in.getShort(start + CODE_AT), in.getInt(start + OPAQUE_AT));
             in.skipBytes(bytes);
@@ -164,7 +164,7 @@ final class LoadConnection extends ByteToMessageDecoder {
 
     private void answered(int code, int slot) throws IOException {
         if (slot < 0 || slot >= kinds.length || kinds[slot] == null) {
-            throw new IOException("an answer to opaque=" + slot + ", which is not in flight");
+            throw new IOException("a response to opaque=" + slot + ", which is not in flight");
         }
         RequestKind kind = kinds[slot];
         if (code == ResponseCode.SUCCESS) {

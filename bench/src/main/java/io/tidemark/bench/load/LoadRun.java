@@ -72,7 +72,7 @@ final class LoadRun {
             Map<RequestKind, Long> counts = new EnumMap<>(RequestKind.class);
             totals.forEach((kind, histogram) -> counts.put(kind, histogram.getTotalCount()));
             connections.forEach(LoadConnection::end);
-            await("the last answers come in", connections, LoadConnection::ended, DRAIN_SECONDS_MAX);
+            await("the last responses are pending", connections, LoadConnection::ended, DRAIN_SECONDS_MAX);
             add(totals); // those that were not answered in time would otherwise be missing where they matter most
             channels.forEach(channel -> channel.close().awaitUninterruptibly());
             return LoadResult.of(plan, servers, tls.isPresent(), begun, seconds, counts, totals, latencies.errors());
@@ -127,7 +127,7 @@ final class LoadRun {
         } catch (ExecutionException e) {
             throw new IOException("a connection broke while " + what, e.getCause());
         } catch (TimeoutException e) {
-            throw new IOException("no answer for too long while " + what, e);
+            throw new IOException("timed out waiting for a response while " + what, e);
         }
     }
 }

@@ -1,4 +1,7 @@
-/** The load generator: frames of RocketMQ over a few connections, and how long their answers take. */
+/**
+ * The load generator behind {@code scripts/load}: sends RocketMQ requests over a few connections and measures
+ * throughput and latency. Uses the {@code core} and {@code client} modules.
+ */
 @NullMarked
 package io.tidemark.bench.load;
 

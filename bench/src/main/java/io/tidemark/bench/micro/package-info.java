@@ -1,4 +1,7 @@
-/** JMH benchmarks, a class for each subject. {@code scripts/bench} runs them. */
+/**
+ * JMH benchmarks, one class per subject, run by {@code scripts/bench}. The cluster benchmarks start nodes with
+ * {@code failover.cluster}.
+ */
 @NullMarked
 package io.tidemark.bench.micro;
 

@@ -84,10 +84,10 @@ final class ChildJvm implements AutoCloseable {
      */
     void awaitSuccess(long seconds) throws IOException, InterruptedException {
         if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
-            throw new IOException("a process has not ended within %d s: %s".formatted(seconds, lastLines()));
+            throw new IOException("a process did not exit within %d s: %s".formatted(seconds, lastLines()));
         }
         if (process.exitValue() != 0) {
-            throw new IOException("a process ended with exit code %d: %s".formatted(process.exitValue(), lastLines()));
+            throw new IOException("a process exited with code %d: %s".formatted(process.exitValue(), lastLines()));
         }
     }
 

@@ -42,7 +42,7 @@ public final class ClosedLoop {
      *
      * @param inFlight how many are under way
      * @param operation begins one, given its slot's number from 0 on, of which no other one is under way
-     * @throws IllegalStateException when one failed, or was not answered
+     * @throws IllegalStateException when one failed, or got no response
      */
     public static Speed run(
             int inFlight, Duration warmUp, Duration counted, IntFunction<CompletableFuture<?>> operation)
@@ -87,7 +87,7 @@ public final class ClosedLoop {
         if (failed != null || slot == null) {
             throw new IllegalStateException(
                     "of %d operations under way one %s"
-                            .formatted(inFlight, failed == null ? "was not answered" : "failed"),
+                            .formatted(inFlight, failed == null ? "got no response" : "failed"),
                     failed);
         }
         return slot;

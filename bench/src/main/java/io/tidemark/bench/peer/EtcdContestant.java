@@ -100,7 +100,7 @@ final class EtcdContestant implements Contestant {
             EtcdNode leader = nodes.stream()
                     .filter(node -> node.leads().orElse(false))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("no node of etcd says that it leads"));
+                    .orElseThrow(() -> new IllegalStateException("no etcd node reports that it is the leader"));
             return LoadProcess.measure(
                     directory,
                     classPath,

@@ -41,7 +41,7 @@ final class LoadProcess {
                     .filter(Speed::isLine)
                     .map(Speed::parse)
                     .findFirst()
-                    .orElseThrow(() -> new IOException(source.getFileName() + " has not said how fast it was"));
+                    .orElseThrow(() -> new IOException(source.getFileName() + " reported no throughput"));
         }
     }
 }

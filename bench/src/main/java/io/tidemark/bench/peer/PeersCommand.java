@@ -22,16 +22,16 @@ import picocli.CommandLine.Spec;
         name = "peers",
         mixinStandardHelpOptions = true,
         description = {
-            "Has Tidemark and its peers do the same work on this machine, in turns, and writes a table (peers.md, peers.json)"
-                    + " and a chart (peers.svg).",
+            "Benchmarks Tidemark and comparable systems in turn, with the same workloads on this "
+                    + "machine. Writes a table (peers.md, peers.json) and a chart (peers.svg).",
             "",
-            "What a machine can do changes from day to day, so only figures of one run say anything about each other."
+            "Machine performance varies from day to day, so compare figures only within one run."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done; what is missing was skipped",
-            "1:one of them could not be measured",
-            "2:wrong command line"
+            "0:finished; unavailable systems were skipped",
+            "1:a system could not be measured",
+            "2:usage error"
         })
 final class PeersCommand implements Callable<Integer> {
 
@@ -47,44 +47,45 @@ final class PeersCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--quick", description = "One short round, for a first look: within 10 minutes.")
+    @Option(names = "--quick", description = "Run one short round, which takes less than 10 minutes.")
     private boolean quick;
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "Times each is started and measured (default: 3; quick: 1).")
+            description = "How many times each system is started and measured (default: 3; quick: 1).")
     private Optional<Integer> rounds = Optional.empty();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "That count of each work (default: 12; quick: 4).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Measurement time per workload, in seconds (default: 12; quick: 4).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "Seconds under load after a start, before anything counts (default: 20; quick: 8).")
+            description = "Warm-up time after each start, in seconds (default: 20; quick: 8).")
     private Optional<Integer> warmUp = Optional.empty();
 
     @Option(
             names = "--only",
             paramLabel = "NAME",
             split = ",",
-            description = "Those whose names begin so, such as Tidemark,RocketMQ (default: all).")
+            description = "Measure only systems with these name prefixes, such as Tidemark,RocketMQ (default: "
+                    + "all).")
     private List<String> only = List.of();
 
     @Option(
             names = "--work",
             paramLabel = "WORK",
             split = ",",
-            description = "Those alone of the works, such as 1x64,8x1024 (default: all).")
+            description = "Run only these workloads, such as 1x64,8x1024 (default: all).")
     private List<String> workNames = List.of();
 
     @Option(
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "Where the table and the chart are written (default: bench/results of the tree when all is measured"
-                            + " at full length, else bench/target/peers/results).")
+                    "Output directory for the table and chart (default: bench/results for a "
+                            + "complete, full-length run, otherwise bench/target/peers/results).")
     private Optional<Path> directory = Optional.empty();
 
     PeersCommand(PrintWriter out) {

@@ -95,7 +95,7 @@ record PeersResults(String command, String commit, String machine, String ended,
                 "",
                 "`%s`, ended %s, commit %s. %s.".formatted(command, ended, commit, machine),
                 "",
-                "Commits of one offset in a second, of the round with the median, with its p50 and p99 of latency in ms.",
+                "Single-offset commits/s in the median round, with that round's p50 and p99 latency in ms.",
                 "Servers and load share the machine. The columns are connections x commits in flight on each.",
                 ""));
         lines.add("| | an acknowledged commit is |" + cells(Work::title));
@@ -108,7 +108,7 @@ record PeersResults(String command, String commit, String machine, String ended,
         rows.stream()
                 .filter(row -> !row.skipped().isEmpty())
                 .forEach(row -> lines.addAll(List.of("", "%s: %s".formatted(row.title(), row.skipped()))));
-        lines.addAll(List.of("", "![commits in a second](peers.svg)"));
+        lines.addAll(List.of("", "![commits/s](peers.svg)"));
         return lines;
     }
 

@@ -89,12 +89,12 @@ final class RawApplyContestant implements Contestant {
                     return Speed.parse(said.get(said.size() - 1));
                 }
                 if (!node.isRunning()) {
-                    throw new IOException("a node has ended: " + node.lastLines());
+                    throw new IOException("a node exited: " + node.lastLines());
                 }
             }
             Thread.sleep(POLL_MILLIS);
         }
         throw new IOException(
-                "no leader has said how fast it was: " + nodes.get(0).lastLines());
+                "no leader reported its throughput: " + nodes.get(0).lastLines());
     }
 }

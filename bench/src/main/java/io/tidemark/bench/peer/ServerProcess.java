@@ -30,7 +30,7 @@ final class ServerProcess implements Contestant.Running {
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
         while (!isListening()) {
             if (!process.isRunning() || System.nanoTime() - until > 0) {
-                throw new IOException("nobody listens at " + address + ": " + process.lastLines());
+                throw new IOException("no server is listening on " + address + ": " + process.lastLines());
             }
             Thread.sleep(POLL_MILLIS);
         }

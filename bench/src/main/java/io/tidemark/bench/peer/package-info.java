@@ -1,4 +1,7 @@
-/** The same work done by others on the same machine, in turns: who is how fast, and at which durability. */
+/**
+ * The comparison behind {@code scripts/peers}: runs the same workloads against Tidemark and other systems in turn, and
+ * reports each system's speed and durability. Uses {@code bench.load} and the process management in {@code failover}.
+ */
 @NullMarked
 package io.tidemark.bench.peer;
 

@@ -1,6 +1,6 @@
 /**
- * The tests of the tests: bugs that never ship, put into running nodes by Byteman's rules in {@code failover/src/bugs}, and
- * the faults that have to catch them.
+ * Checks that the fault tests detect bugs. Byteman rules in {@code failover/src/bugs} inject seeded bugs into running
+ * nodes, and a designated fault must catch each bug. Uses the {@code cluster} and {@code run} packages.
  */
 @NullMarked
 package io.tidemark.failover.bug;

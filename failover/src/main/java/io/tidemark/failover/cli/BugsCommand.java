@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bugs",
         mixinStandardHelpOptions = true,
-        description = "Puts seeded bugs into the nodes, one after the other, and tells which fault catches each.")
+        description = "Injects seeded bugs into the nodes, one at a time, and reports which fault catches each.")
 final class BugsCommand implements Callable<Integer> {
 
     private final PrintWriter out;
@@ -40,24 +40,24 @@ final class BugsCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "BUG", arity = "0..*", description = "Numbers of bugs (default: all).")
+    @Parameters(paramLabel = "BUG", arity = "0..*", description = "Bug numbers (default: all).")
     private List<Integer> numbers = new ArrayList<>();
 
-    @Option(names = "--fault", paramLabel = "FAULT", description = "Another fault than the one that is to catch it.")
+    @Option(names = "--fault", paramLabel = "FAULT", description = "Run this fault instead of the one expected to catch the bug.")
     private Optional<String> faultId = Optional.empty();
 
     @Option(
             names = "--rounds",
             paramLabel = "N",
             defaultValue = "10",
-            description = "Rounds of each at most (default: ${DEFAULT-VALUE}).")
+            description = "Maximum rounds per bug (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(
             names = "--seconds",
             paramLabel = "T",
             defaultValue = "8",
-            description = "A round's length at least (default: ${DEFAULT-VALUE}).")
+            description = "Minimum round length, in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Mixin

@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "etcd",
         mixinStandardHelpOptions = true,
-        description = "Takes the leader of three etcd processes away, for the gaps that the same clients see of it.")
+        description = "Injects leader faults into a three-node etcd cluster and measures the availability gaps, "
+                + "for comparison.")
 final class EtcdCommand implements Callable<Integer> {
 
     /** Etcd wants five heartbeats at least in an election timeout. */
@@ -56,13 +57,14 @@ final class EtcdCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "T",
             defaultValue = "6",
-            description = "A round's length at least (default: ${DEFAULT-VALUE}).")
+            description = "Minimum round length, in seconds (default: ${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
             names = "--election-timeout",
             paramLabel = "MS",
-            description = "Of each node, with a fifth of it between heartbeats (default: etcd's own, 1000 and 100).")
+            description = "Election timeout of each node, in ms; the heartbeat interval is a fifth of it "
+                    + "(default: etcd's own, 1000 and 100).")
     private Optional<Integer> electionTimeout = Optional.empty();
 
     @Mixin

@@ -9,10 +9,10 @@ import picocli.CommandLine.ParseResult;
 /** {@code failover}: the command that holds all others. */
 @Command(
         name = "failover",
-        description = "Injures a cluster of real nodes under load, and checks what its clients saw.",
+        description = "Injects faults into a cluster of real nodes under load, and checks the client history.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:nothing failed", "1:something failed, or could not be run", "2:wrong command line"})
+        exitCodeList = {"0:nothing failed", "1:a check failed or could not be run", "2:usage error"})
 final class FailoverCommand {
 
     static CommandLine commandLine(PrintWriter out) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "list",
         mixinStandardHelpOptions = true,
-        description = "Lists the faults, and what each needs that this machine has not.")
+        description = "Lists the faults and any of their requirements that this machine lacks.")
 final class ListCommand implements Runnable {
 
     private final PrintWriter out;
@@ -23,7 +23,7 @@ final class ListCommand implements Runnable {
     @Override
     public void run() {
         FaultCatalog.all().forEach(this::list);
-        out.println("By name alone, and bound to fail, which shows that the checks can:");
+        out.println("Run only by name, and expected to fail, to show that the checks detect violations:");
         FaultCatalog.boundToFail().forEach(this::list);
     }
 

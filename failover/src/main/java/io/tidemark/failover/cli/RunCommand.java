@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         mixinStandardHelpOptions = true,
-        description = "Runs faults, each on a cluster of its own, and checks what clients saw.")
+        description = "Runs faults, each on its own cluster, and checks the client histories.")
 final class RunCommand implements Callable<Integer> {
 
     private static final String ALL = "all";
@@ -69,7 +69,7 @@ final class RunCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "FAULT", arity = "1..*", description = "Faults such as F2, as 'list' names them; or all.")
+    @Parameters(paramLabel = "FAULT", arity = "1..*", description = "Fault ids from 'list', such as F2, or 'all'.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -84,7 +84,7 @@ final class RunCommand implements Callable<Integer> {
             description = "Rounds of each fault (default: 20; quick: 1 to 6, by fault).")
     private Optional<Integer> rounds = Optional.empty();
 
-    @Option(names = "--seconds", paramLabel = "T", description = "A round's length at least (default: 20; quick: 4).")
+    @Option(names = "--seconds", paramLabel = "T", description = "Minimum round length, in seconds (default: 20; quick: 4).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(
@@ -92,15 +92,15 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "1",
             description =
-                    "Faults that run at once, each on a cluster of its own; with more than one no limit of time is"
-                            + " judged (default: ${DEFAULT-VALUE}).")
+                    "Number of faults to run in parallel, each on its own cluster. Above 1, time "
+                            + "limits are not checked (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
     @Option(
             names = "--crowded",
             description =
-                    "180 clients that act in step, for more operations in the same processor time; no limit of time is"
-                            + " judged.")
+                    "Use 180 clients in lockstep, for more operations in the same CPU time. Time "
+                            + "limits are not checked.")
     private boolean crowded;
 
     @Mixin
@@ -110,7 +110,7 @@ final class RunCommand implements Callable<Integer> {
             names = "--heap",
             paramLabel = "SIZE",
             defaultValue = "512m",
-            description = "Of each node's JVM (default: ${DEFAULT-VALUE}).")
+            description = "JVM heap size of each node (default: ${DEFAULT-VALUE}).")
     private String heap = "";
 
     @Mixin
@@ -166,7 +166,7 @@ final class RunCommand implements Callable<Integer> {
             }
             return results;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a fault ended neither well nor badly", e.getCause());
+            throw new IllegalStateException("a fault ended without a result", e.getCause());
         } finally {
             workers.shutdownNow();
         }
@@ -205,7 +205,7 @@ final class RunCommand implements Callable<Integer> {
         }
         result.allExcused()
                 .forEach(unkept ->
-                        out.printf("%-4s not judged, since the machine may be busy: %s%n", result.id(), unkept));
+                        out.printf("%-4s not checked, since the machine may be busy: %s%n", result.id(), unkept));
         result.allFailures().forEach(failure -> out.printf("%-4s FAILED %s%n", result.id(), failure));
         if (result.rounds().stream().anyMatch(round -> !round.isGood())) {
             out.printf(

@@ -1,4 +1,4 @@
-/** The command line of {@code scripts/failover}. */
+/** The command line of {@code scripts/failover}. It is the top layer and may use every other package of this module. */
 @NullMarked
 package io.tidemark.failover.cli;
 

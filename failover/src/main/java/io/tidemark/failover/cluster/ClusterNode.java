@@ -301,7 +301,7 @@ public final class ClusterNode {
         sendKill();
         int code = awaitExit();
         if (code != KILLED) {
-            throw new IllegalStateException(name + " had ended by itself, exit code " + code);
+            throw new IllegalStateException(name + " exited on its own with code " + code);
         }
     }
 
@@ -324,7 +324,7 @@ public final class ClusterNode {
         }
         try {
             if (!present.waitFor(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException(name + " has not ended within " + PATIENCE);
+                throw new IllegalStateException(name + " did not exit within " + PATIENCE);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -401,7 +401,7 @@ public final class ClusterNode {
 
     private void launch(List<String> options) {
         if (isRunning()) {
-            throw new IllegalStateException(name + " runs already");
+            throw new IllegalStateException(name + " is already running");
         }
         try {
             Path temporary = directory.resolve("tmp");
@@ -442,8 +442,8 @@ public final class ClusterNode {
     Process running() {
         Process present = process;
         if (present == null || !present.isAlive()) {
-            throw new IllegalStateException(name + " does not run"
-                    + (present == null ? "" : ", it ended with exit code " + present.exitValue()));
+            throw new IllegalStateException(name + " is not running"
+                    + (present == null ? "" : ", it exited with code " + present.exitValue()));
         }
         return present;
     }
@@ -471,7 +471,7 @@ public final class ClusterNode {
                 .filter(line -> line.startsWith(field + ":"))
                 .findFirst()
                 .map(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                .orElseThrow(() -> new IllegalStateException("the kernel tells no " + field + " of " + name));
+                .orElseThrow(() -> new IllegalStateException("the kernel reports no " + field + " of " + name));
     }
 
     private Path proc() {

@@ -1,5 +1,6 @@
 /**
- * A cluster of real server processes on this machine: started, signalled, cut off and asked as an operator would do it.
+ * Controls a local cluster of real server processes: starts, signals, partitions and queries its nodes as an operator
+ * would. Uses the {@code core} and {@code client} modules, and no other package of this module.
  */
 @NullMarked
 package io.tidemark.failover.cluster;

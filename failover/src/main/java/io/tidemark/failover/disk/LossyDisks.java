@@ -104,7 +104,7 @@ public final class LossyDisks implements Closeable {
         for (ClusterNode node : nodes) {
             int code = node.awaitExit();
             if (running.contains(node) && code != ClusterNode.KILLED) {
-                throw new IllegalStateException(node + " had ended by itself, exit code " + code);
+                throw new IllegalStateException(node + " exited on its own with code " + code);
             }
             restore(node);
             if (!Files.exists(unsynced(node)) || Files.size(unsynced(node)) == 0) {

@@ -1,4 +1,4 @@
-/** Disks and files that are injured: small ones that fill up, ones that lose power, damaged files, and system calls that fail. */
+/** Storage faults: full disks, power loss, corrupt files and failing system calls. Uses the {@code cluster} package. */
 @NullMarked
 package io.tidemark.failover.disk;
 

@@ -120,7 +120,7 @@ public final class EtcdNode {
         running.destroyForcibly();
         int code = running.waitFor();
         if (code != ClusterNode.KILLED) {
-            throw new IllegalStateException(name + " had ended by itself, exit code " + code);
+            throw new IllegalStateException(name + " exited on its own with code " + code);
         }
     }
 
@@ -195,7 +195,7 @@ public final class EtcdNode {
     private Process running() {
         Process present = process;
         if (present == null || !present.isAlive()) {
-            throw new IllegalStateException(name + " does not run");
+            throw new IllegalStateException(name + " is not running");
         }
         return present;
     }

@@ -1,4 +1,7 @@
-/** The same gaps of etcd, which is a cluster of three as well: processes, clients, and rounds of leaders lost. */
+/**
+ * Measures the availability gaps of a three-node etcd cluster after leader faults, for comparison. Uses the
+ * {@code cluster}, {@code load} and {@code run} packages.
+ */
 @NullMarked
 package io.tidemark.failover.etcd;
 

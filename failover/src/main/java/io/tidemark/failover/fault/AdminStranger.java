@@ -24,7 +24,7 @@ final class AdminStranger implements Fault {
 
     @Override
     public String title() {
-        return "raft administration by a stranger at the raft port";
+        return "Raft admin requests from an unauthenticated client";
     }
 
     @Override

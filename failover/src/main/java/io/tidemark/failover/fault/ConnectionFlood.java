@@ -27,7 +27,7 @@ final class ConnectionFlood implements Fault {
 
     @Override
     public String title() {
-        return "connections in a loop, then 5,000 at once";
+        return "connection churn, then 5,000 connections at once";
     }
 
     @Override

@@ -30,7 +30,7 @@ final class FewOpenFiles implements Fault {
 
     @Override
     public String title() {
-        return "2,000 connections to a leader that may open 1,024 files";
+        return "2,000 connections to a leader limited to 1,024 open files";
     }
 
     @Override

@@ -50,7 +50,7 @@ final class FullDisk implements Fault {
 
     @Override
     public String title() {
-        return "disk of the log or of the snapshots full";
+        return "log disk or snapshot disk full";
     }
 
     @Override

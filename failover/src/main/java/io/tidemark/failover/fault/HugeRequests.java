@@ -44,7 +44,7 @@ final class HugeRequests implements Fault {
 
     @Override
     public String title() {
-        return "huge requests: frames, batches, names and numbers beyond the bounds";
+        return "oversized frames, batches, names and numbers";
     }
 
     @Override

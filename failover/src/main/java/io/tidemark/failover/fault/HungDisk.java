@@ -45,7 +45,7 @@ final class HungDisk implements Fault {
 
     @Override
     public String title() {
-        return "fsync hung, of the leader or a follower";
+        return "fsync hangs on the leader or a follower";
     }
 
     @Override

@@ -40,7 +40,7 @@ final class LateBatch implements Fault {
 
     @Override
     public String title() {
-        return "a forwarded batch that arrives again, behind a later one";
+        return "forwarded batch replayed after a later one";
     }
 
     @Override

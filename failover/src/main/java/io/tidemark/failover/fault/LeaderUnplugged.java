@@ -19,7 +19,7 @@ final class LeaderUnplugged implements Fault {
 
     @Override
     public String title() {
-        return "leader unplugged: packets vanish, to nodes and clients";
+        return "leader unplugged: all node and client packets dropped";
     }
 
     @Override

@@ -42,7 +42,7 @@ final class MalformedFrames implements Fault {
 
     @Override
     public String title() {
-        return "malformed frames: mutated bytes, wrong lengths, a byte a second";
+        return "malformed frames: mutated bytes, wrong lengths, one byte per second";
     }
 
     @Override

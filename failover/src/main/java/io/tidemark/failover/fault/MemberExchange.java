@@ -74,8 +74,8 @@ final class MemberExchange implements Fault {
     @Override
     public String title() {
         return mishap == Mishap.LEADER_DIES
-                ? "voter exchanged for a new node, leader killed meanwhile"
-                : "voter exchanged for a new node, a node cut off meanwhile";
+                ? "voter replaced with a new node while the leader is killed"
+                : "voter replaced with a new node while a node is partitioned";
     }
 
     @Override

@@ -62,7 +62,7 @@ final class MixedFaults implements Fault {
 
     @Override
     public String title() {
-        return "other faults at random, on one cluster";
+        return "random mix of other faults on one cluster";
     }
 
     @Override

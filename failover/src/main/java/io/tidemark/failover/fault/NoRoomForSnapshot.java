@@ -34,7 +34,7 @@ final class NoRoomForSnapshot implements Fault {
 
     @Override
     public String title() {
-        return "disk full while a snapshot is taken over";
+        return "disk full during snapshot installation";
     }
 
     @Override

@@ -22,7 +22,7 @@ final class NodeReturns implements Fault {
 
     @Override
     public String title() {
-        return "a node that was cut off comes back";
+        return "partitioned node rejoins";
     }
 
     @Override

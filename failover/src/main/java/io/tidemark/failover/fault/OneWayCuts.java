@@ -61,7 +61,7 @@ final class OneWayCuts implements Fault {
 
     @Override
     public String title() {
-        return "one-way cuts between nodes, a bridge, a ring";
+        return "asymmetric partitions: one-way, bridge, ring";
     }
 
     @Override

@@ -38,7 +38,7 @@ final class Overload implements Fault {
 
     @Override
     public String title() {
-        return "overload: pipelined batches far beyond what the cluster takes";
+        return "overload: pipelined batches far beyond capacity";
     }
 
     @Override

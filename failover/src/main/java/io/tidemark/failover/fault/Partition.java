@@ -36,7 +36,7 @@ final class Partition implements Fault {
 
     @Override
     public String title() {
-        return "partition: leader alone, leader with one, all apart";
+        return "partition: leader alone, leader with one follower, all isolated";
     }
 
     @Override

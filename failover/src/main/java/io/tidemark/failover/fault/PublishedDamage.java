@@ -58,7 +58,7 @@ final class PublishedDamage implements Fault {
 
     @Override
     public String title() {
-        return "consumerOffset.json damaged, missing or foreign at a start";
+        return "consumerOffset.json corrupt, missing or foreign at startup";
     }
 
     @Override

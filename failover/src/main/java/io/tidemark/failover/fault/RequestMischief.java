@@ -28,7 +28,7 @@ final class RequestMischief implements Fault {
 
     @Override
     public String title() {
-        return "requests repeated, delayed, overtaken; answers lost";
+        return "requests duplicated, delayed, reordered; responses lost";
     }
 
     @Override

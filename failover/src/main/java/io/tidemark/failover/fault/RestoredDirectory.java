@@ -23,7 +23,7 @@ final class RestoredDirectory implements Fault {
 
     @Override
     public String title() {
-        return "old copy of a whole data directory put back";
+        return "data directory restored from an old copy";
     }
 
     @Override

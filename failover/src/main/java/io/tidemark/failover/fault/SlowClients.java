@@ -48,7 +48,7 @@ final class SlowClients implements Fault {
 
     @Override
     public String title() {
-        return "2,000 connections of a byte a second, silent ones, and clients that never read";
+        return "2,000 connections at one byte per second, idle clients, and clients that never read";
     }
 
     @Override

@@ -29,7 +29,7 @@ final class SlowDisk implements Fault {
 
     @Override
     public String title() {
-        return "fsync slow, of the leader or a follower";
+        return "slow fsync on the leader or a follower";
     }
 
     @Override

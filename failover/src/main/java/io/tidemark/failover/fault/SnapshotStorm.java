@@ -36,7 +36,7 @@ final class SnapshotStorm implements Fault {
 
     @Override
     public String title() {
-        return "snapshots all the time, and one taken over";
+        return "continuous snapshots during a snapshot installation";
     }
 
     @Override

@@ -64,7 +64,7 @@ final class StorageDamage implements Fault {
 
     @Override
     public String title() {
-        return "log, vote or snapshot of a follower damaged at rest";
+        return "follower's log, vote or snapshot corrupted at rest";
     }
 
     @Override

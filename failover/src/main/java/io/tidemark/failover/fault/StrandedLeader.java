@@ -24,7 +24,7 @@ final class StrandedLeader implements Fault {
 
     @Override
     public String title() {
-        return "clients reach a leader that its peers do not reach";
+        return "leader reachable by clients but not by other nodes";
     }
 
     @Override

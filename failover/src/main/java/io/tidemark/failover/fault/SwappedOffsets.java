@@ -44,7 +44,7 @@ final class SwappedOffsets implements Fault {
 
     @Override
     public String title() {
-        return "consumerOffset.json of another point than the log";
+        return "consumerOffset.json from a different log index";
     }
 
     @Override

@@ -46,7 +46,7 @@ final class TornReplacement implements Fault {
 
     @Override
     public String title() {
-        return "kill -9 at a step of replacing consumerOffset.json";
+        return "kill -9 while consumerOffset.json is being replaced";
     }
 
     @Override

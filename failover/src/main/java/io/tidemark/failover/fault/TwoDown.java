@@ -23,7 +23,7 @@ final class TwoDown implements Fault {
 
     @Override
     public String title() {
-        return "two nodes down, dead or standing";
+        return "two nodes down, killed or paused";
     }
 
     @Override

@@ -49,7 +49,7 @@ final class UnsteadyLinks implements Fault {
 
     @Override
     public String title() {
-        return "a link that flaps; links that lose 1, 5, 20 % of what passes";
+        return "flapping link; links with 1, 5 and 20 % loss";
     }
 
     @Override

@@ -1,4 +1,8 @@
-/** The faults: ways to injure a cluster under load, what must hold meanwhile, and the proof that they took place. */
+/**
+ * The fault scenarios. Each injects a fault into a cluster under load, checks the invariants, and verifies that the
+ * fault took effect. Uses the {@code cluster}, {@code disk}, {@code load}, {@code report}, {@code run} and {@code wire}
+ * packages.
+ */
 @NullMarked
 package io.tidemark.failover.fault;
 

@@ -1,6 +1,6 @@
 /**
- * Histories: what clients asked of a cluster and what they were told, and the checkers that judge it. Nothing here knows
- * a cluster, a network or a fault; a saved history is judged again like a fresh one.
+ * Records client operations with their results, and checks these histories for consistency violations. Uses only the
+ * {@code core} module and knows nothing of clusters or faults, so a saved history can be checked like a new one.
  */
 @NullMarked
 package io.tidemark.failover.history;

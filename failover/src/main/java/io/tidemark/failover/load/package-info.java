@@ -1,4 +1,7 @@
-/** Clients that commit and read all the time while a cluster is injured, and what they see. */
+/**
+ * Clients that commit and read continuously during a fault, and record what they observe. Uses the {@code cluster},
+ * {@code history} and {@code wire} packages.
+ */
 @NullMarked
 package io.tidemark.failover.load;
 

@@ -41,14 +41,14 @@ public final class ReportPage {
                                 results.commit(),
                                 results.machine()),
                 "",
-                "%,d operations were %s in sum. A gap is the longest time in which no commit was acknowledged to any"
+                "%,d operations were %s in total. A gap is the longest time in which no commit was acknowledged to any"
                         .formatted(
                                 results.faults().stream()
                                         .mapToLong(FaultResult::operations)
                                         .sum(),
                                 results.unchecked() ? "answered, and not checked," : "checked"),
-                "client, from the injury to the end of the round, in ms over all rounds. The slowdown is the p99 of acknowledged",
-                "commits during the injury over that before it, the median of all rounds.",
+                "client, from the fault to the end of the round, in ms over all rounds. The slowdown is the p99 of acknowledged",
+                "commits during the fault divided by the p99 before it, the median of all rounds.",
                 "",
                 "| fault | | rounds | operations | gap p50 | p99 | max | slowdown | verdict |",
                 "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |"));
@@ -57,7 +57,7 @@ public final class ReportPage {
         results.faults()
                 .forEach(fault ->
                         section("Not kept in %s, and not judged".formatted(fault.id()), fault.allExcused(), lines));
-        lines.addAll(List.of("", "## Commits acknowledged in a second, around the injury", ""));
+        lines.addAll(List.of("", "## Acknowledged commits/s around the fault", ""));
         results.faults().stream()
                 .filter(fault -> !fault.rounds().isEmpty())
                 .forEach(fault -> lines.add("![%s, %s](%s)".formatted(fault.id(), fault.title(), chart(fault))));

@@ -1,4 +1,7 @@
-/** What was found, kept and shown: the results of runs as JSON, and a page for people. */
+/**
+ * Stores run results as JSON and renders them as a report with charts. Uses the {@code cluster} and {@code run}
+ * packages.
+ */
 @NullMarked
 package io.tidemark.failover.report;
 

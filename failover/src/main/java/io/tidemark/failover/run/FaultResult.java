@@ -54,7 +54,7 @@ public record FaultResult(
             judge("maximum", gapMillis(1), limit.max().toMillis(), unkept);
         });
         if (slowdown() == 0 && Double.isFinite(fault.slowdownMax())) {
-            unkept.add("the slowdown is not known: no commit was acknowledged before the injury, or none during it");
+            unkept.add("the slowdown is not known: no commit was acknowledged before the fault, or none during it");
         } else if (slowdown() > fault.slowdownMax()) {
             unkept.add(String.format(
                     Locale.ROOT, "slowdown %.2f, expected at most %.2f", slowdown(), fault.slowdownMax()));

@@ -117,7 +117,7 @@ public final class FaultRun {
                 failures.add(text(e));
             }
             if (!round.wasInjured() || round.proofs().isEmpty()) {
-                failures.add("nothing proves that the injury took place");
+                failures.add("there is no evidence that the fault took effect");
             }
             failures.addAll(0, round.failures());
             return result(number, seed, round, observations, equal, failures);

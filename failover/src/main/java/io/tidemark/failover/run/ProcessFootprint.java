@@ -46,7 +46,7 @@ final class ProcessFootprint {
     /** Waits until no node has much more of any. */
     void awaitAgain(LocalCluster cluster) {
         for (ClusterNode node : cluster.nodes()) {
-            await("%s has no more than some %d files, %d threads and %d MiB for Raft, as before the injury"
+            await("%s has no more than some %d files, %d threads and %d MiB for Raft, as before the fault"
                             .formatted(node, files, threads, raftBytes >> 20))
                     .atMost(ClusterNode.PATIENCE)
                     .until(() -> node.openFiles() <= files + FILES_MORE_MAX

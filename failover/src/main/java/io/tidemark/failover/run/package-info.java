@@ -1,4 +1,7 @@
-/** Runs of faults: rounds under load, what is checked after each, and what is told of them. */
+/**
+ * Runs a fault in rounds under load, checks each round, and collects the results. Uses the {@code cluster},
+ * {@code disk}, {@code history} and {@code load} packages.
+ */
 @NullMarked
 package io.tidemark.failover.run;
 

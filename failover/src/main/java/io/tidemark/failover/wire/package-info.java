@@ -1,4 +1,7 @@
-/** What a network may do to requests on their way, and clients that send what an honest one would not. */
+/**
+ * Protocol-level faults: relays that interfere with requests in transit, and clients that send malformed or hostile
+ * requests. Uses the {@code cluster} package.
+ */
 @NullMarked
 package io.tidemark.failover.wire;
 

@@ -55,7 +55,7 @@ class ReportPageTest {
                         "| F2 | kill -9 of the leader | 1 | 1,234 | 412 | 412 | 412 | 2.5 | valid |",
                         "| F5 | black hole | | | | | | | skipped: needs root and iproute2 |",
                         "round 1: round 1 lost n1's offsets",
-                        "2,468 operations were checked in sum",
+                        "2,468 operations were checked in total",
                         "![F2, kill -9 of the leader](F2.svg)")
                 .containsPattern("\\| F13 .* \\*\\*FAILED\\*\\* \\|")
                 .doesNotContain("F5.svg");
