@@ -34,7 +34,7 @@ final class BrokerNameCheck {
     private final CompletableFuture<?> ending;
 
     /** Why the table could not be looked at the last time. */
-    private volatile String lastFailure = "no answer yet";
+    private volatile String lastFailure = "no response from the store yet";
 
     /**
      * @param brokerName the setting, or "" for none, which is always right
@@ -53,7 +53,7 @@ final class BrokerNameCheck {
      */
     void lookAtLoaded() throws SettingsException {
         boolean looked = brokerName.isEmpty() || look(ReadConsistency.STALE);
-        LOG.debug("looked at what is loaded: {}", looked);
+        LOG.debug("brokerName checked against the loaded table: {}", looked);
     }
 
     /**
@@ -79,7 +79,7 @@ final class BrokerNameCheck {
     StoreFailure whyNotYet() {
         return new StoreFailure(
                 FailureKind.UNAVAILABLE,
-                "the node cannot check yet whether brokerName=" + brokerName + " fits what is stored: " + lastFailure);
+                "the node cannot check yet whether brokerName=" + brokerName + " matches the stored data: " + lastFailure);
     }
 
     /** Whether the table could be looked at. */
@@ -93,8 +93,8 @@ final class BrokerNameCheck {
         long positions = positionsOf(brokerName, table.get());
         if (positions > 0) {
             throw new SettingsException(List.of("brokerName=" + brokerName + ", but positions=" + positions
-                    + " are stored under that name already, and nobody would find them any more. Leave the"
-                    + " setting as it was, or move them first: docs/rocketmq.md, \"Another brokerName\""));
+                    + " are already stored under that name and would become unreachable. Restore the"
+                    + " previous setting, or move them first: docs/rocketmq.md, \"Another brokerName\""));
         }
         return true;
     }

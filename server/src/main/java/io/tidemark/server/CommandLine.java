@@ -37,7 +37,7 @@ record CommandLine(Path config, boolean form, Map<String, String> overrides) {
                     }
                     overrides.put(pair.substring(0, equals).strip(), pair.substring(equals + 1));
                 }
-                default -> throw new UsageException(argument + " is no option");
+                default -> throw new UsageException("unknown option " + argument);
             }
         }
         if (config == null) {

@@ -76,7 +76,7 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
         Throwable cause = status.getThrowable();
         troubles.report(
                 file.toString(),
-                file + " cannot be written, and lines are missing in it: "
+                file + " cannot be written, so log lines are being lost: "
                         + (cause == null ? status.getMessage() : cause.getMessage()));
     }
 

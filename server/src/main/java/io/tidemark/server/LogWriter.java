@@ -26,7 +26,7 @@ final class LogWriter implements AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException e) {
-            LOG.error("a task of the log's writer has failed, it will be run again", e);
+            LOG.error("a periodic task of the log writer failed; it will run again", e);
         }
     }
 

@@ -74,14 +74,14 @@ public final class Main {
     private static void tellFounding(ReplicatedOffsetStore store, LogFileWatch logFiles) {
         try {
             store.tellFounding(founding -> {
-                LOG.info("this node's cluster was founded while it was stopped: {}", founding);
+                LOG.info("the cluster was bootstrapped while this node was stopped: {}", founding);
                 try (AuditLog audit = new AuditLog(store)) {
                     audit.tellFounding(founding);
                 }
                 logFiles.requireWritten(AuditLog.LOGGER);
             });
         } catch (UncheckedIOException e) {
-            LOG.error("the audit log does not say who founded this node's cluster, the next start tells it again", e);
+            LOG.error("cannot record the cluster's bootstrap in the audit log; the next start will retry", e);
         }
     }
 }

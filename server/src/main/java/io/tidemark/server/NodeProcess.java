@@ -81,17 +81,17 @@ final class NodeProcess {
         } catch (NodeStartException e) {
             if (ending.isDone()) {
                 // JRaft takes an interrupt while it loads its storage for a failure of the storage.
-                LOG.warn("told to end while starting; {}", e.getMessage());
+                LOG.warn("shutdown requested during startup; {}", e.getMessage());
             } else {
                 LOG.error("the node cannot start", e.getCause());
                 LOG.error("{}", e.getMessage()); // below the stack trace: a supervisor shows the last lines alone
             }
             code = ending.getNow(e.exitCode());
         } catch (InterruptedException e) {
-            LOG.info("told to end while starting");
+            LOG.info("shutdown requested during startup");
             code = ending.getNow(NodeExitCode.UNEXPECTED);
         } catch (RuntimeException | LinkageError e) {
-            LOG.error("the node ends for an unexpected reason", e);
+            LOG.error("the node is exiting after an unexpected error", e);
             code = NodeExitCode.UNEXPECTED;
         }
         ended.complete(code);
@@ -161,7 +161,7 @@ final class NodeProcess {
             letClientsIn(open.store(), store, settings.brokerName());
 
             NodeExitCode code = ending.join();
-            LOG.info("node={} ends: {}", settings.store().nodeId(), code);
+            LOG.info("node={} is stopping: {}", settings.store().nodeId(), code);
             health.stopping();
             listener.stopAccepting();
             close(open);
@@ -223,7 +223,7 @@ final class NodeProcess {
                 opener = null;
                 // An interrupt that came too late for the opening is not meant for the closing.
                 boolean late = Thread.interrupted();
-                LOG.debug("opening the store has ended, interrupted={}", late);
+                LOG.debug("finished opening the store, interrupted={}", late);
             }
         }
     }
@@ -233,12 +233,12 @@ final class NodeProcess {
         try {
             open.close().run();
         } catch (RuntimeException e) {
-            LOG.error("the store could not be closed in order", e);
+            LOG.error("the store could not be closed cleanly", e);
         }
     }
 
     private void faulted(StoreFault fault) {
-        LOG.error("replication broke and this process cannot heal it: {}", fault.remark(), fault.cause());
+        LOG.error("replication failed and this process cannot recover: {}", fault.remark(), fault.cause());
         NodeExitCode why = fault.healedByRestart() ? NodeExitCode.REPLICATION_FAULT : NodeExitCode.DATA_REFUSED;
         end(why, why);
     }

@@ -36,8 +36,8 @@ final class OpenPorts {
             if (strangersServed) {
                 plain.or(() -> whyUncertified(listen.tls())).ifPresent(why -> ports.add(clients + " with " + why));
             } else {
-                plain.ifPresent(why -> warnings.add("whoever is between this node and " + clients
-                        + " can read their requests, alter them and send them again, since accounts do not protect"
+                plain.ifPresent(why -> warnings.add("anyone on the network path between this node and " + clients
+                        + " can read, alter and replay their requests, because accounts do not prevent that"
                         + " without TLS: " + why));
             }
         }
@@ -50,7 +50,7 @@ final class OpenPorts {
         if (!ports.isEmpty()) {
             warnings.add("ANYBODY WHO REACHES THIS NODE CAN READ AND CHANGE ALL OFFSETS: it listens for "
                     + String.join(", and for ", ports)
-                    + ". docs/security.md tells how to ask for accounts and certificates");
+                    + ". docs/security.md explains how to require accounts and certificates");
         }
         warnings.addAll(httpWarnings(settings, strangersServed));
         return warnings;
@@ -83,7 +83,7 @@ final class OpenPorts {
         }
         return tls.get().clientAuth() == ClientAuth.REQUIRE
                 ? Optional.empty()
-                : Optional.of("tls.http.trustCertPath does not say whose certificates to ask for");
+                : Optional.of("tls.http.trustCertPath is not set, so no client certificate is required");
     }
 
     /** The setting that lets clients in who do not encrypt; empty when there is none. */

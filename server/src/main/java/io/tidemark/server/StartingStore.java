@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class StartingStore implements OffsetStore {
 
     private static final StoreFailure STARTING =
-            new StoreFailure(FailureKind.UNAVAILABLE, "the node is starting, ask again or ask another node");
+            new StoreFailure(FailureKind.UNAVAILABLE, "the node is starting; try again or use another node");
 
     private final String nodeId;
     private final Troubles troubles;

@@ -34,7 +34,7 @@ record StopDeadline(Duration limit, Duration brokenLimit, Consumer<NodeExitCode>
         try {
             ended.get(longest.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException | InterruptedException e) {
-            LOG.error("the node has not ended within {}, exit code {} {}", longest, whenLate.code(), whenLate, e);
+            LOG.error("the node did not stop within {}, exit code {} {}", longest, whenLate.code(), whenLate, e);
             halt.accept(whenLate);
         }
     }

@@ -48,7 +48,7 @@ class LogFileWatchTest {
         write(file());
         context.getLogger("audit").info("lost");
         assertThat(troubles.lines())
-                .containsExactly(file() + " cannot be written, and lines are missing in it: No space left on device");
+                .containsExactly(file() + " cannot be written, so log lines are being lost: No space left on device");
         assertThatThrownBy(() -> watch.requireWritten("audit")).hasMessageContaining(file() + " cannot be written");
 
         Files.delete(file());

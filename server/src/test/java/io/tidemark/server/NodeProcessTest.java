@@ -72,7 +72,7 @@ class NodeProcessTest {
     @Test
     void aBadCommandLineEndsIt() {
         assertThat(node(goodStore).run(List.of("--colour"))).isEqualTo(NodeExitCode.BAD_SETTINGS);
-        assertThat(errors.toString(UTF_8)).contains("--colour is no option", "usage:");
+        assertThat(errors.toString(UTF_8)).contains("unknown option --colour", "usage:");
     }
 
     @Test

@@ -73,8 +73,8 @@ class OpenPortsTest {
     void accountsStandForCertificatesButKeepNobodyFromListening() throws Exception {
         assertThat(warnings("0.0.0.0", "127.0.0.1", "", false))
                 .containsExactly(
-                        "whoever is between this node and clients at listenAddress=0.0.0.0 can read their requests,"
-                                + " alter them and send them again, since accounts do not protect without TLS:"
+                        "anyone on the network path between this node and clients at listenAddress=0.0.0.0 can read,"
+                                + " alter and replay their requests, because accounts do not prevent that without TLS:"
                                 + " tls.server.mode=disabled");
         assertThat(warnings("0.0.0.0", "192.0.2.1", tls("enforcing", "optional"), false))
                 .isEmpty();

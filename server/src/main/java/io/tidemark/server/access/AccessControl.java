@@ -90,7 +90,7 @@ public final class AccessControl {
             if (present.find(Caller.ANONYMOUS).isEmpty()) {
                 throw new NoPermissionException(
                         connection,
-                        "the request is not signed, and this node asks for an account: " + FieldName.ACCESS_KEY
+                        "the request is not signed, and this node requires an account: " + FieldName.ACCESS_KEY
                                 + " and " + FieldName.SIGNATURE + " are missing or empty");
             }
             return connection;
@@ -99,7 +99,7 @@ public final class AccessControl {
             throw new NoPermissionException(
                     connection,
                     FieldName.ACCESS_KEY + "=" + InvalidFieldException.shown(accessKey)
-                            + ": there is no such account, or the request is signed with another secret key than its own");
+                            + ": unknown account or wrong secret key");
         }
         return connection.as(accessKey);
     }
@@ -121,7 +121,7 @@ public final class AccessControl {
                 throw new NoPermissionException(
                         caller,
                         "account=" + caller.account() + " lacks the permission " + need
-                                + (denied ? ", of which a DENY forbids at least a part" : ""));
+                                + (denied ? "; a DENY entry forbids all or part of it" : ""));
             }
         }
     }

@@ -18,7 +18,7 @@ final class WatchedAccounts {
 
     private static final Logger LOG = LoggerFactory.getLogger(WatchedAccounts.class);
 
-    private static final String KEPT = "the accounts that were read before count on: ";
+    private static final String KEPT = "keeping the previously loaded accounts: ";
 
     private final Path file;
     private final Troubles troubles;
@@ -53,7 +53,7 @@ final class WatchedAccounts {
                 "{}: accounts={}, requests without a signature are {}",
                 file,
                 accounts.all().size(),
-                accounts.find(Accounts.ANONYMOUS).isPresent() ? "judged as " + Accounts.ANONYMOUS : "refused");
+                accounts.find(Accounts.ANONYMOUS).isPresent() ? "treated as " + Accounts.ANONYMOUS : "rejected");
         return accounts;
     }
 

@@ -152,7 +152,7 @@ public final class AuditLog implements AutoCloseable {
         try {
             thread.execute(writing);
         } catch (RejectedExecutionException e) {
-            OWN_LOG.warn("the node stops, an event is not in the audit log", e);
+            OWN_LOG.warn("dropped an audit event because the node is stopping", e);
         }
     }
 
@@ -194,7 +194,7 @@ public final class AuditLog implements AutoCloseable {
         try {
             thread.submit(this::tellRepeated).get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            OWN_LOG.error("the audit log is not written to its end", e);
+            OWN_LOG.error("could not write the last events to the audit log", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {

@@ -60,7 +60,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
                 router.answer(request, new HttpReply(context.channel()));
                 context.executor().execute(() -> awaitNext(context));
             } catch (RejectedExecutionException e) {
-                LOG.debug("nothing more is read, the node stops", e);
+                LOG.debug("not reading further requests because the node is stopping", e);
             } catch (Error e) {
                 close(context); // nobody would notice otherwise that its client has gone
                 throw e;

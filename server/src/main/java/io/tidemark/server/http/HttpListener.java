@@ -138,12 +138,12 @@ public final class HttpListener implements AutoCloseable {
         Predicate<Channel> isClients = other -> Caller.at(other.remoteAddress()).equals(client);
         if (connections.stream().filter(isClients).count() >= CONNECTIONS_OF_ADDRESS_MAX
                 && !endLongestSilence(isClients)) {
-            refuse(channel, "there are " + CONNECTIONS_OF_ADDRESS_MAX + " of its address already");
+            refuse(channel, "its address already has " + CONNECTIONS_OF_ADDRESS_MAX + " HTTP connections");
             channel.unsafe().closeForcibly();
             return;
         }
         if (connections.size() >= CONNECTIONS_MAX && !endLongestSilence(other -> true)) {
-            refuse(channel, "there are " + CONNECTIONS_MAX + " already");
+            refuse(channel, "the node already has " + CONNECTIONS_MAX + " HTTP connections");
             channel.unsafe().closeForcibly();
             return;
         }

@@ -109,10 +109,10 @@ public final class HttpReply {
         ChannelFuture written = channel.writeAndFlush(response);
         if (!written.awaitUninterruptibly(WRITE_SECONDS_MAX, TimeUnit.SECONDS)) {
             ChannelFuture unused = channel.close();
-            throw new IOException("not taken within " + WRITE_SECONDS_MAX + " s");
+            throw new IOException("the client did not read the response within " + WRITE_SECONDS_MAX + " s");
         }
         if (!written.isSuccess()) {
-            throw new IOException("not taken", written.cause());
+            throw new IOException("cannot write the response", written.cause());
         }
     }
 

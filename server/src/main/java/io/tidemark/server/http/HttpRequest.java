@@ -74,8 +74,8 @@ public record HttpRequest(String path, String name, Map<String, String> fields, 
             if (!List.of(known).contains(name)) {
                 throw new InvalidFieldException(
                         name,
-                        InvalidFieldException.shown(name) + " is not known here, expected "
-                                + (known.length == 0 ? "no field" : String.join(", ", known)));
+                        InvalidFieldException.shown(name) + " is an unknown parameter, expected "
+                                + (known.length == 0 ? "no parameters" : String.join(", ", known)));
             }
         }
     }

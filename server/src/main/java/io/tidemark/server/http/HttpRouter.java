@@ -40,10 +40,10 @@ final class HttpRouter {
             } else {
                 reply.header(
                         HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE); // nobody knows where the next one begins
-                reply.error(400, "this is no request of HTTP/1.1, or it is too long");
+                reply.error(400, "the request is not valid HTTP/1.1, or it is too long");
             }
         } catch (IOException e) {
-            LOG.debug("a client does not take its answer", e);
+            LOG.debug("cannot send an HTTP response", e);
         }
     }
 
@@ -55,14 +55,14 @@ final class HttpRouter {
         }
         if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
             reply.header(HttpHeaderNames.ALLOW, "GET, HEAD");
-            reply.error(405, "nothing can be changed here, expected GET or HEAD");
+            reply.error(405, "the HTTP API is read-only, expected GET or HEAD");
             return;
         }
         try {
             String authorization = request.headers().get(HttpHeaderNames.AUTHORIZATION);
             authentication.guard(HttpRequest.of(request.uri()), authorization, reply, this::route);
             if (!reply.hasBegun()) {
-                throw new IllegalStateException("nothing was answered");
+                throw new IllegalStateException("the resource sent no response");
             }
         } catch (InvalidFieldException e) {
             reply.error(400, Objects.requireNonNullElse(e.getMessage(), e.field()));

@@ -41,7 +41,7 @@ public final class NodeHealth {
     private volatile @Nullable Long passedNanos;
 
     /** Why the last read was refused, or "". */
-    private volatile String refusal = "no read was let through yet";
+    private volatile String refusal = "no linearizable read has completed yet";
 
     /** Why the process is broken, or "". */
     private volatile String broken = "";
@@ -94,7 +94,7 @@ public final class NodeHealth {
             return "";
         }
         String why = refusal;
-        return why.isEmpty() ? "the last read has not been let through for " + PASSED_SECONDS + " s" : why;
+        return why.isEmpty() ? "no linearizable read has completed in the last " + PASSED_SECONDS + " s" : why;
     }
 
     /** Asks, unless the question before is still open. */
@@ -119,7 +119,7 @@ public final class NodeHealth {
                 }
             });
         } catch (RuntimeException e) {
-            LOG.error("the store cannot be asked whether it answers reads, it will be again", e);
+            LOG.error("the readiness check failed to query the store; it will run again", e);
             refusal = "internal error, see the node's log";
             asking.set(false);
         }

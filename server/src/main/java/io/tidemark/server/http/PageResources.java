@@ -44,7 +44,7 @@ public final class PageResources {
             }
             Properties properties = new Properties();
             properties.load(in);
-            return Objects.requireNonNull(properties.getProperty("version"), file + " names no version");
+            return Objects.requireNonNull(properties.getProperty("version"), file + " has no version property");
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + file, e);
         }

@@ -86,7 +86,7 @@ final class AccountPositions implements AutoCloseable {
         try {
             store.readAll(ReadConsistency.STALE, new Reading(limited));
         } catch (RuntimeException e) {
-            LOG.error("the table cannot be read for the positions of accounts, it will be again", e);
+            LOG.error("cannot read the table to count positions per account; will retry", e);
             counting = false;
         }
     }
@@ -147,13 +147,13 @@ final class AccountPositions implements AutoCloseable {
                     }
                 });
             } catch (RejectedExecutionException e) {
-                LOG.debug("positions are not counted any more, the node stops", e);
+                LOG.debug("not counting positions per account because the node is stopping", e);
             }
         }
 
         @Override
         public void failed(StoreFailure failure) {
-            LOG.debug("positions of accounts are not counted yet: {}", failure.remark());
+            LOG.debug("cannot count positions per account yet: {}", failure.remark());
             counting = false;
         }
     }

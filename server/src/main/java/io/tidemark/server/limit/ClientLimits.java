@@ -67,7 +67,7 @@ public final class ClientLimits implements AutoCloseable {
             tell(
                     ClientLimit.ADDRESS_CONNECTIONS,
                     "closing connection remote=" + connection.remoteAddress()
-                            + ": its address has connectionsPerAddressMax=" + connectionsMax + " already");
+                            + ": its address has reached connectionsPerAddressMax=" + connectionsMax);
             return null;
         }
         Quota quota = new Quota(connection, address);
@@ -141,9 +141,9 @@ public final class ClientLimits implements AutoCloseable {
             refuse(
                     ClientLimit.ACCOUNT_CONNECTIONS,
                     ErrorKind.BUSY,
-                    "account=" + caller.account() + " has "
+                    "account=" + caller.account() + " has reached "
                             + setting(ClientLimit.ACCOUNT_CONNECTIONS, AccountLimit.CONNECTIONS, caller.account())
-                            + '=' + connectionsMax + " already, this connection is closed",
+                            + '=' + connectionsMax + "; closing this connection",
                     exchange);
             return true;
         }
@@ -206,7 +206,7 @@ public final class ClientLimits implements AutoCloseable {
                     limit,
                     ErrorKind.BUSY,
                     who + " commits more than " + setting + '=' + perSecondMax
-                            + " positions a second, nothing was proposed; try again later",
+                            + " positions per second, nothing was proposed; try again later",
                     exchange);
         }
 
@@ -229,9 +229,9 @@ public final class ClientLimits implements AutoCloseable {
             refuse(
                     ClientLimit.ACCOUNT_POSITIONS,
                     ErrorKind.NO_SPACE,
-                    "account=" + name + " may commit to " + present + " positions and creates none beyond " + limit
-                            + ", nothing was proposed; delete groups that are gone, or raise the limit in the"
-                            + " accounts' file",
+                    "account=" + name + " may commit to " + present + " positions and cannot exceed " + limit
+                            + ", nothing was proposed; delete unused groups, or raise the limit in the"
+                            + " accounts file",
                     exchange);
             return true;
         }
@@ -256,7 +256,7 @@ public final class ClientLimits implements AutoCloseable {
                     "address=" + address.client() + " would create more than " + ClientLimit.ADDRESS_POSITIONS.setting()
                             + '=' + perHourMax
                             + " positions in an hour, nothing was proposed; raise the limit, or have an operator"
-                            + " create the positions by a reset",
+                            + " create the positions with a reset",
                     exchange);
             return true;
         }
@@ -279,16 +279,16 @@ public final class ClientLimits implements AutoCloseable {
             refuse(
                     ClientLimit.NEW_POSITIONS,
                     ErrorKind.NO_SPACE,
-                    "the commit creates positions for which there is no room but positionsReserved=" + reserved
+                    "the commit creates positions, but the only capacity left is positionsReserved=" + reserved
                             + " of positionsMax=" + settings.positionsMax()
-                            + ", nothing was proposed; delete groups that are gone, or have an operator create the"
-                            + " positions by a reset",
+                            + ", nothing was proposed; delete unused groups, or have an operator create the"
+                            + " positions with a reset",
                     exchange);
             return true;
         }
 
         private void refuse(ClientLimit limit, ErrorKind kind, String remark, RequestExchange exchange) {
-            tell(limit, "refused remote=" + connection.remoteAddress() + ": " + remark);
+            tell(limit, "rejected remote=" + connection.remoteAddress() + ": " + remark);
             exchange.fail(kind, remark);
         }
 

@@ -34,8 +34,8 @@ final class LatencyTimers {
     static Timer commitStage(String stage, MeterRegistry registry) {
         return timer(
                         "tidemark.commit.stage",
-                        "How long commits wait to be proposed (queue), take through the log (log), and wait to be answered"
-                                + " (answer): the longest of each batch")
+                        "Commit latency by stage, for the slowest commit of each batch: waiting to be proposed (queue),"
+                                + " replication and apply (log), waiting for the response to be written (answer)")
                 .tag("stage", stage)
                 .register(registry);
     }

@@ -47,7 +47,7 @@ final class NodeGauges {
         this.connections = connections;
         this.now = look();
         this.lags = MultiGauge.builder("tidemark.follower.lag")
-                .description("How many log entries a member has applied less than the leader, which alone tells it")
+                .description("Log entries by which a member's applied index trails the leader's; leader only")
                 .baseUnit("entries")
                 .register(registry);
         cluster();
@@ -73,23 +73,23 @@ final class NodeGauges {
     }
 
     private void cluster() {
-        gauge("ready", "1 when the node would answer a linearizable read now", moment -> moment.ready() ? 1 : 0);
-        gauge("leader", "1 when the node leads its cluster", moment -> moment.leads() ? 1 : 0);
+        gauge("ready", "1 if the node completed a linearizable read in the last 3 s", moment -> moment.ready() ? 1 : 0);
+        gauge("leader", "1 if the node is the leader", moment -> moment.leads() ? 1 : 0);
         gauge(
                 "term",
-                "The Raft term that the node last heard of through a leader",
+                "Raft term of the last leader known to this node",
                 moment -> moment.status().term());
         gauge(
                 "format.level",
-                "The cluster's format level, as far as the node has applied the log",
+                "Format level of the cluster at this node's applied index",
                 moment -> moment.status().table().formatLevel());
         gauge(
                 "troubles",
-                "Things that need a person's eye, as the cluster's status tells them",
+                "Number of active warnings on this node; 'tidemark cluster status' lists them",
                 moment -> moment.status().troubles().size());
         gauge(
                 "applied.index",
-                "The last log entry that is applied",
+                "Index of the last applied log entry",
                 moment -> moment.figures().appliedIndex());
         gauge(
                 "positions",
@@ -98,32 +98,32 @@ final class NodeGauges {
         gauge(
                 "table.filled",
                 "ratio",
-                "How full the table is, by positionsMax or by the heap that it may take; from 1 on commits create no position",
+                "Table usage relative to positionsMax or its heap limit; at 1, commits cannot create positions",
                 moment -> moment.figures().tableFilled());
         gauge(
                 "table.hash",
-                "The lower half of the table's hash: the same on all nodes that have applied the same entries",
+                "Low 32 bits of the table hash; equal on all nodes that have applied the same entries",
                 moment -> moment.status().table().hash() & 0xffff_ffffL);
-        gauge("connections", "Clients that are connected", Moment::connections);
+        gauge("connections", "Open client connections", Moment::connections);
         counter(
                 "changed.positions",
-                "Positions that log entries have set or removed, so that those of all nodes' clients are in it",
+                "Positions set or removed by applied log entries, for the clients of all nodes",
                 moment -> moment.figures().changedPositions());
     }
 
     private void queues() {
         gauge(
                 "queued.positions",
-                "Positions of commits that wait to be proposed",
+                "Positions in commits waiting to be proposed",
                 moment -> moment.figures().queuedPositions());
-        gauge("queued", BYTES, "What they take", moment -> moment.figures().queuedBytes());
+        gauge("queued", BYTES, "Size of the commits waiting to be proposed", moment -> moment.figures().queuedBytes());
         gauge(
                 "queued.read.positions",
-                "Positions that waiting reads ask for",
+                "Positions requested by waiting reads",
                 moment -> moment.figures().queuedReadPositions());
         gauge(
                 "entries.under.way",
-                "Batches that are proposed and not answered yet",
+                "Batches in flight: proposed and not yet completed",
                 moment -> moment.figures().entriesUnderWay());
     }
 
@@ -131,29 +131,29 @@ final class NodeGauges {
         gauge(
                 "log.size",
                 BYTES,
-                "The Raft log on its disk",
+                "Size of the Raft log on disk",
                 moment -> moment.figures().logBytes());
         gauge(
                 "log.disk.free",
                 BYTES,
-                "What is free on the log's disk",
+                "Free space on the Raft log's disk",
                 moment -> moment.free(StoreFigures::logDiskFreeBytes));
-        snapshot("index", "", "The last log entry that the newest snapshot holds", StoreFigures.Snapshots::index);
-        snapshot("size", BYTES, "The newest snapshot", StoreFigures.Snapshots::bytes);
-        snapshot("duration", SECONDS, "How long the last snapshot took", snapshots -> seconds(snapshots.took()));
+        snapshot("index", "", "Index of the last log entry in the latest snapshot", StoreFigures.Snapshots::index);
+        snapshot("size", BYTES, "Size of the latest snapshot", StoreFigures.Snapshots::bytes);
+        snapshot("duration", SECONDS, "Duration of the last snapshot", snapshots -> seconds(snapshots.took()));
         snapshot(
                 "age",
                 SECONDS,
-                "How long ago all that was applied was in a snapshot",
+                "Time since a snapshot last covered all applied entries",
                 snapshots -> seconds(snapshots.age()));
         gauge(
                 "snapshot.disk.free",
                 BYTES,
-                "What is free on the snapshots' disk",
+                "Free space on the snapshot disk",
                 moment -> moment.free(figures -> figures.snapshots().diskFreeBytes()));
         counter(
                 "snapshot.failures",
-                "How often no snapshot could be taken, for want of space too",
+                "Failed snapshot attempts, including those that lacked disk space",
                 moment -> moment.figures().snapshots().failures());
     }
 

@@ -24,14 +24,14 @@ final class RequestMeters implements RequestObserver {
     RequestMeters(MeterRegistry registry, SlowCommitLog slowCommits) {
         this.slowCommits = slowCommits;
         this.requests = Counter.builder("tidemark.requests")
-                .description("Requests of clients that were dealt with, of any kind")
+                .description("Completed client requests of all types")
                 .register(registry);
         this.answers = LatencyTimers.commitStage("answer", registry);
         for (ErrorKind kind : ErrorKind.values()) {
             errors.put(
                     kind,
                     Counter.builder("tidemark.errors")
-                            .description("Those of them that were refused or failed, by the reason")
+                            .description("Client requests that were rejected or failed, by reason")
                             .tag("reason", kind.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }
@@ -42,7 +42,7 @@ final class RequestMeters implements RequestObserver {
 
     private static Counter counter(ClientLimit limit, MeterRegistry registry) {
         return Counter.builder("tidemark.limit.refusals")
-                .description("Connections and commits that were refused for a limit on clients, by its setting")
+                .description("Connections and commits rejected by a client limit, by the limit's setting")
                 .tag("limit", limit.setting())
                 .register(registry);
     }

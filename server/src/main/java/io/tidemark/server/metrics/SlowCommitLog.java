@@ -70,7 +70,7 @@ final class SlowCommitLog {
                                     millis(loggedNanos));
             answerLine = answerNanos == 0
                     ? ""
-                    : "slow answers: they were ready and not written for answer=%d ms".formatted(millis(answerNanos));
+                    : "slow responses: the longest wait to be written was answer=%d ms".formatted(millis(answerNanos));
             commits = 0;
             queuedNanos = 0;
             loggedNanos = 0;

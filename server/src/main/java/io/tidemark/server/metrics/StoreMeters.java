@@ -24,30 +24,30 @@ final class StoreMeters implements StoreObserver {
     StoreMeters(MeterRegistry registry, SlowCommitLog slowCommits) {
         this.slowCommits = slowCommits;
         this.commits = Counter.builder("tidemark.commits")
-                .description("Commits of this node's clients that were applied, and changes by operators")
+                .description("Applied commits from this node's clients, including operator changes")
                 .register(registry);
         this.commit = LatencyTimers.timer(
                         "tidemark.commit",
-                        "How long commits took from their arrival until they were answered: the longest of each batch")
+                        "Commit latency from arrival to completion, for the slowest commit of each batch")
                 .register(registry);
         this.batchPositions = DistributionSummary.builder("tidemark.batch.positions")
-                .description("Positions in each batch that this node proposed, which at the leader is a log entry")
+                .description("Positions per batch proposed by this node; on the leader, a batch is one log entry")
                 .serviceLevelObjectives(1, 4, 16, 64, 256, 1_024, 4_096)
                 .register(registry);
         this.queued = LatencyTimers.commitStage("queue", registry);
         this.logged = LatencyTimers.commitStage("log", registry);
         this.reads = Counter.builder("tidemark.reads")
-                .description("Linearizable reads that were answered, with the one a second by which the node finds out"
-                        + " whether it is ready")
+                .description("Completed linearizable reads, including the node's own readiness check"
+                        + " once per second")
                 .register(registry);
         this.read = LatencyTimers.timer(
-                        "tidemark.read", "The longest of the linearizable reads that were answered together")
+                        "tidemark.read", "Linearizable read latency, for the slowest read of each batch")
                 .register(registry);
         this.logWrites = LatencyTimers.timer(
-                        "tidemark.log.write", "Each write of entries to the log, with its fsync unless that is off")
+                        "tidemark.log.write", "Duration of each Raft log write, including fsync unless sync=false")
                 .register(registry);
         this.leaderChanges = Counter.builder("tidemark.leader.changes")
-                .description("How often this node came to know a new leader, perhaps itself")
+                .description("Leader changes seen by this node, including its own elections")
                 .register(registry);
     }
 

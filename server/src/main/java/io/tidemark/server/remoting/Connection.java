@@ -159,7 +159,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             try {
                 channel.eventLoop().execute(this::drain);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the listener is closed, an answer to remote={} is dropped", channel.remoteAddress(), e);
+                LOG.debug("dropping a response to remote={} because the listener is closed", channel.remoteAddress(), e);
             }
         }
     }
@@ -227,7 +227,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         boolean disconnect = delivery == ErrorDelivery.DISCONNECT;
         faultLog.warn((disconnect ? "closing connection" : "returning offset=-2 to") + " remote="
                 + channel.remoteAddress() + ": its client (version=" + request.version()
-                + ") would take an error for \"never committed\", and its offset query failed with " + error + ": "
+                + ") would interpret an error as \"never committed\", and its offset query failed with " + error + ": "
                 + remark);
         return disconnect ? null : ErrorDelivery.unknownOffset(request, error, remark);
     }
@@ -247,7 +247,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             if (target != null) {
                 target.release();
             }
-            faultLog.warn("closing connection remote=" + channel.remoteAddress() + ": no memory for its answers: " + e);
+            faultLog.warn("closing connection remote=" + channel.remoteAddress() + ": out of memory for its responses: " + e);
             ChannelFuture unused = channel.close();
             return null;
         }
@@ -274,7 +274,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
 
     /** Who reads nothing and goes on asking is never idle, and would keep the answer's place from others for ever. */
     private void closeUntaken() {
-        faultLog.warn("closing connection remote=" + channel.remoteAddress() + ": its client does not take an answer"
+        faultLog.warn("closing connection remote=" + channel.remoteAddress() + ": the client did not read a response"
                 + " within seconds=" + WRITE_SECONDS_MAX);
         ChannelFuture unused = channel.close();
     }
@@ -284,13 +284,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             append(response, target);
         } catch (RuntimeException e) {
             // The handlers bound what they answer, so this is a mistake of ours; the client still gets its answer.
-            LOG.error("the answer to {} cannot be a frame", request, e);
+            LOG.error("cannot encode the response to {}", request, e);
             ErrorKind kind = inPlaceOf(response);
             append(
                     RemotingCommand.response(
                             request,
                             kind.code(),
-                            "the answer cannot be told: " + e.getMessage(),
+                            "cannot encode the response: " + e.getMessage(),
                             AnswerHeader.error(kind).toFields()),
                     target);
         }
@@ -329,7 +329,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof IdleStateEvent) {
-            LOG.debug("closing connection remote={}: nothing moved", channel.remoteAddress());
+            LOG.debug("closing connection remote={}: idle timeout", channel.remoteAddress());
             ChannelFuture unused = context.close();
             return;
         }

@@ -35,8 +35,7 @@ final class ConnectionBound extends ChannelInboundHandlerAdapter {
         // Only this thread counts up, so looking first and counting then is safe.
         if (open.get() >= connectionsMax) {
             observer.limited(ClientLimit.CONNECTIONS);
-            surplusLog.warn("closing connection remote=" + connection.remoteAddress() + ": there are connectionsMax="
-                    + connectionsMax + " already");
+            surplusLog.warn("closing connection remote=" + connection.remoteAddress() + ": the node has reached connectionsMax=" + connectionsMax);
             connection.unsafe().closeForcibly();
             return;
         }

@@ -64,7 +64,7 @@ public final class LocalRequests {
         try {
             return answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IllegalStateException("nothing fails it", e);
+            throw new IllegalStateException("the response future never completes exceptionally", e);
         } catch (TimeoutException | InterruptedException e) {
             var unused = answer.thenAccept(Answer::close); // whenever it comes, nobody reads it
             throw e;

@@ -43,11 +43,11 @@ record OpenFileLimit(long files, int reserved) {
         if (room >= connectionsMax) {
             return connectionsMax;
         }
-        String why = "this process may open " + files + " files and keeps " + reserved
+        String why = "this process may open " + files + " files and reserves " + reserved
                 + " for itself; for connectionsMax=" + connectionsMax + " raise its limit to "
                 + (connectionsMax + reserved) + " (ulimit -n, LimitNOFILE)";
         if (room <= 0) {
-            throw new ListenException("cannot take any connection: " + why);
+            throw new ListenException("cannot accept any connections: " + why);
         }
         LOG.warn("connectionsMax is lowered to {}: {}", room, why);
         return (int) room;

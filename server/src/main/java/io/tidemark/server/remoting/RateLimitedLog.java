@@ -44,7 +44,7 @@ public final class RateLimitedLog {
         if (before == 0) {
             log.warn("{}", message);
         } else {
-            log.warn("{} (and {} lines of this kind before it)", message, before);
+            log.warn("{} (and {} similar lines suppressed)", message, before);
         }
     }
 }

@@ -98,7 +98,7 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
             frameBeganNanos = now;
         } else if (now - frameBeganNanos > frameNanosMax) {
             throw new RefusedFrameException(
-                    "a frame is not complete after millis=" + (now - frameBeganNanos) / 1_000_000);
+                    "a frame is still incomplete after millis=" + (now - frameBeganNanos) / 1_000_000);
         }
     }
 

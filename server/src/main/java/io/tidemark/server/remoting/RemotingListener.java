@@ -218,21 +218,21 @@ public final class RemotingListener implements AutoCloseable {
                 .addLast(new RemotingFrameDecoder(
                         settings.frameBytesMax(),
                         settings.connectionIdle().toNanos(),
-                        stalled(channel, "its client does not finish a frame"),
+                        stalled(channel, "the client has not finished sending a frame"),
                         malformedLog))
                 .addLast(new Connection(
                         channel,
                         router,
                         settings,
                         observer,
-                        stalled(channel, "its client does not take its answers"),
+                        stalled(channel, "the client is not reading its responses"),
                         faultLog));
     }
 
     private StalledBytes.Share stalled(Channel channel, String fault) {
         return stalled.share(() -> {
             stalledLog.warn("closing connection remote=" + channel.remoteAddress() + ": " + fault
-                    + ", and all such clients together keep more than stalledBytesMax=" + settings.stalledBytesMax());
+                    + ", and stalled clients together exceed stalledBytesMax=" + settings.stalledBytesMax());
             ChannelFuture unused = channel.close();
         });
     }

@@ -110,14 +110,14 @@ public final class ServerTls {
                 .ifPresentOrElse(
                         expiry -> LOG.warn("{}: {}", file, expiry),
                         () -> LOG.info(
-                                "{}: clients are shown the certificate of {}, valid until {}",
+                                "{}: serving the certificate of {}, valid until {}",
                                 file,
                                 identity,
                                 identity.validUntil()));
         host.filter(told -> !identity.isFor(told))
                 .ifPresent(told -> LOG.warn(
-                        "{}: the certificate of {} is not for {}, the host of advertisedAddress. Clients that verify hosts"
-                                + " refuse this node; name it in subjectAltName",
+                        "{}: the certificate of {} is not valid for {}, the host of advertisedAddress. Clients that verify"
+                                + " host names will reject this node; add the host to subjectAltName",
                         file,
                         identity,
                         told));
@@ -146,7 +146,7 @@ public final class ServerTls {
             if (!done.isSuccess()) {
                 // Netty's message of what is no TLS has all bytes of it.
                 boolean garbled = done.cause() instanceof NotSslRecordException;
-                onRefused.accept("no TLS was agreed on: " + (garbled ? "its bytes are none" : done.cause()));
+                onRefused.accept("TLS handshake failed: " + (garbled ? "the data is not a TLS record" : done.cause()));
             }
         });
         return handler;
@@ -157,7 +157,7 @@ public final class ServerTls {
         try {
             return Optional.of(handler.engine().getSession().getPeerPrincipal().getName());
         } catch (SSLPeerUnverifiedException e) {
-            LOG.trace("A client has shown no certificate", e);
+            LOG.trace("the client presented no certificate", e);
             return Optional.empty();
         }
     }
@@ -170,7 +170,7 @@ public final class ServerTls {
         try {
             shown.refresh();
         } catch (PemException e) {
-            LOG.warn("{}. Clients are shown the certificate that was read before", e.getMessage());
+            LOG.warn("{}. Still serving the previously loaded certificate", e.getMessage());
         }
         String subject = "TLS for " + purpose;
         shown.problem()

@@ -39,7 +39,7 @@ final class TlsGate extends ByteToMessageDecoder {
             silenceLimit = context.executor()
                     .schedule(
                             () -> {
-                                refuse(context, "it does not begin to speak TLS");
+                                refuse(context, "the client did not start a TLS handshake in time");
                                 ChannelFuture unused = context.close();
                             },
                             tls.handshakeMillisMax(),
@@ -72,8 +72,8 @@ final class TlsGate extends ByteToMessageDecoder {
             refuse(
                     context,
                     encrypted
-                            ? "it speaks TLS, and tls.server.mode=disabled"
-                            : "it does not speak TLS, and tls.server.mode=enforcing");
+                            ? "the client uses TLS, but tls.server.mode=disabled"
+                            : "the client does not use TLS, but tls.server.mode=enforcing");
             ChannelFuture unused = context.close();
         }
     }

@@ -66,7 +66,7 @@ public final class ReadBarrier {
     public void addRead(RequestExchange read, Runnable start) {
         int bytes = read.frameBytes() + READ_OVERHEAD_BYTES;
         if (!nodeBytes.tryAcquire(bytes)) {
-            read.fail(ErrorKind.BUSY, "too many reads wait for earlier commits of their connections; try again");
+            read.fail(ErrorKind.BUSY, "too many reads are waiting for earlier commits on their connections; try again");
             return;
         }
         if (current.openWrites > 0) {

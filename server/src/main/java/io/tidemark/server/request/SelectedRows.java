@@ -24,7 +24,7 @@ public record SelectedRows(BrokerNames brokers, String groupField) {
     public RowSelection of(String topic, String group, String broker, boolean allBrokers) {
         if (broker.equals(RowSelection.ANY_BROKER)) {
             throw InvalidFieldException.bad(
-                    FieldName.BROKER_NAME, broker, "one broker's name, or " + FieldName.ALL_BROKERS + "=true");
+                    FieldName.BROKER_NAME, broker, "a single broker name, or " + FieldName.ALL_BROKERS + "=true");
         }
         try {
             return new RowSelection(topic, group, allBrokers ? RowSelection.ANY_BROKER : brokers.resolve(broker));

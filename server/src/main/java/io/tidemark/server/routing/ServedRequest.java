@@ -118,7 +118,7 @@ enum ServedRequest {
         ServedRequest served = BY_CODE.get(code);
         if (served == null) {
             throw new IllegalArgumentException(
-                    "code=" + code + " is none of ServedRequest, expected its permission there");
+                    "code=" + code + " is not listed in ServedRequest; add it there with its permission");
         }
         return served;
     }

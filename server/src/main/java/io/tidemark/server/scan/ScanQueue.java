@@ -24,7 +24,7 @@ final class ScanQueue {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScanQueue.class);
 
-    private static final StoreFailure STOPPING = new StoreFailure(FailureKind.UNAVAILABLE, "the node stops");
+    private static final StoreFailure STOPPING = new StoreFailure(FailureKind.UNAVAILABLE, "the node is stopping");
 
     private final OffsetStore store;
     private final Consistency consistency;
@@ -95,7 +95,7 @@ final class ScanQueue {
         try {
             thread.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("scans end, the node stops", e);
+            LOG.debug("failing the pending scans because the node is stopping", e);
             List<PendingScan> rest;
             synchronized (this) {
                 rest = takeWaiting();

@@ -37,7 +37,7 @@ public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean
         if (stale) {
             exchange.fail(
                     ErrorKind.STALE_NOT_FOUND,
-                    remark + ", by a stale read on this node; others may have it, ask with consistency=linearizable",
+                    remark + " (stale read on this node); other nodes may have it, retry with consistency=linearizable",
                     AnswerHeader.notFound(revision(), true));
         } else {
             exchange.fail(kind, remark, new AnswerHeader(revision(), false, kind));
@@ -49,6 +49,6 @@ public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean
     }
 
     public void refuseTooLarge() {
-        refuse("the answer does not fit one frame: bodyBytesMax=" + bodyBytesMax + "; ask for less");
+        refuse("the response does not fit in one frame: bodyBytesMax=" + bodyBytesMax + "; narrow the request");
     }
 }

@@ -47,17 +47,17 @@ public final class TableScans implements AutoCloseable {
         if (!admit(exchange, scan)) {
             return;
         }
-        ScanQueue lane = switch (consistency) {
+        ScanQueue queue = switch (consistency) {
             case LINEARIZABLE -> linearizable;
             case STALE -> stale;
         };
-        lane.submit(new PendingScan(exchange, scan));
+        queue.submit(new PendingScan(exchange, scan));
     }
 
     /** Takes the places of a scan, given back when its answer is written. */
     private boolean admit(RequestExchange exchange, TableScan scan) {
         if (!places.tryAcquire()) {
-            exchange.fail(ErrorKind.BUSY, "the node looks through its table for " + SCANS_MAX + " requests already");
+            exchange.fail(ErrorKind.BUSY, "the node is already serving " + SCANS_MAX + " table scans; try again");
             return false;
         }
         if (!scan.isLarge()) {
@@ -66,7 +66,7 @@ public final class TableScans implements AutoCloseable {
         }
         if (!largePlaces.tryAcquire()) {
             places.release();
-            exchange.fail(ErrorKind.BUSY, "the node writes " + LARGE_MAX + " large answers already, ask again");
+            exchange.fail(ErrorKind.BUSY, "the node is already writing " + LARGE_MAX + " large responses; try again");
             return false;
         }
         exchange.whenWritten(() -> {

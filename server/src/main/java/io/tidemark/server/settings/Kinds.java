@@ -31,22 +31,22 @@ final class Kinds {
     static final Kind<String> HOST_KIND = new Kind<>("a host name or an IP address", Kinds::host);
 
     static final Kind<HostPort> HOST_PORT_KIND = new Kind<>(
-            "host:port with a host that others reach, not 0.0.0.0, and a port of 1 to 65535", Kinds::hostPort);
+            "host:port with a reachable host (not 0.0.0.0) and a port of 1 to 65535", Kinds::hostPort);
 
     static final Kind<Path> PATH_KIND = new Kind<>("a directory", Kinds::path);
 
-    static final Kind<Optional<Path>> FILE_KIND = new Kind<>("nothing, or a file", Kinds::file);
+    static final Kind<Optional<Path>> FILE_KIND = new Kind<>("a file path or an empty value", Kinds::file);
 
     static final Kind<String> TEXT_KIND = new Kind<>("any text", text -> text);
 
     static final Kind<Boolean> BOOLEAN_KIND = new Kind<>("true or false", Kinds::bool);
 
     static final Kind<String> BROKER_KIND =
-            new Kind<>("nothing, or a broker's name as RocketMQ allows it", Kinds::broker);
+            new Kind<>("a valid RocketMQ broker name or an empty value", Kinds::broker);
 
     static final Kind<List<MemberAddress>> MEMBERS_KIND = new Kind<>(
             "1 to " + MEMBERS_MAX
-                    + " different members as name=host:port, separated by commas, with hosts that the others reach",
+                    + " distinct members as name=host:port, separated by commas, with hosts that the others can reach",
             Kinds::members);
 
     private Kinds() {}

@@ -47,7 +47,7 @@ final class SettingsLoader {
         for (Entry entry : settingsFile.entries()) {
             Entry earlier = entries.putIfAbsent(entry.key(), entry);
             if (earlier != null) {
-                problem(entry, "the key once, but it is at " + earlier.place() + " too");
+                problem(entry, "the key only once, but it is also set at " + earlier.place());
             }
         }
         overrides.forEach(
@@ -57,7 +57,7 @@ final class SettingsLoader {
     private void check() throws SettingsException {
         for (Entry entry : entries.values()) {
             if (keys.all().stream().noneMatch(setting -> setting.name().equals(entry.key()))) {
-                problem(entry, "a key of conf/tidemark.conf; the nearest is " + nearestKey(entry.key()));
+                problem(entry, "a key listed in conf/tidemark.conf; the closest is " + nearestKey(entry.key()));
             }
         }
         keys.all().forEach(this::checkOne);
@@ -92,7 +92,7 @@ final class SettingsLoader {
                 && Kinds.isWildcard(value(keys.listenAddress))) {
             problem(
                     keys.listenAddress,
-                    "advertisedAddress=host:port beside it, since clients and members cannot connect to "
+                    "advertisedAddress=host:port to be set too, because clients and members cannot connect to "
                             + value(keys.listenAddress));
         }
         if (areGood(keys.writeBufferLowBytes, keys.writeBufferHighBytes)
@@ -110,7 +110,7 @@ final class SettingsLoader {
         if (areGood(keys.httpAuthentication, keys.accountsPath)
                 && value(keys.httpAuthentication)
                 && value(keys.accountsPath).isEmpty()) {
-            problem(keys.httpAuthentication, "accountsPath beside it, with the accounts to authenticate against");
+            problem(keys.httpAuthentication, "accountsPath to be set too, with the accounts to authenticate against");
         }
         tls.check();
     }

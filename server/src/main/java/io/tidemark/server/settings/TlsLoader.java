@@ -43,8 +43,8 @@ final class TlsLoader {
                     if (!own.isFor(self.host())) {
                         throw new PemException(
                                 path,
-                                "the certificate of " + own + " is not for " + self.host()
-                                        + ", by which members names this node; its subjectAltName has to",
+                                "the certificate of " + own + " is not valid for " + self.host()
+                                        + ", this node's host in members; add the host to subjectAltName",
                                 null);
                     }
                 }));
@@ -61,7 +61,7 @@ final class TlsLoader {
         } else if (loader.value(files.trustCertPath()).isPresent()) {
             loader.problem(
                     keys.tlsServerClientAuth,
-                    "optional or require beside " + files.trustCertPath().name());
+                    "optional or require, because " + files.trustCertPath().name() + " is set");
         }
     }
 
@@ -138,14 +138,14 @@ final class TlsLoader {
     private boolean reads(Setting<Optional<Path>> file, String reason, Reading reading) {
         Optional<Path> path = loader.value(file);
         if (path.isEmpty()) {
-            loader.problem(file, "a file in PEM, since " + reason);
+            loader.problem(file, "a PEM file, because " + reason);
             return false;
         }
         try {
             reading.read(path.get());
             return true;
         } catch (PemException e) {
-            loader.problem(file, "a file in PEM that can be used: " + e.problem());
+            loader.problem(file, "a usable PEM file: " + e.problem());
             return false;
         }
     }

@@ -59,9 +59,9 @@ class AccessControlTest {
                         access.identify(RemotingCommand.request(RequestCode.NODE_STATUS, 1, ExtFields.EMPTY), SOMEBODY))
                 .hasMessageStartingWith("the request is not signed");
         assertThatThrownBy(() -> access.identify(signed("billing", "another one"), SOMEBODY))
-                .hasMessageStartingWith("AccessKey=billing: there is no such account, or");
+                .hasMessageStartingWith("AccessKey=billing: unknown account or wrong secret key");
         assertThatThrownBy(() -> access.identify(signed("nobody", SECRET), SOMEBODY))
-                .hasMessageStartingWith("AccessKey=nobody: there is no such account, or");
+                .hasMessageStartingWith("AccessKey=nobody: unknown account or wrong secret key");
     }
 
     @Test
@@ -96,8 +96,8 @@ class AccessControlTest {
         access.refresh();
 
         assertThatThrownBy(() -> access.require(SOMEBODY.as("billing"), () -> List.of(new Need(COMMIT, "", ""))))
-                .hasMessage("account=billing lacks the permission COMMIT for *@*,"
-                        + " of which a DENY forbids at least a part");
+                .hasMessage("account=billing lacks the permission COMMIT for *@*;"
+                        + " a DENY entry forbids all or part of it");
         assertThatThrownBy(() -> access.require(SOMEBODY.as("billing"), () -> List.of(new Need(COMMIT, "", "audit"))))
                 .hasMessage("account=billing lacks the permission COMMIT for *@audit");
     }
@@ -115,7 +115,7 @@ class AccessControlTest {
             access.refresh();
             access.refresh();
 
-            String problem = "the accounts that were read before count on: " + file
+            String problem = "keeping the previously loaded accounts: " + file
                     + ":2: audit.*@*, expected one of [DENY, GET, COMMIT, ADMIN]";
             assertThat(log.lines()).containsExactly(problem);
             assertThat(troubles.lines()).containsExactly(problem);

@@ -108,14 +108,14 @@ class MonitoredClusterTest {
                         Prometheus.watching(cluster.nodes(), authority.certificate(), directory.resolve("prometheus"));
                 Browser browser = Browser.open()) {
             browser.show(URI.create("https://" + witness.httpAddress()));
-            browser.awaitText("#headline", "The cluster is well");
+            browser.awaitText("#headline", "The cluster is healthy");
             awaitLeaderOn(browser, cluster, cluster.nodes());
             prometheus.awaitTargets(3);
             awaitDataInEveryPanel(prometheus);
 
             leader.kill();
-            browser.awaitText("#headline", "The cluster works, but needs you");
-            browser.awaitText("#findings", leader + " does not answer");
+            browser.awaitText("#headline", "The cluster works, but needs attention");
+            browser.awaitText("#findings", leader + " is not responding");
             awaitLeaderOn(browser, cluster, cluster.others(leader));
             prometheus.awaitAlert("TidemarkNodeDown", leader);
         }

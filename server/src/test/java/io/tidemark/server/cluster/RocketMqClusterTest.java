@@ -85,7 +85,7 @@ class RocketMqClusterTest {
         cluster.set("brokerName", "broker-a");
         node.start();
         assertThat(node.awaitExit()).isEqualTo(BAD_SETTINGS);
-        assertThat(node.output()).contains("brokerName=broker-a, but positions=1 are stored under that name already");
+        assertThat(node.output()).contains("brokerName=broker-a, but positions=1 are already stored under that name");
     }
 
     @Test

@@ -85,7 +85,7 @@ class HttpTlsTest {
                     .isInstanceOf(IOException.class);
             await().untilAsserted(() -> {
                 listener.writeLog();
-                assertThat(log.lines()).first().asString().contains("remote=/127.0.0.1:", "no TLS was agreed on");
+                assertThat(log.lines()).first().asString().contains("remote=/127.0.0.1:", "TLS handshake failed");
             });
         }
     }

@@ -51,7 +51,7 @@ class NodeHealthTest {
     void aNodeIsReadyOnceALinearizableReadWasLetThrough() throws Exception {
         assertThat(client.get("/health/ready").statusCode()).isEqualTo(503);
         assertThat(client.get("/health/ready").body())
-                .isEqualTo("{\"ready\":false,\"why\":\"no read was let through yet\","
+                .isEqualTo("{\"ready\":false,\"why\":\"no linearizable read has completed yet\","
                         + "\"trouble\":[\"the disk is nearly full\"]}");
 
         becomeReady();
@@ -91,7 +91,7 @@ class NodeHealthTest {
         health.look();
         pass(Duration.ofSeconds(4));
 
-        assertThat(health.whyNotReady()).isEqualTo("the last read has not been let through for 3 s");
+        assertThat(health.whyNotReady()).isEqualTo("no linearizable read has completed in the last 3 s");
         release.run();
         await().untilAsserted(() -> {
             health.look();

@@ -162,18 +162,18 @@ class WebPageTest {
         browser.awaitText("#groups", "No group has “<b>billing” in its name.");
         show("#group=%3Cb%3Ebilling");
         browser.awaitText("#group-title", "<b>billing");
-        browser.awaitText("#group .message", "not known now");
+        browser.awaitText("#group .message", "cannot be loaded");
     }
 
     @Test
     void aNodeThatFallsSilentIsNamedUntilItAnswersAgain() throws Exception {
         show("");
-        browser.awaitText("#headline", "The cluster is well");
+        browser.awaitText("#headline", "The cluster is healthy");
         int port = listener.address().getPort();
         listener.close();
-        browser.awaitText("#headline", "n1 does not answer");
+        browser.awaitText("#headline", "n1 is not responding");
         listener = HttpListener.start(new HttpSettings("127.0.0.1", port, Optional.empty()), resources, new Troubles());
-        browser.awaitText("#headline", "The cluster is well");
+        browser.awaitText("#headline", "The cluster is healthy");
     }
 
     @Test
@@ -186,7 +186,7 @@ class WebPageTest {
                 """);
         assertThat(verdict.path("level").asText()).isEqualTo("warning");
         assertThat(verdict.path("headline").asText()).isEqualTo("A leader is being elected");
-        assertThat(verdict.path("summary").asText()).isEqualTo("1 of 1 members answer.");
+        assertThat(verdict.path("summary").asText()).isEqualTo("1 of 1 members are responding.");
     }
 
     @Test

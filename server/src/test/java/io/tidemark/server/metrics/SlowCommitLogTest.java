@@ -28,7 +28,7 @@ class SlowCommitLogTest {
             assertThat(captured.lines())
                     .containsExactly(
                             "slow commits=39: the slowest took 120 ms, queue=10 ms log=110 ms",
-                            "slow answers: they were ready and not written for answer=101 ms");
+                            "slow responses: the longest wait to be written was answer=101 ms");
         }
     }
 

@@ -97,7 +97,7 @@ class ClientLimitsTest {
             assertThat(served.written(log))
                     .first()
                     .asString()
-                    .contains("refused remote=/127.0.0.1:", "address=127.0.0.1 commits");
+                    .contains("rejected remote=/127.0.0.1:", "address=127.0.0.1 commits");
 
             greedy.close();
             RawClient again = served.connect();

@@ -132,7 +132,7 @@ class ConnectionsTest {
                     return true;
                 }
             });
-            assertThat(served.written(log)).first().asString().contains("a frame is not complete");
+            assertThat(served.written(log)).first().asString().contains("a frame is still incomplete");
         }
     }
 
@@ -171,7 +171,7 @@ class ConnectionsTest {
             assertThat(served.written(log))
                     .first()
                     .asString()
-                    .contains("does not finish a frame", "more than stalledBytesMax=1000000");
+                    .contains("has not finished sending a frame", "exceed stalledBytesMax=1000000");
 
             RawClient honest = served.connect();
             honest.send(RemotingFrameCodec.encode(served.request(QUERY_OFFSETS, ExtFields.EMPTY, new byte[900_000])));
@@ -193,7 +193,7 @@ class ConnectionsTest {
             }
 
             await().untilAsserted(() -> assertThat(served.written(log)).isNotEmpty());
-            assertThat(served.written(log)).first().asString().contains("does not take its answers");
+            assertThat(served.written(log)).first().asString().contains("is not reading its responses");
             assertThat(served.connect().call(served.commit(0, 1)).code()).isZero();
         }
     }

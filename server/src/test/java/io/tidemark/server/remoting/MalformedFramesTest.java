@@ -121,7 +121,7 @@ class MalformedFramesTest {
             client.awaitClosed();
         }
 
-        assertThat(served.written(log)).singleElement().asString().endsWith("(and 199 lines of this kind before it)");
+        assertThat(served.written(log)).singleElement().asString().endsWith("(and 199 similar lines suppressed)");
     }
 
     @Test

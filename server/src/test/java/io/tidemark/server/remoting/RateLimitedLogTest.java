@@ -23,7 +23,7 @@ class RateLimitedLogTest {
             log.write();
             log.write();
 
-            assertThat(captured.lines()).containsExactly("a", "d (and 2 lines of this kind before it)");
+            assertThat(captured.lines()).containsExactly("a", "d (and 2 similar lines suppressed)");
         }
     }
 }

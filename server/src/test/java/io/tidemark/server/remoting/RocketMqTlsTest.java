@@ -66,7 +66,7 @@ class RocketMqTlsTest {
     void aListenerWithoutTlsTakesPlainClientsAlone() throws Exception {
         try (ServedStore served = ServedStore.withDefaults()) {
             assertServes(served, plain);
-            assertCloses(served, encrypted, "it speaks TLS, and tls.server.mode=disabled");
+            assertCloses(served, encrypted, "the client uses TLS, but tls.server.mode=disabled");
         }
     }
 
@@ -83,14 +83,14 @@ class RocketMqTlsTest {
     void anEnforcingListenerTakesNoPlainClient() throws Exception {
         try (ServedStore served = serve(true, ClientAuth.NONE)) {
             assertServes(served, encrypted);
-            assertCloses(served, plain, "it does not speak TLS, and tls.server.mode=enforcing");
+            assertCloses(served, plain, "the client does not use TLS, but tls.server.mode=enforcing");
         }
     }
 
     @Test
     void aListenerThatRequiresCertificatesTakesNoClientWithout() throws Exception {
         try (ServedStore served = serve(true, ClientAuth.REQUIRE)) {
-            assertCloses(served, encrypted, "no TLS was agreed on");
+            assertCloses(served, encrypted, "TLS handshake failed");
             assertServes(served, certified);
         }
     }
@@ -98,7 +98,7 @@ class RocketMqTlsTest {
     @Test
     void aCertificateOfAnotherAuthorityIsNotTaken() throws Exception {
         try (ServedStore served = serve(true, ClientAuth.REQUIRE)) {
-            assertCloses(served, forged, "no TLS was agreed on");
+            assertCloses(served, forged, "TLS handshake failed");
             assertServes(served, certified);
         }
     }

@@ -66,7 +66,7 @@ class ServerTlsTest {
             await().untilAsserted(() -> assertThat(log.lines())
                     .last()
                     .asString()
-                    .contains(files.own().certificate().toString(), "no -----BEGIN CERTIFICATE-----", "read before"));
+                    .contains(files.own().certificate().toString(), "no -----BEGIN CERTIFICATE-----", "previously loaded"));
             assertThat(shownCertificate(served)).isEqualTo(first);
 
             authority.issue("node", "IP:127.0.0.1");
@@ -95,7 +95,7 @@ class ServerTlsTest {
         files = authority.issue("elsewhere", "DNS:elsewhere.example");
         try (CapturedLog log = new CapturedLog(ServerTls.class)) {
             load();
-            assertThat(log.lines()).last().asString().contains("CN=elsewhere is not for 127.0.0.1");
+            assertThat(log.lines()).last().asString().contains("CN=elsewhere is not valid for 127.0.0.1");
         }
     }
 
@@ -139,7 +139,7 @@ class ServerTlsTest {
                     return true;
                 }
             });
-            assertThat(served.written(log)).first().asString().contains("no TLS was agreed on");
+            assertThat(served.written(log)).first().asString().contains("TLS handshake failed");
         }
     }
 
@@ -156,7 +156,7 @@ class ServerTlsTest {
             assertThat(served.written(log))
                     .singleElement()
                     .asString()
-                    .contains("no TLS was agreed on")
+                    .contains("TLS handshake failed")
                     .hasSizeLessThan(200);
         }
     }

@@ -118,7 +118,7 @@ class TableChangeRequestsTest {
         topics.add(TopicValidator.SYSTEM_TOPIC_PREFIX + "wheel_timer");
         for (String topic : topics) {
             assertThat(ask(RequestCode.DELETE_TOPIC_IN_BROKER, "topic=" + topic).remark())
-                    .startsWith("topic=" + topic + ", expected no system topic");
+                    .startsWith("topic=" + topic + ", expected a topic that is not a RocketMQ system topic");
         }
         assertThat(ask(RequestCode.DELETE_OFFSETS, "topic=SELF_TEST_TOPIC").code())
                 .isZero();

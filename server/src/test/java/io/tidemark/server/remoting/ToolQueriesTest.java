@@ -277,7 +277,7 @@ class ToolQueriesTest {
                 assertThat(answer.code()).isEqualTo(1);
                 assertThat(answer.extFields().get("errorKind")).isEqualTo("REFUSED");
                 assertThat(answer.extFields().get("revision")).isEqualTo("1");
-                assertThat(answer.remark()).contains("does not fit one frame");
+                assertThat(answer.remark()).contains("does not fit in one frame");
                 assertThat(answer.body()).isEmpty();
             }
         }

@@ -43,7 +43,7 @@ class WholeTableTest {
             RemotingCommand all = client.call(served.request(GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY));
 
             assertThat(all.code()).isEqualTo(1);
-            assertThat(all.remark()).contains("does not fit one frame", "positions=6000");
+            assertThat(all.remark()).contains("does not fit in one frame", "positions=6000");
             assertThat(all.extFields().get("errorKind")).isEqualTo("REFUSED");
             assertThat(all.body()).isEmpty();
             assertThat(client.call(served.query(0)).code()).isZero();

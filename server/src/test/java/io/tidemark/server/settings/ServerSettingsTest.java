@@ -129,21 +129,21 @@ class ServerSettingsTest {
 
         assertThat(problemsOfFile(Map.of("shape", "round")))
                 .containsExactly(
-                        file + ":2: listenprot=10911, expected a key of conf/tidemark.conf; the nearest is listenPort",
+                        file + ":2: listenprot=10911, expected a key listed in conf/tidemark.conf; the closest is listenPort",
                         file + ":3: listenPort=70000, expected a port, 0 to 65535",
-                        file + ":5: members=n1, expected 1 to 9 different members as name=host:port, separated by"
-                                + " commas, with hosts that the others reach",
+                        file + ":5: members=n1, expected 1 to 9 distinct members as name=host:port, separated by"
+                                + " commas, with hosts that the others can reach",
                         file + ":6: sync=yes, expected true or false",
                         file + ":7: cannot be read, expected key=value: Malformed \\uxxxx encoding.",
                         file
-                                + ":8: listenAddress=0.0.0.0, expected advertisedAddress=host:port beside it, since clients"
-                                + " and members cannot connect to 0.0.0.0",
-                        file + ":9: sync=true, expected the key once, but it is at " + file + ":6 too",
+                                + ":8: listenAddress=0.0.0.0, expected advertisedAddress=host:port to be set too,"
+                                + " because clients and members cannot connect to 0.0.0.0",
+                        file + ":9: sync=true, expected the key only once, but it is also set at " + file + ":6",
                         file + ":10: writeBufferLowBytes=2097152, expected at most writeBufferHighBytes=1048576",
-                        file + ":11: colour=blue, expected a key of conf/tidemark.conf; the nearest is nodeId",
+                        file + ":11: colour=blue, expected a key listed in conf/tidemark.conf; the closest is nodeId",
                         file + ": nodeId is missing, expected a name of 1 to 64 letters, digits, '.', '_' or '-'",
                         file + ": storePathRootDir is missing, expected a directory",
-                        "--set: shape=round, expected a key of conf/tidemark.conf; the nearest is sync");
+                        "--set: shape=round, expected a key listed in conf/tidemark.conf; the closest is sync");
     }
 
     @ParameterizedTest
@@ -171,7 +171,7 @@ class ServerSettingsTest {
         assertThat(thrown.problems())
                 .containsExactlyInAnyOrder(
                         "--set: batchCommitsMax=0, expected a number of positions, 1 to 65536",
-                        "--set: colour=red, expected a key of conf/tidemark.conf; the nearest is nodeId");
+                        "--set: colour=red, expected a key listed in conf/tidemark.conf; the closest is nodeId");
     }
 
     @ParameterizedTest
@@ -229,7 +229,7 @@ class ServerSettingsTest {
     @Test
     void aKeyMayStandOnlyOnce() {
         assertThat(problems(LEAST + "nodeId=n1\n"))
-                .containsExactly(file + ":4: nodeId=n1, expected the key once, but it is at " + file + ":1 too");
+                .containsExactly(file + ":4: nodeId=n1, expected the key only once, but it is also set at " + file + ":1");
     }
 
     @Test

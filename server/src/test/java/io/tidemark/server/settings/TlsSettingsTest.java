@@ -77,11 +77,11 @@ class TlsSettingsTest {
                 tls.server.need.client.auth=optional
                 """))
                 .containsExactly(
-                        conf + " (default): tls.server.certPath=, expected a file in PEM, since tls.server.mode is not"
+                        conf + " (default): tls.server.certPath=, expected a PEM file, because tls.server.mode is not"
                                 + " disabled",
-                        conf + " (default): tls.server.keyPath=, expected a file in PEM, since tls.server.mode is not"
+                        conf + " (default): tls.server.keyPath=, expected a PEM file, because tls.server.mode is not"
                                 + " disabled",
-                        conf + " (default): tls.server.trustCertPath=, expected a file in PEM, since"
+                        conf + " (default): tls.server.trustCertPath=, expected a PEM file, because"
                                 + " tls.server.need.client.auth is not none");
         assertThat(problems("""
                 tls.server.mode=permissive
@@ -90,8 +90,8 @@ class TlsSettingsTest {
                 tls.server.trustCertPath=%s
                 """.formatted(
                         node.own().certificate(), node.own().key(), node.own().certificate())))
-                .containsExactly(conf + " (default): tls.server.need.client.auth=none, expected optional or require"
-                        + " beside tls.server.trustCertPath");
+                .containsExactly(conf + " (default): tls.server.need.client.auth=none, expected optional or require,"
+                        + " because tls.server.trustCertPath is set");
     }
 
     @Test
@@ -140,7 +140,7 @@ class TlsSettingsTest {
                 .singleElement()
                 .asString()
                 .startsWith(conf + ":5: tls.raft.certPath=")
-                .contains("CN=node is not for 127.0.0.1, by which members names this node");
+                .contains("CN=node is not valid for 127.0.0.1, this node's host in members");
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class ReadSnapshotHandler implements RequestHandler {
     public void handle(RemotingCommand request, RequestExchange exchange) {
         ReadSnapshotRequestHeader header = ReadSnapshotRequestHeader.from(request.extFields());
         if (!places.tryAcquire()) {
-            exchange.fail(ErrorKind.BUSY, "the node hands out " + PARTS_MAX + " parts of snapshots already, ask again");
+            exchange.fail(ErrorKind.BUSY, "the node is already sending " + PARTS_MAX + " snapshot parts; try again");
             return;
         }
         exchange.whenWritten(places::release);

@@ -36,7 +36,7 @@ public final class WriteSnapshotHandler implements RequestHandler {
     public void export(RemotingCommand request, RequestExchange exchange) {
         String types = request.extFields().require(FieldName.CONFIG_TYPE);
         if (!List.of(types.split(";", -1)).contains(CONSUMER_OFFSETS)) {
-            throw InvalidFieldException.bad(FieldName.CONFIG_TYPE, types, CONSUMER_OFFSETS + " among them");
+            throw InvalidFieldException.bad(FieldName.CONFIG_TYPE, types, "a list that includes " + CONSUMER_OFFSETS);
         }
         store.saveSnapshot(new Answer(exchange));
     }

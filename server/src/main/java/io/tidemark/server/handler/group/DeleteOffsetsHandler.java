@@ -70,13 +70,13 @@ public final class DeleteOffsetsHandler implements RequestHandler {
         ExtFields fields = request.extFields();
         String topic = fields.require(FieldName.TOPIC);
         if (topic.isBlank()) {
-            throw InvalidFieldException.bad(FieldName.TOPIC, topic, "a topic's name");
+            throw InvalidFieldException.bad(FieldName.TOPIC, topic, "a topic name");
         }
         if (SYSTEM_TOPICS.contains(topic) || topic.startsWith(SYSTEM_TOPIC_PREFIX)) {
             throw InvalidFieldException.bad(
                     FieldName.TOPIC,
                     topic,
-                    "no system topic of RocketMQ's; 'tidemark offsets delete' deletes the offsets of those too");
+                    "a topic that is not a RocketMQ system topic; use 'tidemark offsets delete' for those");
         }
         SelectedRows rows = new SelectedRows(brokers, FieldName.CONSUMER_GROUP);
         delete(rows, topic, "", fields.getOr(FieldName.BROKER_NAME, ""), BrokerScope.isAll(fields), exchange);

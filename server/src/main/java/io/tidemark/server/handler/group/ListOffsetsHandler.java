@@ -52,7 +52,7 @@ public final class ListOffsetsHandler implements RequestHandler {
 
         @Override
         public void row(String row, OffsetRow offsets) {
-            throw new IllegalStateException("a page takes its rows when it answers, was shown row=" + row);
+            throw new IllegalStateException("a page reads its rows in answer(), but was passed row=" + row);
         }
 
         @Override

@@ -34,7 +34,7 @@ public final class QueryConsumerOffsetHandler implements RequestHandler {
     private static final String NOT_FOUND = "Not found, V3_0_6_SNAPSHOT maybe this group consumer boot first";
 
     private static final String STALE_NOT_FOUND =
-            "Not found by a stale read on this node; other nodes may have it, ask with consistency=linearizable";
+            "Not found by a stale read on this node; other nodes may have it, retry with consistency=linearizable";
 
     private final OffsetStore store;
     private final BrokerNames brokers;

@@ -43,7 +43,7 @@ public final class QueryOffsetsHandler implements RequestHandler {
         Consistency consistency = Consistency.from(request.extFields());
         boolean takeOver = request.extFields().flag(FieldName.TAKE_OVER);
         if (takeOver && consistency == Consistency.STALE) {
-            throw InvalidFieldException.bad(FieldName.TAKE_OVER, "true", "none with a stale read");
+            throw InvalidFieldException.bad(FieldName.TAKE_OVER, "true", "false with a stale read");
         }
         QueryOffsetsBody body = QueryOffsetsBody.decode(request.body());
         BatchRows rows = new BatchRows(body.positions(), brokers);

@@ -38,7 +38,7 @@ final class BrokerAddresses {
 
     /** Answers when there is no address: tools cannot do with a broker that has none. */
     static void refuse(RequestExchange exchange) {
-        exchange.fail(ErrorKind.UNAVAILABLE, "the node knows no member of its cluster yet, ask again or another node");
+        exchange.fail(ErrorKind.UNAVAILABLE, "the node knows no member addresses yet; try again or use another node");
     }
 
     /** Writes what RocketMQ calls {@code BrokerData}. */

@@ -28,7 +28,7 @@ public final class ConsumeStatsHandler implements RequestHandler {
 
     private static final String OLD_TOOL =
             "the group has positions on a broker other than the default one, and this release of RocketMQ's tools"
-                    + " commits without a broker's name, so its cloneGroupOffset would mix them up; use the tools of"
+                    + " commits without a broker name, so its cloneGroupOffset would mix them up; use the tools of"
                     + " 4.9.5 or newer, or 'tidemark groups describe'";
 
     private final BrokerNames brokers;

@@ -52,7 +52,7 @@ public final class GetAllConsumerOffsetHandler implements RequestHandler {
             try {
                 new OffsetSnapshotWriter().writeOffsetTable(answer.table(), body, answer.bodyBytesMax());
             } catch (OffsetTableTooLargeException e) {
-                answer.refuse("the table does not fit one frame: positions="
+                answer.refuse("the table does not fit in one frame: positions="
                         + answer.table().summary().positions() + " bodyBytesMax=" + answer.bodyBytesMax()
                         + "; read consumerOffset.json, or query positions");
                 return;

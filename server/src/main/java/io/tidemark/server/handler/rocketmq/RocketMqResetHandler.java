@@ -37,8 +37,8 @@ public final class RocketMqResetHandler implements RequestHandler {
     private static final long NONE = -1;
 
     private static final String BY_TIME =
-            "Tidemark keeps offsets and no messages, so it cannot tell the offset of a time,"
-                    + " nor the first or the last one: ask RocketMQ's broker, and reset by queueId and offset";
+            "Tidemark stores no messages, so it cannot look up an offset by time, or the first or last offset of"
+                    + " a queue; get the offset from RocketMQ's broker, then reset by queueId and offset";
 
     private final OffsetStore store;
     private final BrokerNames brokers;

@@ -86,7 +86,7 @@ public final class TopicHandlers {
         } catch (InvalidFieldException e) {
             // To tools no error of theirs: they ask for what their user typed.
             exchange.fail(
-                    ErrorKind.NO_TOPIC, "No topic route info in name server, there can be none: " + e.getMessage());
+                    ErrorKind.NO_TOPIC, "No topic route info in name server, the topic name is invalid: " + e.getMessage());
             return;
         }
         scans.submit(

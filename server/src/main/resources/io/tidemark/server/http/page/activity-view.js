@@ -24,8 +24,8 @@ export class ActivityView {
         }
         const p99 = this.#looks.length === 0 ? null : commitSeconds(0.99, this.#looks[0], activity);
         this.#looks = [...this.#looks, activity].slice(-LATENCY_LOOKS);
-        this.#rate.add(rate, "of all clients of the cluster");
-        this.#p99.add(p99, p99 === null ? `none came through ${node} lately` : `of those through ${node}`);
+        this.#rate.add(rate, "from all clients of the cluster");
+        this.#p99.add(p99, p99 === null ? `no recent commits through ${node}` : `for commits through ${node}`);
     }
 
     /** The node did not answer. */

@@ -31,7 +31,7 @@ export class ClusterView {
         this.#node = cluster.node;
         this.#answeredAt = timeOfDay(Date.now());
         document.body.classList.remove("outdated");
-        setText(document.getElementById("seen-by"), `as ${cluster.node} sees it at ${this.#answeredAt}`);
+        setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}`);
         fillTable(document.getElementById("members"), cluster.members.map(memberRow));
         showVerdict(judge(cluster, health));
     }
@@ -47,7 +47,7 @@ function memberRow(member) {
     const address = member.clientAddress || "–"; // one that has never answered has told none
     if (!member.reachable) {
         const was = role === "" ? "" : `was ${role.toLowerCase()}`;
-        return [member.name, {text: "No answer", note: was, sign: "failure"}, "–", "–", "–", address, "–"];
+        return [member.name, {text: "No response", note: was, sign: "failure"}, "–", "–", "–", address, "–"];
     }
     return [
         member.name,

@@ -20,10 +20,10 @@ const CHOICES = new Map([
 ]);
 
 const STATES = {
-    held: {text: "Held", note: "until a consumer takes it over", sign: "held"},
+    held: {text: "Held", note: "until a consumer acquires it", sign: "held"},
     moving: {text: "Moving", sign: "well"},
     stalled: {text: "Stalled", sign: "warning"},
-    still: {text: "Still", note: "like its whole topic", sign: "still"},
+    still: {text: "Idle", note: "the whole topic is idle", sign: "still"},
     watching: {text: "Watching …", sign: "still"},
 };
 
@@ -48,7 +48,7 @@ export class GroupView {
         fillTable(this.#section.querySelector("table"), []);
         fillLinks(this.#section.querySelector(".choices"), []);
         fillLinks(this.#section.querySelector(".pages"), []);
-        this.#say("Asking …");
+        this.#say("Loading …");
     }
 
     close() {
@@ -66,7 +66,7 @@ export class GroupView {
                 if ([401, 403, 404].includes(failure.status)) {
                     fillTable(this.#section.querySelector("table"), []); // deleted, or not this account's to read
                 }
-                this.#say(`The positions are not known now: ${failure.message}`);
+                this.#say(`The positions cannot be loaded: ${failure.message}`);
             }
             return;
         }
@@ -75,7 +75,7 @@ export class GroupView {
         }
         if (page.revision < this.#revision) {
             // Older positions than those that were seen would look like a step backwards.
-            this.#say("The node was started anew and still catches up with the others.");
+            this.#say("The node has restarted and is still catching up.");
             return;
         }
         this.#revision = page.revision;

@@ -31,7 +31,7 @@ async function lookAtCluster(signal) {
             location.reload(); // the secret key has changed: the browser asks once, instead of every second
             return;
         }
-        console.info("the node does not answer:", failure.message);
+        console.info("the node is not responding:", failure.message);
         clusterView.showSilence();
         activityView.showGap();
         return;

@@ -17,7 +17,7 @@ async function run(work, pauseMillis, signal) {
         try {
             await work(signal);
         } catch (fault) {
-            console.error("goes on after", fault);
+            console.error("refresh failed, will retry:", fault);
         }
         await pause(pauseMillis(performance.now() - begun));
         await visible();

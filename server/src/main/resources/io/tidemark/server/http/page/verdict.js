@@ -26,8 +26,8 @@ export function judge(cluster, health) {
         return {level: "warning", headline: "A leader is being elected", summary: answering(cluster), findings};
     }
     return findings.length === 0
-        ? {level: "well", headline: "The cluster is well", summary: standing(cluster), findings}
-        : {level: "warning", headline: "The cluster works, but needs you", summary: standing(cluster), findings};
+        ? {level: "well", headline: "The cluster is healthy", summary: standing(cluster), findings}
+        : {level: "warning", headline: "The cluster works, but needs attention", summary: standing(cluster), findings};
 }
 
 /**
@@ -39,14 +39,14 @@ export function judge(cluster, health) {
 export function judgeSilence(node, lastAnswer) {
     return {
         level: "failure",
-        headline: `${node || "This node"} does not answer`,
+        headline: `${node || "This node"} is not responding`,
         summary: lastAnswer === ""
-            ? "It has not answered since the page was opened."
-            : `What is below is as of ${lastAnswer}. The other members may be well.`,
+            ? "It has not responded since the page was opened."
+            : `The data below is from ${lastAnswer}. The other members may be healthy.`,
         findings: [{
-            what: "The page knows only what its own node tells",
-            advice: "Open it at another node, at the httpAddress and httpPort of its settings. "
-                + "Start this one again; its log says why it ended.",
+            what: "This page gets all its data from this node",
+            advice: "Open the page on another node, at that node's httpAddress and httpPort. "
+                + "Restart this node; its log shows why it stopped.",
         }],
     };
 }
@@ -56,7 +56,7 @@ function starting(cluster, health) {
     return {
         level: "warning",
         headline: `${cluster.node} is starting`,
-        summary: "It answers no clients yet.",
+        summary: "It is not serving clients yet.",
         findings: health.trouble.map((trouble) => ({what: trouble, advice: ""})),
     };
 }
@@ -64,13 +64,13 @@ function starting(cluster, health) {
 function notReady(cluster, health, findings) {
     const noLeader = cluster.leader === "";
     const advice = noLeader
-        ? `${majority(cluster)} of the ${voters(cluster).length} voting members have to run `
-            + "and to reach each other on their raft ports. Where they do, and this one alone is cut off, "
-            + "their pages show a leader, and clients can commit to them."
-        : "Clients that know other nodes go on there. See that this one reaches the others on their raft ports.";
+        ? `${majority(cluster)} of the ${voters(cluster).length} voting members must be running `
+            + "and able to reach each other on their Raft ports. If only this node is cut off, "
+            + "the other nodes' pages show a leader, and clients can commit to them."
+        : "Clients that know other nodes fail over to them. Check that this node can reach the others' Raft ports.";
     return {
         level: "failure",
-        headline: noLeader ? `${cluster.node} finds no leader` : `${cluster.node} cannot answer clients`,
+        headline: noLeader ? `${cluster.node} has no leader` : `${cluster.node} cannot serve clients`,
         summary: answering(cluster),
         findings: [{what: `${cluster.node}: ${health.why}`, advice}, ...findings],
     };
@@ -79,8 +79,8 @@ function notReady(cluster, health, findings) {
 function findingsOf(member) {
     if (!member.reachable) {
         return [{
-            what: `${member.name} does not answer`,
-            advice: "Start it again; its log says why it ended. "
+            what: `${member.name} is not responding`,
+            advice: "Restart it; its log shows why it stopped. "
                 + `If its disk is lost: tidemark member replace ${member.name}`,
         }];
     }
@@ -88,7 +88,7 @@ function findingsOf(member) {
     if (member.behind > ENTRIES_BEHIND_MAX) {
         findings.push({
             what: `${member.name} is ${number(member.behind)} log entries behind`,
-            advice: "After a start it catches up. If the number grows, its disk or its network is too slow.",
+            advice: "A member catches up after a restart. If the lag keeps growing, its disk or network is too slow.",
         });
     }
     return findings;
@@ -104,13 +104,13 @@ function majority(cluster) {
 
 function answering(cluster) {
     const count = cluster.members.filter((member) => member.reachable).length;
-    return `${count} of ${cluster.members.length} members answer.`;
+    return `${count} of ${cluster.members.length} members are responding.`;
 }
 
 function standing(cluster) {
     const spare = voters(cluster).filter((member) => member.reachable).length - majority(cluster);
-    const bears = spare > 0
-        ? `It bears the loss of ${spare === 1 ? "one" : spare}.`
-        : "If one more is lost, nothing can be committed.";
-    return `${cluster.leader} leads. ${answering(cluster)} ${bears}`;
+    const tolerance = spare > 0
+        ? `The cluster tolerates the loss of ${spare} ${spare === 1 ? "voter" : "voters"}.`
+        : "If one more voter is lost, nothing can be committed.";
+    return `${cluster.leader} is the leader. ${answering(cluster)} ${tolerance}`;
 }
