@@ -16,29 +16,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Refuses a {@code brokerName} that came too late. Who names that broker means the default table, so positions that were stored
- * under its name before would not be found, and RocketMQ's consumers would skip messages.
+ * Rejects a {@code brokerName} under which positions are already stored. Requests that name this broker go to the
+ * default table, so those positions would become unreachable and RocketMQ's consumers would skip messages.
  *
- * <p>It looks twice. What a node has when it opens is its last snapshot; the log behind that is applied once there is a
- * leader, and a new node has nothing yet. On the node's own thread, which may wait.
+ * <p>The check runs twice. A node that has just opened has only its last snapshot, or nothing if it is new; the rest of
+ * the log is applied once there is a leader. Runs on the node's main thread, which may block.
  */
 final class BrokerNameCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerNameCheck.class);
 
-    /** Before it asks again for what was refused; a read waits for a leader by itself. */
+    /** Delay before retrying a rejected read, in ms. The read itself waits for a leader. */
     private static final long PAUSE_MILLIS = 20;
 
     private final String brokerName;
     private final OffsetStore store;
     private final CompletableFuture<?> ending;
 
-    /** Why the table could not be looked at the last time. */
+    /** Why the last attempt to read the table failed. */
     private volatile String lastFailure = "no response from the store yet";
 
     /**
-     * @param brokerName the setting, or "" for none, which is always right
-     * @param ending is done when the node has to end, and nothing is waited for any more
+     * @param brokerName the setting, or "" if it is not set, which is always valid
+     * @param ending completes when the node must shut down, which ends any wait
      */
     BrokerNameCheck(String brokerName, OffsetStore store, CompletableFuture<?> ending) {
         this.brokerName = brokerName;
@@ -47,27 +47,27 @@ final class BrokerNameCheck {
     }
 
     /**
-     * Looks at what the node has by now, to refuse the name early if it can.
+     * Checks the locally loaded table, to reject the name early if possible.
      *
-     * @throws SettingsException there are positions under that name
+     * @throws SettingsException if positions are stored under that name
      */
-    void lookAtLoaded() throws SettingsException {
-        boolean looked = brokerName.isEmpty() || look(ReadConsistency.STALE);
-        LOG.debug("brokerName checked against the loaded table: {}", looked);
+    void checkLoaded() throws SettingsException {
+        boolean checked = brokerName.isEmpty() || check(ReadConsistency.STALE);
+        LOG.debug("brokerName checked against the loaded table: {}", checked);
     }
 
     /**
-     * Looks at all that is committed, and waits until that can be read.
+     * Checks all committed data, and waits until it can be read.
      *
-     * @return whether it could before the node had to end
-     * @throws SettingsException there are positions under that name
+     * @return false if the node began to shut down first
+     * @throws SettingsException if positions are stored under that name
      */
-    boolean lookAtCommitted() throws SettingsException, InterruptedException {
+    boolean checkCommitted() throws SettingsException, InterruptedException {
         if (brokerName.isEmpty()) {
             return true;
         }
         while (!ending.isDone()) {
-            if (look(ReadConsistency.LINEARIZABLE)) {
+            if (check(ReadConsistency.LINEARIZABLE)) {
                 return true;
             }
             Thread.sleep(PAUSE_MILLIS);
@@ -75,15 +75,15 @@ final class BrokerNameCheck {
         return false;
     }
 
-    /** What clients hear while the node has not looked at all that is committed; any thread. */
+    /** Returns the failure that clients get until the committed data has been checked. Thread-safe. */
     StoreFailure whyNotYet() {
         return new StoreFailure(
                 FailureKind.UNAVAILABLE,
                 "the node cannot check yet whether brokerName=" + brokerName + " matches the stored data: " + lastFailure);
     }
 
-    /** Whether the table could be looked at. */
-    private boolean look(ReadConsistency consistency) throws SettingsException {
+    /** Runs the check, and returns whether the table could be read. */
+    private boolean check(ReadConsistency consistency) throws SettingsException {
         CompletableFuture<Optional<FrozenOffsets>> answer = table(consistency);
         Object unused = CompletableFuture.anyOf(answer, ending).join();
         Optional<FrozenOffsets> table = answer.getNow(Optional.empty());
@@ -109,7 +109,7 @@ final class BrokerNameCheck {
         return positions.get();
     }
 
-    /** The table, or empty when it is refused. */
+    /** Reads the table; the result is empty if the read is rejected. */
     private CompletableFuture<Optional<FrozenOffsets>> table(ReadConsistency consistency) {
         CompletableFuture<Optional<FrozenOffsets>> answer = new CompletableFuture<>();
         store.readAll(consistency, new TableListener() {

@@ -9,17 +9,17 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node's command line says.
+ * A node's parsed command line.
  *
  * @param config the settings file
- * @param form whether an empty data directory may found a new cluster
- * @param overrides settings that go before those of the file, in the order in which they are given
+ * @param form whether an empty data directory may bootstrap a new cluster
+ * @param overrides settings that take precedence over the file, in the order given
  */
 record CommandLine(Path config, boolean form, Map<String, String> overrides) {
 
     static final String USAGE = "usage: server --config FILE [--form] [--set key=value]...";
 
-    /** @throws UsageException names the argument that is wrong */
+    /** @throws UsageException if an argument is invalid; the message names it */
     static CommandLine parse(List<String> arguments) throws UsageException {
         Path config = null;
         boolean form = false;
@@ -61,7 +61,7 @@ record CommandLine(Path config, boolean form, Map<String, String> overrides) {
         }
     }
 
-    /** The command line is not one. */
+    /** The command line is invalid. */
     static final class UsageException extends Exception {
 
         private static final long serialVersionUID = 1L;

@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log event whose message and exception messages show control and invisible characters as escapes. The escapes are those of
- * JSON, and a backslash stays as it is, so a line of the audit log keeps its value.
+ * A log event whose message and exception messages show control and invisible characters as escapes. The escapes are
+ * those of JSON, and a backslash stays as it is, so a line of the audit log keeps its value.
  */
 final class EscapedLogEvent extends LoggingEvent {
 

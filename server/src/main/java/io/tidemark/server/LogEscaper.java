@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
- * Keeps text from clients and peers from forging log lines or controlling a terminal. A log event with control characters in
- * its message or exceptions is replaced by an {@link EscapedLogEvent}. Thread-safe.
+ * Keeps text from clients and peers from forging log lines or controlling a terminal. A log event with control
+ * characters in its message or exceptions is replaced by an {@link EscapedLogEvent}. Thread-safe.
  *
  * <p>The node installs this filter itself, so it covers every logger, appender and pattern of any {@code logback.xml}.
  */

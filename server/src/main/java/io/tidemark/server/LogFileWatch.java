@@ -20,11 +20,11 @@ import java.util.Objects;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells among a node's troubles that a file of its logs cannot be written, the audit log's above all: logback drops lines then,
- * and tells nobody but its own list. Opens the file anew once it can be written. Any thread.
+ * Raises a node warning when a log file, most importantly the audit log, cannot be written. Logback drops lines in that
+ * case and reports it only to its own status list. Reopens the file once it is writable again. Thread-safe.
  *
- * <p>Logback never does that for a file that could not be opened when the process started. For one that could not be written it
- * does, but drops the line with which it tries, and in the audit log the next line may be weeks away.
+ * <p>Logback never reopens a file that it could not open at startup. It does reopen a file after a write error, but
+ * drops the line that triggers the attempt, and the next audit line may be weeks away.
  */
 final class LogFileWatch implements StatusListener, AutoCloseable {
 
@@ -32,13 +32,15 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
 
     private final LoggerContext context;
 
-    /** Remember which files are failing, too: each is the subject of its line. */
+    /** Also records which files are failing: each file's path is the subject of its warning. */
     private final Troubles troubles;
 
-    /** What of each file has failed last. Guarded by this, which logback takes while it holds the file's lock. */
+    /**
+     * The stream or appender that failed last, by file. Guarded by this, which logback locks inside the file's lock.
+     */
     private final Map<Path, Object> lastFailed = new HashMap<>();
 
-    /** Of the files of this process's loggers. */
+    /** Watches the files of this process's loggers. */
     LogFileWatch(Troubles troubles) {
         this((LoggerContext) LoggerFactory.getILoggerFactory(), troubles);
     }
@@ -48,7 +50,7 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
         this.troubles = troubles;
     }
 
-    /** Begins to watch, and tells what has failed before. */
+    /** Starts watching, and reports earlier failures. */
     void start() {
         context.getStatusManager().getCopyOfStatusList().forEach(this::addStatusEvent);
         context.getStatusManager().add(this);
@@ -80,8 +82,8 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
                         + (cause == null ? status.getMessage() : cause.getMessage()));
     }
 
-    /** Opens the files anew that can be written again, and withdraws their troubles. */
-    void lookAgain() {
+    /** Reopens the files that are writable again, and clears their warnings. */
+    void reopenFailedFiles() {
         for (Logger logger : context.getLoggerList()) {
             for (FileAppender<?> appender : appendersOf(logger)) {
                 if (isFailing(appender) && reopen(appender)) {
@@ -99,9 +101,9 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
     }
 
     /**
-     * Makes sure that what a logger was told is in its files.
+     * Verifies that a logger's lines have reached its files.
      *
-     * @throws UncheckedIOException one of them cannot be written, and the last lines may be missing in it
+     * @throws UncheckedIOException if a file cannot be written, so that the last lines may be missing
      */
     void requireWritten(String logger) {
         for (FileAppender<?> appender : appendersOf(context.getLogger(logger))) {
@@ -111,7 +113,7 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
         }
     }
 
-    /** Those that write files; behind an asynchronous one, too, where an operator has put one. */
+    /** Returns the file appenders, including those that an operator has wrapped in an asynchronous appender. */
     private static List<FileAppender<?>> appendersOf(AppenderAttachable<?> owner) {
         List<FileAppender<?>> appenders = new ArrayList<>();
         owner.iteratorForAppenders().forEachRemaining(appender -> {
@@ -132,13 +134,13 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
         return troubles.isReported(fileOf(appender).toString());
     }
 
-    /** Whether the next line will be in the file. */
+    /** Reopens the file, and returns whether it is writable again. */
     private static boolean reopen(FileAppender<?> appender) {
         try {
-            requireRoomBeside(fileOf(appender));
+            requireWritableDirectory(fileOf(appender));
             appender.openFile(appender.getFile());
         } catch (IOException e) {
-            return false; // what the trouble says already
+            return false; // the active warning already reports this
         }
         if (!appender.isStarted()) {
             appender.start();
@@ -146,7 +148,7 @@ final class LogFileWatch implements StatusListener, AutoCloseable {
         return appender.isStarted();
     }
 
-    private static void requireRoomBeside(Path file) throws IOException {
+    private static void requireWritableDirectory(Path file) throws IOException {
         Path probe = Files.createTempFile(file.toAbsolutePath().getParent(), "room", null);
         try {
             Files.write(probe, PROBE);

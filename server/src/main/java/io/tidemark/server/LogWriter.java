@@ -7,8 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread that may wait for the disk of the node's log files. That disk may stand still while clients are served, so whoever
- * serves them notes what it has to say, and it is written here.
+ * The thread that is allowed to block on the log disk. That disk may stall, so threads that serve clients only record
+ * their messages, and this thread writes them.
  */
 final class LogWriter implements AutoCloseable {
 
@@ -16,12 +16,12 @@ final class LogWriter implements AutoCloseable {
 
     private final ScheduledExecutorService thread = Threads.scheduler("tidemark-log-writer");
 
-    /** Runs a task again and again, with so many seconds between. */
+    /** Runs a task periodically, with a fixed delay in seconds. */
     void every(int seconds, Runnable task) {
         var unused = thread.scheduleWithFixedDelay(() -> runOnce(task), seconds, seconds, TimeUnit.SECONDS);
     }
 
-    /** The executor would never run a task again that has thrown, and tell nobody. */
+    /** Logs exceptions, which would otherwise make the executor cancel the task silently. */
     private static void runOnce(Runnable task) {
         try {
             task.run();
@@ -30,7 +30,7 @@ final class LogWriter implements AutoCloseable {
         }
     }
 
-    /** Begins no task any more, and does not wait for one that waits for the disk. */
+    /** Stops scheduling tasks, without waiting for one that is blocked on the disk. */
     @Override
     public void close() {
         thread.shutdown();

@@ -18,13 +18,13 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The process of one node: {@value CommandLine#USAGE}. Its exit codes are {@link NodeExitCode}. */
+/** The entry point of a node: {@value CommandLine#USAGE}. {@link NodeExitCode} lists the exit codes. */
 public final class Main {
 
-    /** Time enough to hand leadership over and to write a snapshot of a large table; supervisors wait 30 s. */
+    /** Shutdown timeout: enough to transfer leadership and snapshot a large table. Supervisors wait 30 s. */
     private static final Duration STOP_LIMIT = Duration.ofSeconds(28);
 
-    /** A broken store has nothing left to save; the sooner it ends, the sooner it is started again. */
+    /** Shutdown timeout after a store fault. There is nothing to save, and a quick exit allows a quick restart. */
     private static final Duration BROKEN_LIMIT = Duration.ofSeconds(2);
 
     private static final Logger LOG = LoggerFactory.getLogger(Main.class);
@@ -35,14 +35,13 @@ public final class Main {
         exit(Main::openStore, arguments);
     }
 
-    /** Runs a node with stores of this factory, then ends the process. */
+    /** Runs a node with a store from this factory, then exits the process. */
     static void exit(StoreFactory storeFactory, String... arguments) {
         LogEscaper.install((LoggerContext) LoggerFactory.getILoggerFactory());
         Runtime runtime = Runtime.getRuntime();
         StopDeadline deadline = new StopDeadline(STOP_LIMIT, BROKEN_LIMIT, code -> runtime.halt(code.code()));
         NodeProcess node = new NodeProcess(storeFactory, deadline, System.err);
-        // A JVM that is told to end by a signal exits with 128 + its number; halting in the hook gives the code
-        // instead.
+        // After a signal, the JVM exits with 128 + the signal number. Halting in the hook sets the node's own code.
         runtime.addShutdownHook(
                 Threads.create("tidemark-stop", () -> runtime.halt(node.stop().code())));
         System.exit(node.run(List.of(arguments)).code());
@@ -52,7 +51,7 @@ public final class Main {
             throws NodeStartException, InterruptedException {
         try {
             ReplicatedOffsetStore store = ReplicatedOffsetStore.open(settings, host);
-            tellFounding(store, new LogFileWatch(host.troubles()));
+            auditBootstrap(store, new LogFileWatch(host.troubles()));
             return new StoreFactory.OpenStore(store, store::close);
         } catch (StartCancelledException e) {
             throw new InterruptedException(e.getMessage());
@@ -68,10 +67,10 @@ public final class Main {
     }
 
     /**
-     * Has the audit log say who founded this node's cluster while the node was stopped, before anybody is served. When its file
-     * cannot be written, the node serves all the same, and the next start tells it again.
+     * Writes an offline bootstrap of this node's cluster to the audit log, before any client is served. If the file
+     * cannot be written, the node still serves, and the next start retries.
      */
-    private static void tellFounding(ReplicatedOffsetStore store, LogFileWatch logFiles) {
+    private static void auditBootstrap(ReplicatedOffsetStore store, LogFileWatch logFiles) {
         try {
             store.tellFounding(founding -> {
                 LOG.info("the cluster was bootstrapped while this node was stopped: {}", founding);

@@ -1,25 +1,25 @@
 package io.tidemark.server;
 
-/** How a node's process ends, for whoever supervises it. The JVM itself exits with 3 when memory is out. */
+/** The exit codes of a node, for its supervisor. The JVM itself exits with code 3 when it is out of memory. */
 enum NodeExitCode {
-    /** It was told to stop (SIGTERM, SIGINT) and did so in order. */
+    /** The node received SIGTERM or SIGINT and shut down cleanly. */
     ORDERED_STOP(0),
-    /** Something that nobody foresaw; the log has it. */
+    /** An unexpected error; see the log. */
     UNEXPECTED(1),
     /** The command line or the settings are wrong; a restart does not help. */
     BAD_SETTINGS(2),
     /**
-     * The data directory is damaged, unreadable, of another node or cluster, or holds entries of a newer version; a
-     * restart does not help.
+     * The data directory is corrupt, is unreadable, belongs to another node or cluster, or holds entries from a newer
+     * version; a restart does not help.
      */
     DATA_REFUSED(4),
     /** The node lost its data and may not vote; {@code member replace} brings it back. */
     WIPED(5),
-    /** Replication broke beyond repair in this process; a restart helps. */
+    /** Replication failed and this process cannot recover; a restart helps. */
     REPLICATION_FAULT(6),
     /**
-     * An address or the data directory is in use, or the data's disk is full or cannot be written, or the limit of open files
-     * leaves no room for clients; a restart helps once that is over.
+     * An address or the data directory is in use, the data disk is full or not writable, or the file descriptor limit
+     * allows no clients; a restart helps once the cause is fixed.
      */
     RESOURCE_MISSING(7);
 

@@ -11,7 +11,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** Founds clusters on the node of a settings file; the command line finds it with {@link java.util.ServiceLoader}. */
+/**
+ * Bootstraps a cluster on the node that a settings file describes. The command line loads this class with
+ * {@link java.util.ServiceLoader}.
+ */
 public final class NodeFounder implements ClusterFounder {
 
     @Override

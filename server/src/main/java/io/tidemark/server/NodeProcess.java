@@ -32,11 +32,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's life, from its command line to its exit code, on the one thread that calls {@link #run}. Others only tell
- * it to end: {@link #stop} for the operator, and the store when it broke.
+ * The lifecycle of a node, from its command line to its exit code, on the thread that calls {@link #run}. Other threads
+ * only request shutdown: the operator through {@link #stop}, and the store after a fault.
  *
- * <p>The ports are bound before the store is opened: a node that clients cannot reach does not join its cluster. Until
- * the store is open, clients are told that the node is starting, and its health says what it waits for.
+ * <p>The ports are bound before the store is opened, so a node that clients cannot reach does not join its cluster.
+ * Until the store is open, clients get a "node is starting" error, and the health endpoint reports what the node is
+ * waiting for.
  */
 final class NodeProcess {
 
@@ -46,19 +47,19 @@ final class NodeProcess {
     private final StopDeadline deadline;
     private final PrintStream errors;
 
-    /** Why the node ends; the first reason counts. */
+    /** The reason for shutdown; the first one wins. */
     private final CompletableFuture<NodeExitCode> ending = new CompletableFuture<>();
 
     private final CompletableFuture<NodeExitCode> ended = new CompletableFuture<>();
 
     private final Object openerLock = new Object();
 
-    /** The thread that opens the store, while it does; guarded by the lock, so that no other work is interrupted. */
+    /** The thread that is opening the store, or null. Guarded by the lock, so that no other work is interrupted. */
     private @Nullable Thread opener;
 
     /**
-     * @param deadline ends the process when the node does not manage to
-     * @param errors where an operator reads what is wrong with the command line and the settings
+     * @param deadline halts the process if shutdown takes too long
+     * @param errors receives errors in the command line and the settings
      */
     NodeProcess(StoreFactory storeFactory, StopDeadline deadline, PrintStream errors) {
         this.storeFactory = storeFactory;
@@ -66,7 +67,7 @@ final class NodeProcess {
         this.errors = errors;
     }
 
-    /** Starts the node, serves until it is told to end, stops it in order, and says with which code to exit. */
+    /** Starts the node, serves until shutdown is requested, shuts down cleanly and returns the exit code. */
     NodeExitCode run(List<String> arguments) {
         NodeExitCode code;
         try {
@@ -80,11 +81,11 @@ final class NodeProcess {
             code = NodeExitCode.RESOURCE_MISSING;
         } catch (NodeStartException e) {
             if (ending.isDone()) {
-                // JRaft takes an interrupt while it loads its storage for a failure of the storage.
+                // JRaft reports an interrupt during storage loading as a storage failure.
                 LOG.warn("shutdown requested during startup; {}", e.getMessage());
             } else {
                 LOG.error("the node cannot start", e.getCause());
-                LOG.error("{}", e.getMessage()); // below the stack trace: a supervisor shows the last lines alone
+                LOG.error("{}", e.getMessage()); // below the stack trace: a supervisor shows only the last lines
             }
             code = ending.getNow(e.exitCode());
         } catch (InterruptedException e) {
@@ -99,7 +100,7 @@ final class NodeProcess {
         return code;
     }
 
-    /** Tells the node to stop in order, and waits until it has ended. Any thread but the node's. */
+    /** Requests a clean shutdown and waits for it. Must not be called on the thread that runs the node. */
     NodeExitCode stop() {
         end(NodeExitCode.ORDERED_STOP, NodeExitCode.UNEXPECTED);
         return ended.join();
@@ -135,7 +136,7 @@ final class NodeProcess {
                                 : HttpAuthentication.OFF,
                         troubles)) {
             logFiles.start();
-            logWriter.every(5, logFiles::lookAgain);
+            logWriter.every(5, logFiles::reopenFailedFiles);
             logWriter.every(1, metrics::writeLog);
             logWriter.every(1, listener::writeLog);
             logWriter.every(1, http::writeLog);
@@ -158,7 +159,7 @@ final class NodeProcess {
                     timer);
             OpenStore open = openStore(settings, host);
             LOG.info("node={} is open", settings.store().nodeId());
-            letClientsIn(open.store(), store, settings.brokerName());
+            startServing(open.store(), store, settings.brokerName());
 
             NodeExitCode code = ending.join();
             LOG.info("node={} is stopping: {}", settings.store().nodeId(), code);
@@ -182,13 +183,16 @@ final class NodeProcess {
         }
     }
 
-    /** Serves from the open store; all that it can once brokerName is known to fit what is stored, and if not the node ends. */
-    private void letClientsIn(OffsetStore open, StartingStore store, String brokerName) throws InterruptedException {
+    /**
+     * Starts serving from the open store. Writes and linearizable reads are enabled once brokerName is known to match
+     * the stored data; on a mismatch the node exits.
+     */
+    private void startServing(OffsetStore open, StartingStore store, String brokerName) throws InterruptedException {
         BrokerNameCheck check = new BrokerNameCheck(brokerName, open, ending);
         try {
-            check.lookAtLoaded();
+            check.checkLoaded();
             store.opened(open, check::whyNotYet);
-            if (check.lookAtCommitted()) {
+            if (check.checkCommitted()) {
                 store.checked();
             }
         } catch (SettingsException e) {
@@ -197,7 +201,7 @@ final class NodeProcess {
         }
     }
 
-    /** All that the node shows over HTTP, by its path. */
+    /** Merges the node's HTTP resources into one map by path. */
     @SafeVarargs
     private static Map<String, HttpResource> resources(Map<String, HttpResource>... parts) {
         Map<String, HttpResource> resources = new HashMap<>();
@@ -207,7 +211,7 @@ final class NodeProcess {
         return resources;
     }
 
-    /** Opens the store; a node that is told to end meanwhile does not wait for other members any longer. */
+    /** Opens the store. A shutdown request interrupts the wait for other members. */
     private OpenStore openStore(ServerSettings settings, StoreHost host)
             throws NodeStartException, InterruptedException {
         synchronized (openerLock) {
@@ -221,14 +225,14 @@ final class NodeProcess {
         } finally {
             synchronized (openerLock) {
                 opener = null;
-                // An interrupt that came too late for the opening is not meant for the closing.
+                // Clear an interrupt that arrived too late for the open, so that it does not abort the close.
                 boolean late = Thread.interrupted();
                 LOG.debug("finished opening the store, interrupted={}", late);
             }
         }
     }
 
-    /** Closes the store; that it could not be closed in order does not change why the node ends. */
+    /** Closes the store. A failure is logged and does not change the exit code. */
     private static void close(OpenStore open) {
         try {
             open.close().run();

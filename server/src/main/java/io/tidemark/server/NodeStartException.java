@@ -1,6 +1,6 @@
 package io.tidemark.server;
 
-/** A node cannot start; it says with which code the process ends. */
+/** A node cannot start. Carries the exit code for the process. */
 final class NodeStartException extends Exception {
 
     private static final long serialVersionUID = 1L;

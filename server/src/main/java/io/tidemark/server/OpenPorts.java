@@ -14,26 +14,26 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Tells which of a node's ports are open. The rule: beyond loopback a port is encrypted and asks who connects, for a
- * certificate, or clients for the signature of an account.
+ * Warns about unprotected ports. A port that is not on loopback should be encrypted and should authenticate its peers,
+ * by certificate or, for clients, by an account's signature.
  */
 final class OpenPorts {
 
     private OpenPorts() {}
 
     /**
-     * What an operator should know of them; nothing when there are none.
+     * Returns the warnings for the operator; empty if all ports are protected.
      *
-     * @param strangersServed whether clients need no account
+     * @param anonymousAllowed whether clients need no account
      */
-    static List<String> warnings(ServerSettings settings, boolean strangersServed) {
+    static List<String> warnings(ServerSettings settings, boolean anonymousAllowed) {
         List<String> warnings = new ArrayList<>();
         List<String> ports = new ArrayList<>();
         ListenSettings listen = settings.listen();
         if (!isLoopback(listen.address())) {
             String clients = "clients at listenAddress=" + listen.address();
             Optional<String> plain = whyPlain(listen.tls());
-            if (strangersServed) {
+            if (anonymousAllowed) {
                 plain.or(() -> whyUncertified(listen.tls())).ifPresent(why -> ports.add(clients + " with " + why));
             } else {
                 plain.ifPresent(why -> warnings.add("anyone on the network path between this node and " + clients
@@ -52,11 +52,11 @@ final class OpenPorts {
                     + String.join(", and for ", ports)
                     + ". docs/security.md explains how to require accounts and certificates");
         }
-        warnings.addAll(httpWarnings(settings, strangersServed));
+        warnings.addAll(httpWarnings(settings, anonymousAllowed));
         return warnings;
     }
 
-    private static List<String> httpWarnings(ServerSettings settings, boolean strangersServed) {
+    private static List<String> httpWarnings(ServerSettings settings, boolean anonymousAllowed) {
         List<String> warnings = new ArrayList<>();
         HttpSettings http = settings.http();
         boolean exposed = !isLoopback(http.address());
@@ -68,7 +68,7 @@ final class OpenPorts {
             warnings.add("secret keys reach httpAddress=" + http.address()
                     + " in clear text, because httpAuthentication=true and tls.http.enable=false. Enable TLS for HTTP");
         }
-        if (exposed && (strangersServed || !settings.httpAuthentication())) {
+        if (exposed && (anonymousAllowed || !settings.httpAuthentication())) {
             whyReadable(http.tls())
                     .ifPresent(why -> warnings.add(
                             "anybody who reaches httpAddress=" + http.address() + " can read all offsets: " + why));
@@ -76,7 +76,7 @@ final class OpenPorts {
         return warnings;
     }
 
-    /** The setting that lets whoever asks read over HTTP; empty when there is none. */
+    /** Returns the setting that allows HTTP reads without a client certificate, if any. */
     private static Optional<String> whyReadable(Optional<TlsSettings> tls) {
         if (tls.isEmpty()) {
             return Optional.of("tls.http.enable=false");
@@ -86,7 +86,7 @@ final class OpenPorts {
                 : Optional.of("tls.http.trustCertPath is not set, so no client certificate is required");
     }
 
-    /** The setting that lets clients in who do not encrypt; empty when there is none. */
+    /** Returns the setting that allows plaintext clients, if any. */
     private static Optional<String> whyPlain(Optional<TlsSettings> tls) {
         if (tls.isEmpty()) {
             return Optional.of("tls.server.mode=disabled");
@@ -94,7 +94,7 @@ final class OpenPorts {
         return tls.get().enforced() ? Optional.empty() : Optional.of("tls.server.mode=permissive");
     }
 
-    /** The setting that lets clients in who encrypt and show no certificate; empty when there is none. */
+    /** Returns the setting that allows TLS clients without a certificate, if any. */
     private static Optional<String> whyUncertified(Optional<TlsSettings> tls) {
         return tls.map(TlsSettings::clientAuth)
                 .filter(clientAuth -> clientAuth != ClientAuth.REQUIRE)
@@ -106,7 +106,7 @@ final class OpenPorts {
         try {
             return InetAddress.getByName(host).isLoopbackAddress();
         } catch (UnknownHostException e) {
-            return false; // listening on it fails, and tells why
+            return false; // binding it fails and reports the reason
         }
     }
 }

@@ -11,18 +11,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Marker;
 
 /**
- * Holds back lines that a library repeats: of one text of one logger, before its values are filled in, a few a minute
- * are written. It is named in {@code conf/logback.xml}. Any thread.
+ * Suppresses log lines that a library repeats: each message template of each logger is written only a few times per
+ * minute. Configured in {@code conf/logback.xml}. Thread-safe.
  *
- * <p>Logback's own {@code DuplicateMessageFilter} knows neither loggers nor time: it would hide every sixth line of a
- * kind, ours too, until the process ends.
+ * <p>Logback's own {@code DuplicateMessageFilter} ignores loggers and time: it would suppress a template after five
+ * repetitions, including Tidemark's, until the process exits.
  */
 public final class RepeatedLineFilter extends TurboFilter {
 
     static final int LINES_MAX = 5;
     static final long INTERVAL_NANOS = 60_000_000_000L;
 
-    /** More texts than a library's loggers have; the oldest is forgotten, and its lines are written again. */
+    /** More templates than a library's loggers have. Beyond this, the oldest is evicted and its count restarts. */
     private static final int TEXTS_MAX = 256;
 
     private final LongSupplier nanoClock;
@@ -38,7 +38,7 @@ public final class RepeatedLineFilter extends TurboFilter {
         }
     };
 
-    /** For logback. */
+    /** Creates the filter; called by logback. */
     public RepeatedLineFilter() {
         this(System::nanoTime);
     }
@@ -47,7 +47,7 @@ public final class RepeatedLineFilter extends TurboFilter {
         this.nanoClock = nanoClock;
     }
 
-    /** The beginning of the names of the loggers that it is about; those of others pass. For logback. */
+    /** Sets the name prefix of the loggers to filter; other loggers are unaffected. Called by logback. */
     public void setLoggers(String prefix) {
         loggers = prefix;
     }
@@ -60,7 +60,7 @@ public final class RepeatedLineFilter extends TurboFilter {
             @Nullable String text,
             Object @Nullable [] values,
             @Nullable Throwable thrown) {
-        // No text: somebody asks whether the level is on.
+        // A null text means that the caller is only checking whether the level is enabled.
         if (text == null
                 || loggers.isEmpty()
                 || !logger.getName().startsWith(loggers)
@@ -77,7 +77,7 @@ public final class RepeatedLineFilter extends TurboFilter {
         }
     }
 
-    /** How often one text came in the interval that runs. */
+    /** The number of lines with one template in the current interval. */
     private static final class Repetition {
 
         private long beganNanos;

@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The store of a node that still loads its data or waits for other founding members: it refuses everything at once, so
- * that clients hear an error instead of "not found" or nothing. The real store takes its place when it is open, at first
- * only for what cannot mislead: its status, administration and stale reads. Any thread.
+ * Stands in for the store while the node loads its data or waits for the other initial members. It rejects every
+ * request immediately, so that clients get an error instead of "not found" or a timeout. Once the real store is open,
+ * it first receives only what cannot mislead a client: status, administration and stale reads. Thread-safe.
  */
 final class StartingStore implements OffsetStore {
 
@@ -37,10 +37,10 @@ final class StartingStore implements OffsetStore {
     private final Troubles troubles;
     private volatile OffsetStore current;
 
-    /** Takes commits, changes and linearizable reads. */
+    /** Serves commits, changes and linearizable reads. */
     private volatile OffsetStore trusted;
 
-    /** @param troubles what is being waited for */
+    /** @param troubles the node's warnings, which say what it is waiting for */
     StartingStore(String nodeId, Troubles troubles) {
         this.nodeId = nodeId;
         this.troubles = troubles;
@@ -49,16 +49,16 @@ final class StartingStore implements OffsetStore {
     }
 
     /**
-     * Serves from {@code opened} from now on, but for what has to wait until the settings are {@link #checked}.
+     * Delegates to {@code opened} from now on, except for requests that must wait until {@link #checked}.
      *
-     * @param whyNotChecked with what that is refused
+     * @param whyNotChecked the failure that those requests get
      */
     void opened(OffsetStore opened, Supplier<StoreFailure> whyNotChecked) {
         trusted = new Refusing(nodeId, troubles, whyNotChecked);
         current = opened;
     }
 
-    /** The settings fit what is stored: serves everything from now on. */
+    /** Delegates all requests from now on, because the settings match the stored data. */
     void checked() {
         trusted = current;
     }
@@ -127,7 +127,7 @@ final class StartingStore implements OffsetStore {
         current.administer(request, listener);
     }
 
-    /** What there is before there is a store, or one that is trusted. */
+    /** Rejects all requests; used until the store is open and checked. */
     private record Refusing(String nodeId, Troubles troubles, Supplier<StoreFailure> why) implements OffsetStore {
 
         @Override
@@ -137,7 +137,7 @@ final class StartingStore implements OffsetStore {
 
         @Override
         public boolean addsBeyond(OffsetCommit commit, long positions) {
-            return false; // it is refused for another reason
+            return false; // the commit is rejected anyway
         }
 
         @Override

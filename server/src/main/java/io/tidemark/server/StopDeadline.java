@@ -11,18 +11,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that a process which was told to end does end, whatever hangs in it: a broken store may never finish
- * closing, and a node that neither serves nor exits is one that no supervisor restarts.
+ * Halts a process whose shutdown hangs. A failed store may never finish closing, and a supervisor does not restart a
+ * node that neither serves nor exits.
  *
- * @param limit how long an ordered end may take
- * @param brokenLimit how long the end of a broken store may take, which has nothing left to save
- * @param halt ends the process at once
+ * @param limit the timeout for a clean shutdown
+ * @param brokenLimit the timeout after a store fault, when there is nothing left to save
+ * @param halt terminates the process immediately
  */
 record StopDeadline(Duration limit, Duration brokenLimit, Consumer<NodeExitCode> halt) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StopDeadline.class);
 
-    /** Begins to count; halts with {@code whenLate} unless {@code ended} is complete in time. */
+    /** Starts the timer, and halts with {@code whenLate} unless {@code ended} completes in time. */
     void start(CompletableFuture<NodeExitCode> ended, NodeExitCode whenLate) {
         boolean broken = whenLate == NodeExitCode.REPLICATION_FAULT || whenLate == NodeExitCode.DATA_REFUSED;
         Duration longest = broken ? brokenLimit : limit;

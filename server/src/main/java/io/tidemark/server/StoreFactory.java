@@ -9,17 +9,17 @@ import io.tidemark.raft.StoreSettings;
 interface StoreFactory {
 
     /**
-     * Opens the data directory and joins the cluster, or founds it together with the others.
+     * Opens the data directory and joins the cluster, or bootstraps it with the other members.
      *
-     * @throws NodeStartException tells why this node cannot have a store, and what to do
-     * @throws InterruptedException the process is told to stop while it still waits for others
+     * @throws NodeStartException if the store cannot be opened; the message says why and what to do
+     * @throws InterruptedException if shutdown is requested while the node waits for other members
      */
     OpenStore open(StoreSettings settings, StoreHost host) throws NodeStartException, InterruptedException;
 
     /**
      * An open store.
      *
-     * @param close hands leadership over, writes a snapshot and lets go of the directory; ends when that is done
+     * @param close transfers leadership, writes a snapshot and unlocks the directory; blocks until that is done
      */
     record OpenStore(OffsetStore store, Runnable close) {}
 }

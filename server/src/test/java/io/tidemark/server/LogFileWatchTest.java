@@ -52,7 +52,7 @@ class LogFileWatchTest {
         assertThatThrownBy(() -> watch.requireWritten("audit")).hasMessageContaining(file() + " cannot be written");
 
         Files.delete(file());
-        watch.lookAgain();
+        watch.reopenFailedFiles();
         assertThat(troubles.lines()).isEmpty();
         context.getLogger("audit").info("kept");
         watch.requireWritten("audit");
@@ -65,11 +65,11 @@ class LogFileWatchTest {
         write(file());
         assertThat(troubles.lines()).singleElement(STRING).startsWith(file() + " cannot be written");
 
-        watch.lookAgain();
+        watch.reopenFailedFiles();
         assertThat(troubles.lines()).as("it can still not be opened").hasSize(1);
 
         Files.delete(file());
-        watch.lookAgain();
+        watch.reopenFailedFiles();
         assertThat(troubles.lines()).isEmpty();
         context.getLogger("audit").info("kept");
         assertThat(file()).hasContent("kept");
@@ -88,7 +88,7 @@ class LogFileWatchTest {
         });
         context.getLogger("audit").info("lost");
 
-        watch.lookAgain();
+        watch.reopenFailedFiles();
 
         assertThat(troubles.lines()).singleElement(STRING).startsWith(file() + " cannot be written");
     }

@@ -16,45 +16,45 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out who asks, by the signature of each request, and whether they may. Without a file of accounts everybody may
- * do everything. Any thread.
+ * Authenticates each request by its signature, and checks the account's permissions. Without an accounts file, every
+ * request is allowed. Thread-safe.
  */
 public final class AccessControl {
 
-    /** Null: there are no accounts. */
+    /** Null if there is no accounts file. */
     private final @Nullable WatchedAccounts accounts;
 
     private AccessControl(@Nullable WatchedAccounts accounts) {
         this.accounts = accounts;
     }
 
-    /** Lets everybody do everything. */
+    /** Returns an instance that allows every request. */
     public static AccessControl open() {
         return new AccessControl(null);
     }
 
     /**
-     * Reads the accounts; {@link #refresh} does so again.
+     * Loads the accounts from a file; {@link #refresh} reloads them.
      *
-     * @param troubles told what of the file needs a person's eye
+     * @param troubles receives warnings about the file
      */
     public static AccessControl by(Path accounts, Troubles troubles) throws AccountsException {
         return new AccessControl(new WatchedAccounts(accounts, troubles));
     }
 
-    /** Reads the accounts anew if their file has changed. */
+    /** Reloads the accounts if their file has changed. */
     public void refresh() {
         if (accounts != null) {
             accounts.refresh();
         }
     }
 
-    /** Whether somebody without an account may do anything. */
+    /** Returns whether unauthenticated clients are served at all. */
     public boolean servesStrangers() {
         return accounts == null || accounts.current().find(Accounts.ANONYMOUS).isPresent();
     }
 
-    /** What its file says that an account may have; empty when that is as for all others. */
+    /** Returns the account's own limit from the accounts file; empty if the node's default applies. */
     public OptionalInt limit(String account, AccountLimit limit) {
         return accounts == null
                 ? OptionalInt.empty()
@@ -64,7 +64,7 @@ public final class AccessControl {
                         .orElse(OptionalInt.empty());
     }
 
-    /** The accounts for which its file sets such a limit, and not that there is none. */
+    /** Returns the accounts that have their own value for this limit, other than 0 (unlimited). */
     public List<Account> limited(AccountLimit limit) {
         return accounts == null
                 ? List.of()
@@ -74,10 +74,10 @@ public final class AccessControl {
     }
 
     /**
-     * Who sent a request.
+     * Authenticates the sender of a request.
      *
-     * @param connection who is at the other end of the connection it came from
-     * @throws NoPermissionException the signature is wrong, or is missing and has to be there
+     * @param connection the client that sent the request, before authentication
+     * @throws NoPermissionException if the signature is wrong, or is required and missing
      */
     public Caller identify(RemotingCommand request, Caller connection) throws NoPermissionException {
         if (accounts == null || connection.equals(Caller.NODE)) {
@@ -105,10 +105,10 @@ public final class AccessControl {
     }
 
     /**
-     * Lets an identified caller do something, or not.
+     * Checks that an authenticated caller has the required permissions.
      *
-     * @param needs all that it takes; asked for only where there are accounts
-     * @throws NoPermissionException names the first of them that the caller's account lacks
+     * @param needs supplies the required permissions; called only if accounts are configured
+     * @throws NoPermissionException if a permission is missing; the message names the first one
      */
     public void require(Caller caller, Supplier<List<Need>> needs) throws NoPermissionException {
         if (accounts == null || caller.equals(Caller.NODE)) {

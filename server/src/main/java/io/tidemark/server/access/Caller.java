@@ -6,24 +6,24 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks.
+ * The sender of a request.
  *
  * @param account the name of the account that signed the request, or {@link #ANONYMOUS}
  * @param address the IP address that the request came from, without a port; "" for {@link #NODE}
- * @param certificate whom the certificate names that was shown on the connection; "" for none
+ * @param certificate the subject of the connection's client certificate; "" if there is none
  */
 public record Caller(String account, String address, String certificate) {
 
-    /** Stands for an account in requests without a signature. No account can be called so. */
+    /** The account name for unsigned requests. No real account can have this name. */
     public static final String ANONYMOUS = Accounts.ANONYMOUS;
 
-    /** This process, on behalf of whoever looks at its HTTP port. */
+    /** This process, acting for an HTTP client while HTTP authentication is off. */
     public static final Caller NODE = new Caller(ANONYMOUS, "", "");
 
     /**
-     * Somebody at the other end of a connection, who has shown no account.
+     * Returns an unauthenticated caller at a remote address.
      *
-     * @param remote null when the connection ended before it could be asked
+     * @param remote null if the connection closed before its address was read
      */
     public static Caller at(@Nullable SocketAddress remote) {
         return new Caller(
@@ -34,12 +34,12 @@ public record Caller(String account, String address, String certificate) {
                 "");
     }
 
-    /** The same address, with an account that has proved to be one. */
+    /** Returns this caller with an authenticated account. */
     public Caller as(String name) {
         return new Caller(name, address, certificate);
     }
 
-    /** The same, who has shown a certificate of a trusted authority. */
+    /** Returns this caller with the subject of a client certificate from a trusted CA. */
     public Caller withCertificate(String subject) {
         return new Caller(account, address, subject);
     }

@@ -4,14 +4,14 @@ import io.tidemark.core.access.Permission;
 import io.tidemark.core.protocol.InvalidFieldException;
 
 /**
- * What an account has to be allowed for a request, at whichever broker.
+ * A permission that a request requires for a topic and a group, on any broker.
  *
- * @param topic its name, or "" for every topic
- * @param group its name, or "" for every group
+ * @param topic the topic name, or "" for every topic
+ * @param group the group name, or "" for every group
  */
 public record Need(Permission permission, String topic, String group) {
 
-    /** For people: {@code COMMIT for orders@billing}, with the names as an entry of the accounts' file has them. */
+    /** Returns text such as {@code COMMIT for orders@billing}, with names as written in the accounts file. */
     @Override
     public String toString() {
         return permission + " for " + shown(topic) + '@' + shown(group);

@@ -1,6 +1,6 @@
 package io.tidemark.server.access;
 
-/** A request is refused because of who sent it. */
+/** A request failed authentication or authorization. */
 public final class NoPermissionException extends Exception {
 
     private static final long serialVersionUID = 1L;
@@ -8,10 +8,10 @@ public final class NoPermissionException extends Exception {
     private final transient Caller caller;
 
     /**
-     * Without a stack: anybody can cause it, as often as he likes.
+     * Omits the stack trace, because any client can trigger this exception at any rate.
      *
-     * @param caller who was refused; without an account when none was proved
-     * @param remark what is missing, for people; without a secret
+     * @param caller the rejected caller; anonymous if authentication failed
+     * @param remark a human-readable reason, which must not contain a secret
      */
     NoPermissionException(Caller caller, String remark) {
         super(remark, null, false, false);

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The accounts of a file, which is read anew after it has changed. While it cannot be used, those that were read before
- * count, and the node's troubles say what is wrong with it. Any thread.
+ * The accounts from a file that is reloaded when it changes. While the file is unusable, the previously loaded accounts
+ * stay in effect and the node raises a warning. Thread-safe.
  */
 final class WatchedAccounts {
 
@@ -28,21 +28,21 @@ final class WatchedAccounts {
         this.file = file;
         this.troubles = troubles;
         this.accounts = FileBacked.read(List.of(file), () -> read(file));
-        tellTroubles();
+        updateWarning();
     }
 
     Accounts current() {
         return accounts.current();
     }
 
-    /** Reads the file if it has changed, or could not be used before. */
+    /** Reloads the file if it has changed or was unusable. */
     void refresh() {
         try {
             accounts.refresh();
         } catch (AccountsException e) {
             LOG.warn("{}{}", KEPT, e.getMessage());
         }
-        tellTroubles();
+        updateWarning();
     }
 
     private static Accounts read(Path file) throws AccountsException {
@@ -57,7 +57,7 @@ final class WatchedAccounts {
         return accounts;
     }
 
-    private void tellTroubles() {
+    private void updateWarning() {
         accounts.problem()
                 .map(KEPT::concat)
                 .or(() -> SecretFile.exposure(file))

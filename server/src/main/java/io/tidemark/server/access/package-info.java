@@ -1,4 +1,4 @@
-/** Who asks, and what they may do. */
+/** Authentication and authorization of requests against the accounts file. Uses no other package of the server. */
 @NullMarked
 package io.tidemark.server.access;
 

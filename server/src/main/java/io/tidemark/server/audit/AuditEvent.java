@@ -6,12 +6,12 @@ import io.tidemark.server.access.Caller;
 import java.util.Map;
 
 /**
- * Something that was asked for, and what became of it.
+ * An audited request and its outcome.
  *
  * @param request its name, as in docs/protocol.md
- * @param about the fields that say what it was about, and of a batch its positions; no secrets
- * @param outcome {@code SUCCESS}, or the {@code errorKind} that was answered
- * @param answer the fields of the answer but its revision, and the remark
+ * @param about the fields that identify its target, and the positions of a batch; never secrets
+ * @param outcome {@code SUCCESS}, or the response's {@code errorKind}
+ * @param answer the response's remark and fields, except the revision
  */
 public record AuditEvent(
         Caller caller, String request, Map<String, Object> about, String outcome, Map<String, Object> answer) {
@@ -19,9 +19,9 @@ public record AuditEvent(
     public static final String SUCCESS = "SUCCESS";
 
     /**
-     * Equal for events that are counted as one. Who is refused without a proved account chose freely what the remark
-     * quotes, and could else make each refusal a new one. Of a step that is asked for again and again the remark says each
-     * time how far it is.
+     * Returns the key by which repeated events are grouped. For a rejected anonymous caller the key omits the remark,
+     * which quotes text that the caller could vary to make every rejection distinct. For an unfinished step it omits
+     * the numbers in the remark, which report progress.
      */
     AuditEvent identity() {
         if (caller.isAnonymous() && outcome.equals(ErrorKind.NO_PERMISSION.name())) {
@@ -31,7 +31,7 @@ public record AuditEvent(
         return isUnfinished() ? new AuditEvent(caller, request, about, outcome, Map.of("remark", remark)) : this;
     }
 
-    /** Whether it was a step of a longer change, which goes on. */
+    /** Returns whether this was an intermediate step of a change that is still in progress. */
     public boolean isUnfinished() {
         return "false".equals(answer.get(FieldName.DONE));
     }

@@ -24,12 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes who did what, a JSON object a line, to the logger {@value #LOGGER}. Any thread may tell it of an event, and
- * waits for nothing: lines are written by a thread of its own, but for the one of {@link #tellFounding}.
+ * Writes the audit log, one JSON object per line, to the logger {@value #LOGGER}. Thread-safe. A dedicated thread
+ * writes the lines, so callers never block, except in {@link #tellFounding}.
  *
- * <p>What was done has a line each. What was not, like a commit that is refused every few seconds, has one at once and
- * one at the end of the minute that says how often it happened again: nobody shall push older lines out of the files
- * from outside. What comes faster than it can be written is counted, and a line says how much is missing.
+ * <p>Each change gets its own line. An event that changed nothing, such as a commit that is rejected every few seconds,
+ * gets one line immediately and one with a repeat count at the end of the minute. This keeps clients from rotating
+ * older lines out of the files. Events that arrive faster than they can be written are dropped, and a line reports how
+ * many.
  */
 public final class AuditLog implements AutoCloseable {
 
@@ -40,15 +41,13 @@ public final class AuditLog implements AutoCloseable {
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    /**
-     * Of different events in a minute that changed nothing and have a line of their own; those behind them share one.
-     */
+    /** Most distinct no-change events per minute that get their own line. Further ones share one line. */
     private static final int DIFFERENT_MAX = 100;
 
     private static final AuditEvent OTHERS =
             new AuditEvent(Caller.at(null), "", Map.of(), "", Map.of("remark", "other events, too many to tell each"));
 
-    /** Of events that wait to be written. One may hold a hundred positions: the heap shall not fill with them. */
+    /** Most events waiting to be written. Bounds the heap, because one event may hold a hundred positions. */
     private static final int WAITING_MAX = 1_000;
 
     private static final int CLOSE_SECONDS_MAX = 5;
@@ -56,61 +55,65 @@ public final class AuditLog implements AutoCloseable {
     private final OffsetStore store;
     private final ScheduledExecutorService thread = Threads.scheduler("tidemark-audit");
 
-    private final Semaphore room = new Semaphore(WAITING_MAX);
+    private final Semaphore capacity = new Semaphore(WAITING_MAX);
 
-    /** Events for which there was no room, since that was last told. */
+    /** Events dropped because the queue was full, since the last line that reported them. */
     private final AtomicLong missing = new AtomicLong();
 
-    /** What happened in this minute and changed nothing, by its {@link AuditEvent#identity}; guarded by itself. */
+    /** This minute's no-change events, by {@link AuditEvent#identity}; guarded by itself. */
     private final Map<AuditEvent, Repeated> repeated = new HashMap<>();
 
-    /** @param again how often it has happened since it was written */
+    /** @param again the number of repetitions since the event was written */
     private record Repeated(AuditEvent written, long again) {}
 
-    /** @param store asked for the node's name, and how far it has applied the log */
+    /**
+     * Creates an audit log.
+     *
+     * @param store provides the node's name and applied index
+     */
     public AuditLog(OffsetStore store) {
         this.store = store;
     }
 
     /**
-     * Has an event written.
+     * Queues an event for writing.
      *
-     * @param revision of its log entry, or {@link AnswerHeader#NO_REVISION}; then the one that the node has applied is
-     *     told
+     * @param revision the revision of its log entry, or {@link AnswerHeader#NO_REVISION} to log the node's applied
+     *     index instead
      */
     public void tell(AuditEvent event, long revision) {
         Instant now = Instant.now();
-        if (room.tryAcquire()) {
+        if (capacity.tryAcquire()) {
             execute(() -> {
-                room.release();
+                capacity.release();
                 write(now, event, revision, 0);
             });
         } else if (missing.getAndIncrement() == 0) {
-            execute(this::tellMissing);
+            execute(this::writeMissingCount);
         }
     }
 
     /**
-     * Writes who founded the node's cluster while the node was stopped. The line is written when this returns, so that
-     * the node may forget what it says.
+     * Logs who bootstrapped the cluster while the node was stopped. The line is written before this method returns, so
+     * the node can then delete its record.
      */
     public void tellFounding(FoundingRecord founding) {
         Map<String, Object> about = new LinkedHashMap<>();
         about.put("user", founding.user());
         about.put("clusterId", founding.clusterId());
         about.put("replaced", founding.replaced());
-        Caller nobody = new Caller(Caller.ANONYMOUS, "", ""); // it took neither an account nor a connection
+        Caller nobody = new Caller(Caller.ANONYMOUS, "", ""); // an offline command has no account or address
         AuditEvent event = new AuditEvent(nobody, founding.command(), about, AuditEvent.SUCCESS, Map.of());
         write(founding.time(), event, founding.index(), 0);
     }
 
-    private void tellMissing() {
+    private void writeMissingCount() {
         String remark = missing.getAndSet(0) + " events are missing here, they came faster than they could be written";
         AuditEvent gap = new AuditEvent(Caller.at(null), "", Map.of(), "", Map.of("remark", remark));
         write(Instant.now(), gap, AnswerHeader.NO_REVISION, 0);
     }
 
-    /** Has an event written that changed nothing, or counted when it has happened in this minute already. */
+    /** Queues an event that changed nothing, or only counts it if it has already occurred in this minute. */
     public void tellOnce(AuditEvent event) {
         Instant now = Instant.now();
         boolean beginsMinute;
@@ -127,14 +130,14 @@ public final class AuditLog implements AutoCloseable {
         }
         execute(() -> {
             if (beginsMinute) {
-                var unused = thread.schedule(this::tellRepeated, 1, TimeUnit.MINUTES);
+                var unused = thread.schedule(this::writeRepeatCounts, 1, TimeUnit.MINUTES);
             }
             write(now, told, AnswerHeader.NO_REVISION, 0);
         });
     }
 
-    /** Ends the minute. */
-    private void tellRepeated() {
+    /** Writes the repeat counts and starts a new minute. */
+    private void writeRepeatCounts() {
         Instant now = Instant.now();
         List<Repeated> events;
         synchronized (repeated) {
@@ -156,7 +159,7 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /** @param times how often it happened after it was written; 0 when it is written for the first time */
+    /** @param times the number of repetitions since the event was first written; 0 for the first line */
     private void write(Instant time, AuditEvent event, long revision, long times) {
         StoreStatus status = store.status();
         Map<String, Object> line = new LinkedHashMap<>();
@@ -185,14 +188,14 @@ public final class AuditLog implements AutoCloseable {
         }
     }
 
-    /** Writes what it was told of, and how often things have happened since. */
+    /** Writes the queued events and the pending repeat counts, then stops the thread. */
     @Override
     public void close() {
         if (thread.isShutdown()) {
             return;
         }
         try {
-            thread.submit(this::tellRepeated).get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
+            thread.submit(this::writeRepeatCounts).get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException e) {
             OWN_LOG.error("could not write the last events to the audit log", e);
         } catch (InterruptedException e) {

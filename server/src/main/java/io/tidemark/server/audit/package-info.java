@@ -1,4 +1,4 @@
-/** What operators have done, and who was refused, in a log of its own. */
+/** The audit log of operator actions and denied requests. May use {@code access}. */
 @NullMarked
 package io.tidemark.server.audit;
 

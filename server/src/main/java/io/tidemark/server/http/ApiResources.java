@@ -19,7 +19,7 @@ public final class ApiResources {
         this.settings = settings;
     }
 
-    /** Those of a node, by their paths. */
+    /** Returns a node's API resources by path. */
     public static Map<String, HttpResource> of(OffsetStore store, LocalRequests requests, List<ShownSetting> settings) {
         ApiResources resources = new ApiResources(store, settings);
         GroupResources groups = new GroupResources(requests);

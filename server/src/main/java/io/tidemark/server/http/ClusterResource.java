@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** {@code /api/v1/cluster}: the members as this node sees them, from what it knows by now. */
+/** {@code /api/v1/cluster}: the members as this node sees them, from cached values. */
 final class ClusterResource implements HttpResource {
 
     private final OffsetStore store;
@@ -20,8 +20,8 @@ final class ClusterResource implements HttpResource {
     }
 
     /**
-     * @param node the one that answers
-     * @param leader its name, or "" when none is known
+     * @param node the name of the responding node
+     * @param leader the leader's name, or "" if none is known
      */
     private record Cluster(
             String node,
@@ -34,9 +34,9 @@ final class ClusterResource implements HttpResource {
             List<Member> members) {}
 
     /**
-     * @param role "" when it has not told
-     * @param reachable whether it has answered this node within some seconds
-     * @param behind how many log entries it has applied less than the member that has applied most
+     * @param role "" if the member has not reported one
+     * @param reachable whether the member has responded to this node in the last few seconds
+     * @param behind the number of entries by which its applied index trails the most advanced member's
      */
     private record Member(
             String name,
@@ -70,7 +70,7 @@ final class ClusterResource implements HttpResource {
     private static List<Member> members(StoreStatus status, StoreFigures figures) {
         Map<String, StoreFigures.Peer> others = figures.others().stream()
                 .collect(Collectors.toMap(StoreFigures.Peer::nodeId, Function.identity(), (one, same) -> one));
-        // By how much the first of all is ahead of this node.
+        // How far the most advanced member is ahead of this node.
         long ahead = Math.max(
                 0,
                 others.values().stream().mapToLong(peer -> -peer.behind()).max().orElse(0));

@@ -19,9 +19,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code /api/v1/groups} and {@code /api/v1/groups/NAME}: pages of the groups that have positions, and of one group's
- * positions. They are requests LIST_GROUPS and DESCRIBE_GROUP with the same fields, so a look through the table is shared
- * with those of clients, and refused when there are too many.
+ * {@code /api/v1/groups} and {@code /api/v1/groups/NAME}: pages of groups, and of one group's positions. They are
+ * served as LIST_GROUPS and DESCRIBE_GROUP requests with the same fields, so they share table scans and the scan limit
+ * with clients.
  */
 final class GroupResources {
 
@@ -33,8 +33,8 @@ final class GroupResources {
     }
 
     /**
-     * @param timeMillis when this was so by the node's clock, since 1970
-     * @param next what {@code after} has to be for the next page, or null when there is none
+     * @param timeMillis the node's time of the response, in epoch milliseconds
+     * @param next the value of {@code after} for the next page, or null on the last page
      */
     private record Groups(
             long timeMillis,
@@ -53,12 +53,12 @@ final class GroupResources {
             @Nullable String next) {}
 
     /**
-     * @param broker "" for the default one
-     * @param held whether a reset holds it until somebody takes it over
-     * @param movedMillis when an offset of its topic there last changed, since 1970; 0 when that was before the node loaded
-     *     its table
-     * @param committedMillis when somebody last committed or reset an offset there, whether or not that changed it; likewise
-     * @param movedPerSecond by how much the offset itself changes; null until the page was looked at for a while
+     * @param broker "" for the default broker
+     * @param held whether a reset holds the position until a consumer acquires it
+     * @param movedMillis when an offset in its row last changed, in epoch milliseconds; 0 if that was before the node
+     *     loaded its table
+     * @param committedMillis likewise, when an offset in its row was last committed or reset, even to the same value
+     * @param movedPerSecond the rate of change of this offset; null until the page has been polled for long enough
      */
     private record Position(
             String broker,
@@ -133,7 +133,7 @@ final class GroupResources {
         return RowKey.of(positions.broker(row), positions.topic(row), positions.group(row));
     }
 
-    /** Makes the page that is shown of an answer. */
+    /** Converts a remoting response to the object that is sent as JSON. */
     @FunctionalInterface
     private interface Reader {
 

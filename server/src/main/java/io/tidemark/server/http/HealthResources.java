@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** {@code /health/live} and {@code /health/ready}: 200 or 503, with the reason. Answered from what is known by now. */
+/** {@code /health/live} and {@code /health/ready}: 200, or 503 with the reason. Served from cached values. */
 public final class HealthResources {
 
     private final OffsetStore store;
@@ -16,18 +16,18 @@ public final class HealthResources {
         this.health = health;
     }
 
-    /** Both, by their paths. */
+    /** Returns both resources by path. */
     public static Map<String, HttpResource> of(OffsetStore store, NodeHealth health) {
         HealthResources resources = new HealthResources(store, health);
         return Map.of("/health/live", resources::live, "/health/ready", resources::ready);
     }
 
-    /** @param why "" when all is well */
+    /** @param why the reason, or "" if the node is live */
     private record Live(boolean live, String why) {}
 
     /**
-     * @param why "" when it is ready
-     * @param trouble what the node waits for while it starts, and what needs a person's eye, ready or not
+     * @param why the reason, or "" if the node is ready
+     * @param trouble active warnings, including what a starting node is waiting for
      */
     private record Ready(boolean ready, String why, List<String> trouble) {}
 

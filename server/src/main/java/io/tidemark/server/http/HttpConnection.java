@@ -13,24 +13,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection. Its requests are answered one after the other, on threads that may wait; all else is on the
- * connection's event loop.
+ * One HTTP connection. Its requests are handled one at a time, on pool threads that may block. Everything else runs on
+ * the connection's event loop.
  */
 final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
 
     /**
-     * For so long a client may say nothing, or take to say it all. Prometheus asks every 15 s, and its connection
-     * stays.
+     * Timeout for receiving the next complete request, in seconds. Long enough to keep the connection of a Prometheus
+     * that scrapes every 15 s.
      */
     static final int REQUEST_SECONDS_MAX = 30;
 
     private final HttpRouter router;
     private final Executor threads;
 
-    /** Ends the connection; null while a request is being answered. */
-    private @Nullable ScheduledFuture<?> silenceLimit;
+    /** Closes the connection on timeout; null while a request is being handled. */
+    private @Nullable ScheduledFuture<?> requestTimeout;
 
     HttpConnection(HttpRouter router, Executor threads) {
         this.router = router;
@@ -42,13 +42,13 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         awaitRequest(context);
     }
 
-    /** For how long the client may yet say nothing; infinite while it is being answered. On the event loop. */
-    long patienceNanos() {
-        return silenceLimit == null ? Long.MAX_VALUE : silenceLimit.getDelay(TimeUnit.NANOSECONDS);
+    /** Returns the time until the request timeout; infinite while a request is being handled. Event loop only. */
+    long timeoutRemainingNanos() {
+        return requestTimeout == null ? Long.MAX_VALUE : requestTimeout.getDelay(TimeUnit.NANOSECONDS);
     }
 
     private void awaitRequest(ChannelHandlerContext context) {
-        silenceLimit = context.executor().schedule(() -> close(context), REQUEST_SECONDS_MAX, TimeUnit.SECONDS);
+        requestTimeout = context.executor().schedule(() -> close(context), REQUEST_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
     @Override
@@ -62,7 +62,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
             } catch (RejectedExecutionException e) {
                 LOG.debug("not reading further requests because the node is stopping", e);
             } catch (Error e) {
-                close(context); // nobody would notice otherwise that its client has gone
+                close(context); // reading is paused, so a disconnect would go unnoticed
                 throw e;
             }
         });
@@ -76,9 +76,9 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
     }
 
     private void stopWaiting() {
-        if (silenceLimit != null) {
-            silenceLimit.cancel(false);
-            silenceLimit = null;
+        if (requestTimeout != null) {
+            requestTimeout.cancel(false);
+            requestTimeout = null;
         }
     }
 
@@ -88,7 +88,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         context.fireChannelInactive();
     }
 
-    /** The network's doing, or the client's; mistakes of ours are told by the router. */
+    /** Closes the connection after a network or client error. The router logs internal errors. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         LOG.debug("closing connection remote={}", context.channel().remoteAddress(), cause);

@@ -37,20 +37,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens for HTTP requests, on threads of its own: nothing here touches the event loops of the clients' port. One
- * reads and writes, and each request is answered on another, which may wait.
+ * The HTTP port. It has its own threads and never uses the event loops of the client port. One thread does the I/O, and
+ * each request is handled on a pool thread, which may block.
  */
 public final class HttpListener implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
 
     /**
-     * One more takes the place of who has asked nothing for longest, or is closed as it is accepted while all are being
-     * answered. There are as many threads at the most, since each asks one thing at a time.
+     * Connection limit. A further connection replaces the one that has been idle longest, or is closed if all are busy.
+     * This also bounds the thread pool, because each connection has at most one request in flight.
      */
     private static final int CONNECTIONS_MAX = 64;
 
-    /** So that one host which asks much, or a page left open many times, leaves places for the others. */
+    /** Keeps one busy host, or many open tabs of the page, from using all connections. */
     private static final int CONNECTIONS_OF_ADDRESS_MAX = 32;
 
     private static final int LINE_BYTES_MAX = 8 << 10;
@@ -58,7 +58,7 @@ public final class HttpListener implements AutoCloseable {
     /** Browsers send a host's cookies to all of its ports. */
     private static final int HEADER_BYTES_MAX = 32 << 10;
 
-    /** Nothing is asked for with a body; a short one is told so, and a longer one that it is too long. */
+    /** No request needs a body. A body up to this size reaches the router; a larger one is rejected with 413. */
     private static final int BODY_BYTES_MAX = 8 << 10;
 
     private static final Duration HANDSHAKE_MAX = Duration.ofSeconds(10);
@@ -89,11 +89,11 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * Binds the port and begins to answer.
+     * Binds the port and starts serving.
      *
-     * @param resources by their paths, see {@link HttpRouter}
-     * @param troubles told what of the certificate needs a person's eye
-     * @throws ListenException names the address, or the file of TLS, and why it cannot be had
+     * @param resources the resources by path; see {@link HttpRouter}
+     * @param troubles receives warnings about the certificate
+     * @throws ListenException if the address cannot be bound or a TLS file is unusable
      */
     public static HttpListener start(
             HttpSettings settings,
@@ -137,12 +137,12 @@ public final class HttpListener implements AutoCloseable {
         Caller client = Caller.at(channel.remoteAddress());
         Predicate<Channel> isClients = other -> Caller.at(other.remoteAddress()).equals(client);
         if (connections.stream().filter(isClients).count() >= CONNECTIONS_OF_ADDRESS_MAX
-                && !endLongestSilence(isClients)) {
+                && !closeLongestIdle(isClients)) {
             refuse(channel, "its address already has " + CONNECTIONS_OF_ADDRESS_MAX + " HTTP connections");
             channel.unsafe().closeForcibly();
             return;
         }
-        if (connections.size() >= CONNECTIONS_MAX && !endLongestSilence(other -> true)) {
+        if (connections.size() >= CONNECTIONS_MAX && !closeLongestIdle(other -> true)) {
             refuse(channel, "the node already has " + CONNECTIONS_MAX + " HTTP connections");
             channel.unsafe().closeForcibly();
             return;
@@ -156,47 +156,47 @@ public final class HttpListener implements AutoCloseable {
         pipeline.addLast(new HttpProtocolGate(false))
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, BODY_BYTES_MAX))
                 .addLast(new HttpServerKeepAliveHandler())
-                .addLast(new FlowControlHandler()) // before who may answer 413, which must not overtake an answer
+                .addLast(new FlowControlHandler()) // before the aggregator, whose 413 must not overtake a response
                 .addLast(new HttpObjectAggregator(BODY_BYTES_MAX))
                 .addLast(new HttpConnection(router, threads));
     }
 
-    /** Closes that one of these connections on which nothing was asked for longest; false when all are being answered. */
-    private boolean endLongestSilence(Predicate<Channel> ofThese) {
+    /** Closes the matching connection that has been idle longest. Returns false if all are handling a request. */
+    private boolean closeLongestIdle(Predicate<Channel> ofThese) {
         Optional<Channel> silent = connections.stream()
                 .filter(ofThese)
-                .filter(connection -> patienceNanos(connection) < Long.MAX_VALUE)
-                .min(Comparator.comparingLong(HttpListener::patienceNanos));
+                .filter(connection -> timeoutRemainingNanos(connection) < Long.MAX_VALUE)
+                .min(Comparator.comparingLong(HttpListener::timeoutRemainingNanos));
         silent.ifPresent(channel -> {
-            connections.remove(channel); // it may linger, and gives up its place now
+            connections.remove(channel); // the close may linger, so free its slot now
             ChannelFuture unused = channel.close();
         });
         return silent.isPresent();
     }
 
-    private static long patienceNanos(Channel connection) {
+    private static long timeoutRemainingNanos(Channel connection) {
         HttpConnection handler = connection.pipeline().get(HttpConnection.class);
-        return handler == null ? Long.MAX_VALUE : handler.patienceNanos();
+        return handler == null ? Long.MAX_VALUE : handler.timeoutRemainingNanos();
     }
 
     private void refuse(Channel channel, String reason) {
         refusalLog.warn("closing connection remote=" + channel.remoteAddress() + ": " + reason);
     }
 
-    /** Where it listens, also when the settings left the port to the system. */
+    /** Returns the bound address, including the port that the system chose if the setting was 0. */
     public InetSocketAddress address() {
         return (InetSocketAddress) acceptor.localAddress();
     }
 
     /**
-     * Writes why clients were refused since it was called last; to be called once a second, by a thread that may wait for the
-     * log's disk.
+     * Logs the connections rejected since the last call. Call once per second, from a thread that may block on the log
+     * disk.
      */
     public void writeLog() {
         refusalLog.write();
     }
 
-    /** Ends with whatever is being answered; who was just refused TLS has a second to read why. */
+    /** Closes all connections and aborts their requests. A client just rejected by TLS gets 1 s to read the alert. */
     @Override
     public void close() {
         acceptor.close().awaitUninterruptibly();

@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Responds with 400 at once to a client that mistook the HTTP port for the client port, and otherwise removes itself
- * from the pipeline. The HTTP decoder would wait for the end of a line, and the client would see only a timeout. Runs on
- * the connection's event loop.
+ * from the pipeline. The HTTP decoder would wait for the end of a line, and the client would see only a timeout. Runs
+ * on the connection's event loop.
  */
 final class HttpProtocolGate extends ByteToMessageDecoder {
 

@@ -22,16 +22,16 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-/** The answer to one request; to HEAD the connection leaves the body out. Belongs to the thread that answers. */
+/** The response to one HTTP request; for HEAD, the codec omits the body. Confined to the handling thread. */
 public final class HttpReply {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** A browser runs and loads nothing but this node's files, and shows none of it inside another site's page. */
+    /** Lets a browser load and run only this node's files, and forbids framing by other sites. */
     private static final String CONTENT_SECURITY_POLICY =
             "default-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
-    /** Within which a client has to take an answer. */
+    /** Timeout for the client to read a response, in seconds. */
     private static final int WRITE_SECONDS_MAX = 30;
 
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
@@ -51,15 +51,15 @@ public final class HttpReply {
         return Caller.at(channel.remoteAddress());
     }
 
-    /** Adds a header to the answer, before that. */
+    /** Sets a response header. Must be called before the response is sent. */
     void header(CharSequence name, CharSequence value) {
         headers.set(name, value);
     }
 
     /**
-     * Answers with JSON.
+     * Responds with JSON.
      *
-     * @param body a record, whose components become members in their order
+     * @param body a record, whose components become JSON members in declaration order
      */
     public void json(int status, Object body) throws IOException {
         byte[] text;
@@ -71,7 +71,7 @@ public final class HttpReply {
         send(status, "application/json", text);
     }
 
-    /** Answers with {@code {"error": why}}. */
+    /** Responds with {@code {"error": why}}. */
     void error(int status, String why) throws IOException {
         json(status, new Failure(why));
     }
@@ -84,14 +84,14 @@ public final class HttpReply {
 
     private record Failure(String error) {}
 
-    /** Answers with a text in UTF-8. */
+    /** Responds with UTF-8 text. */
     public void text(int status, String contentType, String text) throws IOException {
         send(status, contentType, text.getBytes(UTF_8));
     }
 
     /**
-     * Answers, and waits until the network has taken it. No browser may keep it, take it for another type, or give it
-     * to another site.
+     * Sends the response and waits until it is written to the socket. Its headers forbid caching, MIME sniffing and
+     * cross-origin use.
      */
     void send(int status, String contentType, byte[] body) throws IOException {
         begun = true;
@@ -116,7 +116,7 @@ public final class HttpReply {
         }
     }
 
-    /** Whether nothing else can be answered any more. */
+    /** Returns whether sending has started, so that no other response is possible. */
     boolean hasBegun() {
         return begun;
     }

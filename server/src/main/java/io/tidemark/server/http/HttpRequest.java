@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What is asked for.
+ * A parsed HTTP request.
  *
- * @param path of the whole request, decoded
- * @param name what stands behind the resource's path, decoded; "" for one that has a path of its own
- * @param fields what stands behind the '?', decoded, in its order
- * @param requester on whose behalf it is served
+ * @param path the full decoded path
+ * @param name the decoded part of the path after the resource's prefix; "" if the resource matched exactly
+ * @param fields the decoded query parameters, in order
+ * @param requester the client on whose behalf the request is served
  */
 public record HttpRequest(String path, String name, Map<String, String> fields, Requester requester) {
 
@@ -27,9 +27,9 @@ public record HttpRequest(String path, String name, Map<String, String> fields, 
     }
 
     /**
-     * Takes a request's target apart.
+     * Parses a request target.
      *
-     * @throws InvalidFieldException names what is wrong: the path, or a field that is there twice
+     * @throws InvalidFieldException if the path is invalid or a parameter is repeated
      */
     static HttpRequest of(String target) {
         URI uri;
@@ -54,7 +54,7 @@ public record HttpRequest(String path, String name, Map<String, String> fields, 
         return new HttpRequest(Objects.requireNonNullElse(uri.getPath(), ""), "", fields);
     }
 
-    /** The same request to a resource under whose path others have theirs. */
+    /** Returns the same request with the part of the path that follows the resource's prefix. */
     HttpRequest named(String rest) {
         return new HttpRequest(path, rest, fields, requester);
     }
@@ -65,9 +65,9 @@ public record HttpRequest(String path, String name, Map<String, String> fields, 
     }
 
     /**
-     * Sees to it that a mistyped field is not passed over.
+     * Rejects unknown query parameters, so that a typo is not silently ignored.
      *
-     * @throws InvalidFieldException names the first field that is none of these
+     * @throws InvalidFieldException if a parameter is not in {@code known}; the message names the first one
      */
     public void requireKnown(String... known) {
         for (String name : fields.keySet()) {

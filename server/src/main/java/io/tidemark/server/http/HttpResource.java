@@ -3,15 +3,15 @@ package io.tidemark.server.http;
 import io.tidemark.core.protocol.InvalidFieldException;
 import java.io.IOException;
 
-/** Something that can be looked at under a path. Called on a thread of the listener, which it may have wait, within bounds. */
+/** A read-only resource at an HTTP path. Called on a listener thread, which it may block for a bounded time. */
 @FunctionalInterface
 public interface HttpResource {
 
     /**
-     * Answers, once.
+     * Sends exactly one response.
      *
-     * @throws InvalidFieldException when a part of the request is bad; answered with its name
-     * @throws IOException the client is gone
+     * @throws InvalidFieldException if part of the request is invalid; the error response names it
+     * @throws IOException if the client has disconnected
      */
     void get(HttpRequest request, HttpReply reply) throws IOException;
 }

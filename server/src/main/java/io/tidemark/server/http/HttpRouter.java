@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the resource of a path, and answers what no resource should have to: other methods, unknown paths, mistakes. Any
- * thread.
+ * Dispatches each request to the resource for its path. The router itself responds to unsupported methods, unknown
+ * paths and exceptions. Thread-safe.
  *
- * <p>A path that ends in '/' is of all that is named behind it: {@code /groups/} has {@code /groups/billing}. The root
- * alone is only itself.
+ * <p>A path that ends in '/' also matches one more segment: {@code /groups/} serves {@code /groups/billing}. The root
+ * path matches only itself.
  */
 final class HttpRouter {
 
@@ -32,14 +32,14 @@ final class HttpRouter {
         this.authentication = authentication;
     }
 
-    /** Has a request answered, and returns when it is. */
+    /** Handles a request, and returns when its response is written. */
     void answer(FullHttpRequest request, HttpReply reply) {
         try {
             if (request.decoderResult().isSuccess()) {
                 answerWellFormed(request, reply);
             } else {
                 reply.header(
-                        HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE); // nobody knows where the next one begins
+                        HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE); // the next request cannot be located
                 reply.error(400, "the request is not valid HTTP/1.1, or it is too long");
             }
         } catch (IOException e) {

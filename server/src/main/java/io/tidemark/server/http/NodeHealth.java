@@ -16,12 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a node is live, and whether it is ready: would answer a linearizable read now.
+ * Tracks a node's liveness and readiness. A node is ready if it completed a linearizable read in the last
+ * {@value #PASSED_SECONDS} s.
  *
- * <p>It finds that out by having one answered each second. Nothing that a node has heard can stand for it: a follower that
- * is cut off goes on knowing its leader for a while, and a leader its followers. A read that was let through counts for
- * {@value #PASSED_SECONDS} s, so an election, in which clients wait too and hear no error, leaves the node ready. Whoever
- * asks is answered from what is known, and waits for nothing. Any thread.
+ * <p>The node issues one such read per second. Cached Raft state is no substitute: a partitioned follower still knows
+ * its leader for a while, and a partitioned leader its followers. The grace period keeps the node ready through an
+ * election, during which clients also wait instead of getting errors. Health queries use cached values and never block.
+ * Thread-safe.
  */
 public final class NodeHealth {
 
@@ -29,7 +30,7 @@ public final class NodeHealth {
 
     static final int PASSED_SECONDS = 3;
 
-    /** No matter whether it exists. */
+    /** The probe read. The position does not need to exist. */
     private static final OffsetQuery QUESTION =
             new OffsetQuery(List.of(PositionKey.of("", "tidemark", "readiness", 0)), ReadConsistency.LINEARIZABLE);
 
@@ -37,13 +38,13 @@ public final class NodeHealth {
     private final LongSupplier nanoTime;
     private final AtomicBoolean asking = new AtomicBoolean();
 
-    /** The last read that was let through, by when it was asked; null before. */
+    /** Start time of the last successful read; null before the first. */
     private volatile @Nullable Long passedNanos;
 
-    /** Why the last read was refused, or "". */
+    /** Why the last read failed, or "". */
     private volatile String refusal = "no linearizable read has completed yet";
 
-    /** Why the process is broken, or "". */
+    /** The unrecoverable fault, or "". */
     private volatile String broken = "";
 
     private volatile boolean stopping;
@@ -62,17 +63,17 @@ public final class NodeHealth {
         var unused = timer.scheduleWithFixedDelay(this::look, 0, 1, TimeUnit.SECONDS);
     }
 
-    /** The process cannot heal by itself, and is about to end. */
+    /** Records an unrecoverable fault; the process is about to exit. */
     public void broke(String why) {
         broken = why;
     }
 
-    /** The node takes no more clients, whatever its store still answers. */
+    /** Marks the node as not ready during shutdown, even if its store still serves reads. */
     public void stopping() {
         stopping = true;
     }
 
-    /** Why the process is broken, or "" while it is not. */
+    /** Returns the unrecoverable fault, or "" if the node is live. */
     String whyNotLive() {
         return broken;
     }
@@ -81,7 +82,7 @@ public final class NodeHealth {
         return whyNotReady().isEmpty();
     }
 
-    /** Why a linearizable read would not be answered now, or "" when it would. */
+    /** Returns why the node is not ready, or "" if it is. */
     String whyNotReady() {
         if (!broken.isEmpty()) {
             return broken;
@@ -97,7 +98,7 @@ public final class NodeHealth {
         return why.isEmpty() ? "no linearizable read has completed in the last " + PASSED_SECONDS + " s" : why;
     }
 
-    /** Asks, unless the question before is still open. */
+    /** Starts a probe read, unless the previous one is still in flight. */
     void look() {
         if (!asking.compareAndSet(false, true)) {
             return;

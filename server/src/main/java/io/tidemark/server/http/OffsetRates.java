@@ -10,25 +10,26 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast offsets move, for the groups that somebody looks at: each page of positions is compared with the same page some
- * seconds earlier. Consumers commit every five seconds, so a shorter time would say nothing. Any thread.
+ * Computes how fast offsets move in the groups that are being polled, by comparing each page of positions with an
+ * earlier sample of the same page. Consumers commit every five seconds, so a shorter interval would be meaningless.
+ * Thread-safe.
  */
 final class OffsetRates {
 
-    /** How old a page is at least that another one is compared with; it is at most twice as old while it is looked at. */
+    /** Minimum age of the sample that a page is compared with. Under regular polling it is at most twice as old. */
     static final Duration BETWEEN = Duration.ofSeconds(10);
 
-    /** Nobody has looked for so long that a mean over it would tell nothing of the present. */
+    /** Age at which a sample is discarded, because a mean over that time says little about the current rate. */
     static final Duration FORGOTTEN = Duration.ofSeconds(60);
 
-    /** Bounds the memory: a position takes 24 bytes in a page, of which two are kept. */
+    /** Bounds memory: a position takes 24 bytes per sample, and two samples are kept per page. */
     static final int POSITIONS_MAX = 262_144;
 
     private static final int PAGE_POSITIONS = 40;
 
     private final LongSupplier nanoClock;
 
-    /** By what was asked, the one that was looked at longest ago first; guarded by this. */
+    /** Samples by request, least recently used first; guarded by this. */
     private final LinkedHashMap<HttpRequest, Pages> looked = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Guarded by this. */
@@ -38,20 +39,20 @@ final class OffsetRates {
         this.nanoClock = nanoClock;
     }
 
-    /** A page as it was at some moment. */
+    /** One sample of a page. */
     private record Page(long nanos, long revision, GroupOffsetsBody body) {
 
-        /** In positions; names and the page itself take some room too. */
+        /** Returns the size in positions, with an allowance for the names and the page itself. */
         int size() {
             return PAGE_POSITIONS + body.positions().size();
         }
     }
 
     /**
-     * What is kept of a page that is looked at.
+     * The two samples that are kept for a page.
      *
-     * @param compared what the page is compared with
-     * @param next takes its place once it is old enough
+     * @param compared the baseline for rates
+     * @param next replaces the baseline once it is old enough
      */
     private record Pages(Page compared, Page next) {
 
@@ -61,10 +62,10 @@ final class OffsetRates {
     }
 
     /**
-     * By how much each offset of a page moves in a second.
+     * Returns the change per second of each offset on a page.
      *
-     * @param request what the page answers
-     * @return for each position, negative for one that moves backwards; null when the page was not looked at in time, or the
+     * @param request the request that produced the page
+     * @return one rate per position, negative if it moves backwards; null if there is no usable earlier sample or the
      *     position is new
      */
     synchronized @Nullable Double[] look(HttpRequest request, long revision, GroupOffsetsBody body) {

@@ -9,12 +9,12 @@ import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The web page at {@code /}, and its files below {@code /page/}: those in the folder {@code page} beside this class, and
- * those of uPlot, which draws its charts, as they lie in the WebJar.
+ * Serves the web page at {@code /} and its files under {@code /page/}. The files come from the resource folder
+ * {@code page} next to this class, and from the WebJar of uPlot, which draws the charts.
  */
 public final class PageResources {
 
-    /** By how a file's name ends. No other file is shown. */
+    /** Content types by file extension. No other files are served. */
     private static final Map<String, String> CONTENT_TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "css", "text/css; charset=utf-8",
@@ -27,7 +27,7 @@ public final class PageResources {
         this.charts = charts;
     }
 
-    /** The page and its files, by their paths. */
+    /** Returns the page and its files by path. */
     public static Map<String, HttpResource> all() {
         PageResources resources = new PageResources("/META-INF/resources/webjars/uplot/" + uPlotVersion() + "/dist/");
         return Map.of(
@@ -35,7 +35,7 @@ public final class PageResources {
                 "/page/", (request, reply) -> resources.file(request.name(), reply));
     }
 
-    /** The folder in a WebJar is named after its version, which only the pom.xml should have to know. */
+    /** Reads uPlot's version, which is part of the WebJar's folder name, so that only pom.xml has to state it. */
     private static String uPlotVersion() {
         String file = "/META-INF/maven/org.webjars.npm/uplot/pom.properties";
         try (InputStream in = PageResources.class.getResourceAsStream(file)) {
@@ -50,7 +50,7 @@ public final class PageResources {
         }
     }
 
-    /** @param name without a '/', since it is what stands behind the last one of a path */
+    /** @param name the last segment of the path, so it contains no '/' */
     private void file(String name, HttpReply reply) throws IOException {
         String contentType = CONTENT_TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         try (InputStream file = contentType == null ? null : open(name)) {

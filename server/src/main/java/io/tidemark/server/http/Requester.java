@@ -10,8 +10,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 
 /**
- * The client on whose behalf an HTTP request is served. Its requests to the node are signed with the credentials that it
- * presented, so the client port's authentication, permissions and audit log apply to them unchanged.
+ * The client on whose behalf an HTTP request is served. Its requests to the node are signed with the credentials that
+ * it presented, so the client port's authentication, permissions and audit log apply to them unchanged.
  */
 public final class Requester {
 

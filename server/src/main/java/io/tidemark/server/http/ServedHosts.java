@@ -5,16 +5,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * By which names a node may be asked. One that listens on loopback counts on being reached from its own host alone, but
- * a web page from anywhere can have its own name resolved to 127.0.0.1, and then read in a visitor's browser what the node answers
- * (DNS rebinding). Such a request names the page's host.
+ * The Host header values that a node accepts. A node on loopback assumes that only its own host can reach it. But any
+ * website can make its name resolve to 127.0.0.1, and then read the node's responses in a visitor's browser (DNS
+ * rebinding). Such a request carries the website's name as its Host.
  *
- * @param loopback whether the node listens there; otherwise any name will do
+ * @param loopback whether the node listens on loopback; otherwise any host is accepted
  * @param httpAddress the setting
  */
 record ServedHosts(boolean loopback, String httpAddress) {
 
-    /** IPv4, or IPv6 in brackets; no name ends in digits. */
+    /** IPv4, or IPv6 in brackets. No DNS name consists only of digits and dots. */
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|\\[[0-9a-fA-F:.]+]");
 
     private static final Pattern PORT = Pattern.compile(":[0-9]*$");
@@ -24,7 +24,7 @@ record ServedHosts(boolean loopback, String httpAddress) {
                 !listening.isUnresolved() && listening.getAddress().isLoopbackAddress(), httpAddress);
     }
 
-    /** @param host the request's header, with a port or without; every browser sends it, some health checks do not */
+    /** @param host the Host header, with or without a port; browsers always send it, but some health checks do not */
     boolean contains(@Nullable String host) {
         if (!loopback || host == null) {
             return true;

@@ -1,4 +1,7 @@
-/** What a node shows over HTTP: its health, its metrics and its API, all of it to be read and not changed. */
+/**
+ * The read-only HTTP port: health checks, the JSON API and the web page. May use {@code remoting} (for local requests
+ * and TLS), {@code access} and {@code settings}.
+ */
 @NullMarked
 package io.tidemark.server.http;
 

@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many positions there are that an account may commit to, for those accounts that have a limit of them. Who made a
- * position is not stored, so whoever may move it has it. Counted now and then on a thread of its own; any thread asks.
+ * Counts the positions that each account may commit to, for accounts with a position limit. The table does not record
+ * who created a position, so a position counts for every account that may commit to it. A dedicated thread recounts
+ * periodically; any thread may read the result.
  */
 final class AccountPositions implements AutoCloseable {
 
@@ -32,10 +33,13 @@ final class AccountPositions implements AutoCloseable {
 
     private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(10);
 
-    /** A count looks at every row: all of them together shall take a twentieth of a processor at most. */
+    /** The pause after a count is at least this multiple of its duration, so counting uses at most 5% of one CPU. */
     private static final int PAUSE_PER_COUNT = 20;
 
-    /** How long a count holds while the table changes: as many positions may come as go, but of other accounts. */
+    /**
+     * Maximum age of a count while the table changes but its size does not: one account's deletions may cancel out
+     * another account's new positions.
+     */
     private static final long AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
 
     private final AccessControl access;
@@ -43,19 +47,19 @@ final class AccountPositions implements AutoCloseable {
     private final LongSupplier nanoClock;
     private final ExecutorService thread = Threads.pool("tidemark-account-positions", 1);
 
-    /** Set by whoever looks, and cleared once {@link #last} is there. */
+    /** Set when a count starts, and cleared after {@link #last} is updated or the count fails. */
     private volatile boolean counting;
 
     private volatile Count last;
 
     /**
-     * What one look through the table found.
+     * The result of one table scan.
      *
-     * @param accounts for which it was made
-     * @param table in which state the table was
-     * @param byAccount by the accounts' names; those without any are missing
-     * @param endedNanos when it was made
-     * @param pauseNanos for so long after it there is no other look
+     * @param accounts the accounts that were counted
+     * @param table the state of the scanned table
+     * @param byAccount positions by account name; accounts without positions are absent
+     * @param endedNanos when the scan ended
+     * @param pauseNanos the minimum time until the next scan
      */
     private record Count(
             List<Account> accounts,
@@ -71,12 +75,12 @@ final class AccountPositions implements AutoCloseable {
         this.last = new Count(List.of(), TableSummary.EMPTY, Map.of(), nanoClock.getAsLong(), 0);
     }
 
-    /** How many there were when an account's were last counted; 0 before. */
+    /** Returns the account's positions at the last count, or 0 before the first count. */
     long of(String account) {
         return last.byAccount().getOrDefault(account, 0L);
     }
 
-    /** Has them counted if there may be others than before, and not too often. By one thread; returns at once. */
+    /** Starts a count if the last one may be outdated and its pause is over. Called by one thread; never blocks. */
     void look() {
         List<Account> limited = access.limited(AccountLimit.POSITIONS);
         if (limited.isEmpty() || counting || !isDue(limited)) {
@@ -98,7 +102,7 @@ final class AccountPositions implements AutoCloseable {
             return false;
         }
         TableSummary table = store.status().table();
-        // Accounts are equal when they are the same: a file that was read anew has others.
+        // Accounts are compared by identity, so reloading the accounts file triggers a count.
         return table.positions() != count.table().positions()
                 || !limited.equals(count.accounts())
                 || (ageNanos >= AGE_NANOS_MAX && table.index() != count.table().index());
@@ -121,13 +125,13 @@ final class AccountPositions implements AutoCloseable {
         last = new Count(limited, table.summary(), byAccount, endedNanos, pauseNanos);
     }
 
-    /** Counts no more. */
+    /** Stops counting. */
     @Override
     public void close() {
         thread.shutdownNow();
     }
 
-    /** Hears of the table that was read for one count. */
+    /** Receives the table for one count. */
     private final class Reading implements TableListener {
 
         private final List<Account> limited;

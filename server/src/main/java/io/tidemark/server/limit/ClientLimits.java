@@ -20,12 +20,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds each address and each account to its part of the node, so that something is left for the others. Any thread.
- * Every refusal is counted, and one a second told in the log: nobody else hears what becomes of a oneway commit.
+ * Enforces per-address and per-account limits, so that one client cannot starve the others. Thread-safe. Every
+ * rejection is counted in the metrics, and one per second is logged, because the sender of a oneway commit never learns
+ * of it.
  */
 public final class ClientLimits implements AutoCloseable {
 
-    /** Where the acceptor leaves a connection's quota for the connection. */
+    /** The channel attribute in which the acceptor stores a connection's quota. */
     public static final AttributeKey<Quota> QUOTA = AttributeKey.valueOf(ClientLimits.class, "quota");
 
     private final LimitSettings settings;
@@ -57,14 +58,14 @@ public final class ClientLimits implements AutoCloseable {
     }
 
     /**
-     * Counts a connection for its address until it is closed; null when there are too many, and it has to be closed at
-     * once.
+     * Counts a connection against its address until it closes, and returns its quota. Returns null if the address has
+     * too many connections; the caller must then close the connection.
      */
     public @Nullable Quota connect(Channel connection) {
         int connectionsMax = settings.connectionsPerAddressMax();
         Share address = addresses.connect(Caller.at(connection.remoteAddress()).address(), orAny(connectionsMax));
         if (address == null) {
-            tell(
+            recordRejection(
                     ClientLimit.ADDRESS_CONNECTIONS,
                     "closing connection remote=" + connection.remoteAddress()
                             + ": its address has reached connectionsPerAddressMax=" + connectionsMax);
@@ -75,14 +76,16 @@ public final class ClientLimits implements AutoCloseable {
         return quota;
     }
 
-    /** Forgets clients that are gone, and has the positions of accounts counted. Called each second, by one thread. */
+    /**
+     * Evicts disconnected clients and triggers the count of positions per account. Called each second by one thread.
+     */
     public void tidy() {
         addresses.tidy();
         accounts.tidy();
         accountPositions.look();
     }
 
-    /** Counts positions no more. */
+    /** Stops counting positions. */
     @Override
     public void close() {
         accountPositions.close();
@@ -92,26 +95,26 @@ public final class ClientLimits implements AutoCloseable {
         return max == 0 ? Integer.MAX_VALUE : max;
     }
 
-    /** What the limit that holds for an account is called where it is set. */
+    /** Returns the name of the setting that limits an account: its own if it has one, otherwise the node's. */
     private String setting(ClientLimit common, AccountLimit own, String account) {
         return access.limit(account, own).isPresent() ? account + '.' + own.key() : common.setting();
     }
 
-    private void tell(ClientLimit limit, String message) {
+    private void recordRejection(ClientLimit limit, String message) {
         observer.limited(limit);
         log.warn(message);
     }
 
     /**
-     * What one connection may do, as one of its address's and of the account's that signs on it. Who signs is seen on its event
-     * loop; any thread asks about commits.
+     * The limits of one connection, shared with the other connections of its address and of its signing account. The
+     * account is tracked on the connection's event loop; commits may be checked on any thread.
      */
     public final class Quota implements RequestQuota {
 
         private final Channel connection;
         private final Share address;
 
-        /** Null while nobody signs. */
+        /** The share of the account that signed the latest request; null if that request was unsigned. */
         private volatile @Nullable Share account;
 
         private Quota(Channel connection, Share address) {
@@ -125,7 +128,7 @@ public final class ClientLimits implements AutoCloseable {
                 return false;
             }
             signOff();
-            // What came before the end may be looked at after it.
+            // A request may be processed after its connection has closed, and must not count the connection again.
             if (caller.isAnonymous() || !connection.isOpen()) {
                 return false;
             }
@@ -155,7 +158,7 @@ public final class ClientLimits implements AutoCloseable {
 
         @Override
         public boolean refuse(OffsetCommit commit, RequestExchange exchange) {
-            // The rate comes last: others at the address shall not pay for what finds no room.
+            // Check the rate last, so that a commit rejected by a position limit does not use up its address's rate.
             return refuseToAddForAccount(commit, exchange)
                     || refuseToAdd(commit, exchange)
                     || refuseToAddForAddress(commit, exchange)
@@ -184,7 +187,7 @@ public final class ClientLimits implements AutoCloseable {
                 return false;
             }
             if (byAddress > 0) {
-                // Others behind the same address shall not pay for it.
+                // The account's limit rejects the commit, so return the tokens that other clients at the address share.
                 address.commits().giveBack(positions, byAddress);
             }
             refuseTooFast(
@@ -210,7 +213,10 @@ public final class ClientLimits implements AutoCloseable {
                     exchange);
         }
 
-        /** Comes before the reserve: whoever is beyond a limit of his own is no sign that the table is full. */
+        /**
+         * Checks the account's position limit. This precedes the check of the reserve, because an account that exceeds
+         * its own limit does not indicate that the table is full.
+         */
         private boolean refuseToAddForAccount(OffsetCommit commit, RequestExchange exchange) {
             Share signer = account;
             if (signer == null) {
@@ -261,12 +267,12 @@ public final class ClientLimits implements AutoCloseable {
             return true;
         }
 
-        /** Whether a commit creates more positions than there is room for. */
+        /** Returns whether the commit would create more than {@code room} positions. */
         private boolean adds(OffsetCommit commit, long room) {
             if (commit.positions().size() <= room) {
                 return false;
             }
-            // A batch may be larger than the room and hold few new positions, or none.
+            // A batch can be larger than the remaining capacity and still create few or no positions.
             return store.addsBeyond(
                     commit, room <= 0 ? 0 : store.status().table().positions() + room);
         }
@@ -288,7 +294,7 @@ public final class ClientLimits implements AutoCloseable {
         }
 
         private void refuse(ClientLimit limit, ErrorKind kind, String remark, RequestExchange exchange) {
-            tell(limit, "rejected remote=" + connection.remoteAddress() + ": " + remark);
+            recordRejection(limit, "rejected remote=" + connection.remoteAddress() + ": " + remark);
             exchange.fail(kind, remark);
         }
 

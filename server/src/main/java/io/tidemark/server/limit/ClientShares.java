@@ -6,12 +6,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each client has of this node, by its address or by its account. Any thread; connections come and go under a
- * lock, commits to known positions take none.
+ * Tracks the resource usage of each client, keyed by address or by account. Thread-safe. Connecting and disconnecting
+ * take a lock; commits to existing positions do not.
  */
 final class ClientShares {
 
-    /** How many may be remembered without a connection, lest somebody with many addresses fills the memory. */
+    /** Above this many entries, a client is evicted as it disconnects, so that many addresses cannot fill the heap. */
     private static final int REMEMBERED_MAX = 100_000;
 
     private final LongSupplier nanoClock;
@@ -19,7 +19,7 @@ final class ClientShares {
     /** Guarded by this. */
     private final Map<String, Share> shares = new HashMap<>();
 
-    /** One client's. */
+    /** The usage of one client. */
     static final class Share {
 
         private final String client;
@@ -51,7 +51,7 @@ final class ClientShares {
         this.nanoClock = nanoClock;
     }
 
-    /** The share of a client that has one more connection now; null when it has {@code connectionsMax} already. */
+    /** Counts a new connection and returns the client's share, or null if it already has {@code connectionsMax}. */
     synchronized @Nullable Share connect(String client, int connectionsMax) {
         Share share =
                 shares.computeIfAbsent(client, unused -> new Share(client, new CommitRate(nanoClock.getAsLong())));
@@ -63,8 +63,8 @@ final class ClientShares {
     }
 
     /**
-     * One connection has ended. Its client is remembered until {@link #tidy}, and does not commit faster by connecting
-     * anew.
+     * Counts a closed connection. The share is kept until {@link #tidy} evicts it, so that a client cannot reset its
+     * rate limit by reconnecting.
      */
     synchronized void disconnect(Share share) {
         share.connections--;
@@ -73,14 +73,14 @@ final class ClientShares {
         }
     }
 
-    /** Forgets clients without a connection that have committed too little of late for it to matter. */
+    /** Evicts clients that have no connection, a full token bucket and no new positions in the current hour. */
     synchronized void tidy() {
         long now = nanoClock.getAsLong();
         shares.values()
                 .removeIf(share -> share.connections == 0 && share.commits.isFull(now) && share.created.isEmpty(now));
     }
 
-    /** How many clients are remembered. */
+    /** Returns the number of tracked clients. */
     synchronized int size() {
         return shares.size();
     }

@@ -4,37 +4,37 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * How fast one client commits: a token bucket, which holds what ten seconds bring and is full at first. Any thread,
- * without a lock.
+ * A token bucket that limits one client's commit rate. It holds ten seconds' worth of tokens and starts full.
+ * Thread-safe and lock-free.
  *
- * <p>All it keeps is the time until which everything that was taken out is paid for. That lies at most ten seconds
- * ahead while there is something in it, and in the past when it is full.
+ * <p>Its only state is the time at which the bucket will be full again. That time is less than ten seconds ahead while
+ * tokens remain, and in the past when the bucket is full.
  */
 final class CommitRate {
 
     /**
-     * RocketMQ's consumers commit all their queues at once, every 5 s. With less than that put by, the same queues
-     * would be refused each time.
+     * The bucket's capacity, as time. RocketMQ's consumers commit all their queues at once every 5 s. With less
+     * capacity than that, the same queues would be rejected every time.
      */
-    private static final long SAVED_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long CAPACITY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final AtomicLong paidUntilNanos;
+    private final AtomicLong fullAtNanos;
 
     CommitRate(long nowNanos) {
-        this.paidUntilNanos = new AtomicLong(nowNanos);
+        this.fullAtNanos = new AtomicLong(nowNanos);
     }
 
     /**
-     * Takes commits out, or none when it is empty. With anything in it, it gives as many as are asked for and is empty
-     * for the longer afterwards: no batch is too large for it, and on average the rate holds.
+     * Takes tokens for {@code commits} positions, or returns false if the bucket is empty. A non-empty bucket grants
+     * any amount and then stays empty for longer, so no batch is too large and the average rate still holds.
      */
     boolean take(int commits, int perSecondMax, long nowNanos) {
         long price = price(commits, perSecondMax);
-        long until = paidUntilNanos.get();
-        while (until - nowNanos < SAVED_NANOS) {
-            long before = paidUntilNanos.compareAndExchange(until, Math.max(until - nowNanos, 0) + nowNanos + price);
+        long until = fullAtNanos.get();
+        while (until - nowNanos < CAPACITY_NANOS) {
+            long before = fullAtNanos.compareAndExchange(until, Math.max(until - nowNanos, 0) + nowNanos + price);
             if (before == until) {
                 return true;
             }
@@ -43,18 +43,18 @@ final class CommitRate {
         return false;
     }
 
-    /** Puts back what was taken for commits that were then refused for another reason. */
+    /** Returns the tokens of commits that were then rejected for another reason. */
     void giveBack(int commits, int perSecondMax) {
-        paidUntilNanos.addAndGet(-price(commits, perSecondMax));
+        fullAtNanos.addAndGet(-price(commits, perSecondMax));
     }
 
-    /** Rounded up, so that the rate is never more than it may be. */
+    /** Returns the refill time for these commits in nanoseconds, rounded up so that the rate is never exceeded. */
     private static long price(int commits, int perSecondMax) {
         return (commits * SECOND_NANOS + perSecondMax - 1) / perSecondMax;
     }
 
-    /** Whether it is as good as a new one. */
+    /** Returns whether the bucket is full, and so equivalent to a new one. */
     boolean isFull(long nowNanos) {
-        return paidUntilNanos.get() - nowNanos <= 0;
+        return fullAtNanos.get() - nowNanos <= 0;
     }
 }

@@ -2,7 +2,7 @@ package io.tidemark.server.limit;
 
 import java.util.concurrent.TimeUnit;
 
-/** How many positions one client has created in its present hour, which began with the first of them. Any thread. */
+/** Counts the positions that one client has created in a one-hour window that starts with the first. Thread-safe. */
 final class CreatedPositions {
 
     private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -10,7 +10,7 @@ final class CreatedPositions {
     private int count;
     private long begunNanos;
 
-    /** Counts more of them; or none, when they would be more than {@code perHourMax}. */
+    /** Counts new positions, or returns false without counting if the total would exceed {@code perHourMax}. */
     synchronized boolean add(int positions, int perHourMax, long nowNanos) {
         if (isEmpty(nowNanos)) {
             count = 0;
@@ -23,12 +23,12 @@ final class CreatedPositions {
         return true;
     }
 
-    /** Takes back what was counted for a commit that was then refused. */
+    /** Subtracts the positions of a commit that was then rejected. */
     synchronized void giveBack(int positions) {
         count = Math.max(0, count - positions);
     }
 
-    /** Whether it is as good as a new one. */
+    /** Returns whether nothing is counted or the window has expired. */
     synchronized boolean isEmpty(long nowNanos) {
         return count == 0 || nowNanos - begunNanos >= HOUR_NANOS;
     }

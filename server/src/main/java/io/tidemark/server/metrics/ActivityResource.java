@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * {@code /api/v1/activity}: what was done since the process started, for who draws a chart without a Prometheus. Two looks and
- * the time between them make rates and percentiles.
+ * {@code /api/v1/activity}: counters since the process started, for drawing charts without Prometheus. A client derives
+ * rates and percentiles from two samples.
  */
 final class ActivityResource implements HttpResource {
 
@@ -26,7 +26,7 @@ final class ActivityResource implements HttpResource {
         this.requests = requests;
     }
 
-    /** @param timeMillis when this was so, since 1970 */
+    /** @param timeMillis the time of the sample, in epoch milliseconds */
     private record Activity(
             long timeMillis,
             long changedPositions,
@@ -38,7 +38,7 @@ final class ActivityResource implements HttpResource {
 
     private record Histogram(long count, List<Bucket> buckets) {}
 
-    /** @param le how many of them took at most so long */
+    /** @param le the bucket's inclusive upper bound, in seconds */
     private record Bucket(double le, long count) {}
 
     @Override

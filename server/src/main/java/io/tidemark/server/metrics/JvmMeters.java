@@ -10,7 +10,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import java.util.List;
 
-/** What Micrometer knows of the JVM and its process: memory, garbage collection, threads, processors, open files. */
+/** Micrometer's JVM and process metrics: memory, garbage collection, threads, CPU and file descriptors. */
 final class JvmMeters implements AutoCloseable {
 
     /** Listens to the collector until it is closed. */

@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 
-/** Makes timers whose histograms have the same bounds, from a fast disk to the 3 s in which a node answers everything. */
+/** Creates timers with common histogram buckets, from a fast fsync up to the node's 3 s response deadline. */
 final class LatencyTimers {
 
     private static final Duration[] BOUNDS = {
@@ -30,7 +30,7 @@ final class LatencyTimers {
         return Timer.builder(name).description(description).serviceLevelObjectives(BOUNDS);
     }
 
-    /** One part of a commit's way through the node. */
+    /** Registers the timer for one stage of the commit path. */
     static Timer commitStage(String stage, MeterRegistry registry) {
         return timer(
                         "tidemark.commit.stage",

@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.ToDoubleFunction;
 
-/** What is so at the moment when somebody looks. All gauges of one look show the same moment. */
+/** Gauges of the node's current state. All gauges in one scrape come from the same sample. */
 final class NodeGauges {
 
     private static final String BYTES = "bytes";
@@ -30,7 +30,7 @@ final class NodeGauges {
 
     private record Moment(StoreStatus status, StoreFigures figures, boolean ready, int connections) {
 
-        /** What is free on a disk, which nobody has looked at before there is a store. */
+        /** Returns a disk's free space, or NaN before the store is open. */
         double free(ToDoubleFunction<StoreFigures> bytes) {
             return figures.equals(StoreFigures.NONE) ? Double.NaN : bytes.applyAsDouble(figures);
         }
@@ -45,7 +45,7 @@ final class NodeGauges {
         this.store = store;
         this.ready = ready;
         this.connections = connections;
-        this.now = look();
+        this.now = sample();
         this.lags = MultiGauge.builder("tidemark.follower.lag")
                 .description("Log entries by which a member's applied index trails the leader's; leader only")
                 .baseUnit("entries")
@@ -55,13 +55,13 @@ final class NodeGauges {
         storage();
     }
 
-    private Moment look() {
+    private Moment sample() {
         return new Moment(store.status(), store.figures(), ready.getAsBoolean(), connections.getAsInt());
     }
 
-    /** Looks anew. */
+    /** Takes a new sample. */
     void refresh() {
-        Moment moment = look();
+        Moment moment = sample();
         now = moment;
         List<StoreFigures.Peer> followers = moment.leads() ? moment.figures().others() : List.of();
         lags.register(

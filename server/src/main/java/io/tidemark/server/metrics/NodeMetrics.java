@@ -13,10 +13,10 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All metrics of a node, as Prometheus reads them at {@code /metrics}; docs/metrics.md has a line for each. Any thread.
+ * All metrics of a node, which Prometheus scrapes at {@code /metrics}; docs/metrics.md has a line for each.
+ * Thread-safe.
  *
- * <p>What happens is counted as it does, through two observers that hear of many requests at a time. What is so at a moment
- * is looked up when somebody reads the metrics, once for all gauges.
+ * <p>Two observers count events as they happen, a batch of requests at a time. Gauges are sampled once per scrape.
  */
 public final class NodeMetrics implements AutoCloseable {
 
@@ -28,13 +28,17 @@ public final class NodeMetrics implements AutoCloseable {
     private final StoreMeters storeMeters;
     private final RequestMeters requestMeters;
 
-    /** Null until there is something to look at. */
+    /** Null until {@link #watch} is called. */
     private @Nullable NodeGauges gauges;
 
-    /** Made when it is first asked for: starting the JVM's management takes a while, and a node has to start fast. */
+    /** Created on the first scrape, because initializing JMX would slow the node's startup. */
     private @Nullable JvmMeters jvm;
 
-    /** @param slowCommit how long a commit may take before a line of the log tells of it; zero for ever */
+    /**
+     * Creates the metrics.
+     *
+     * @param slowCommit the latency from which a commit is logged as slow; zero disables that log
+     */
     public NodeMetrics(Duration slowCommit) {
         this.slowCommits = new SlowCommitLog(slowCommit);
         this.storeMeters = new StoreMeters(registry, slowCommits);
@@ -42,30 +46,30 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /**
-     * Shows what is so at each moment too; once.
+     * Registers the gauges. Call once.
      *
-     * @param store asked for its status and figures
-     * @param ready whether the node would answer a linearizable read now
-     * @param connections how many clients are connected
+     * @param store provides the status and statistics
+     * @param ready supplies whether the node is ready
+     * @param connections supplies the number of client connections
      */
     public synchronized void watch(OffsetStore store, BooleanSupplier ready, IntSupplier connections) {
         gauges = new NodeGauges(registry, store, ready, connections);
     }
 
-    /** Hears what the store does. */
+    /** Returns the observer for store events. */
     public StoreObserver store() {
         return storeMeters;
     }
 
-    /** Hears how clients are answered. */
+    /** Returns the observer for client requests. */
     public RequestObserver requests() {
         return requestMeters;
     }
 
     /**
-     * What is shown of them over HTTP, by its path.
+     * Returns the HTTP resources for metrics, by path.
      *
-     * @param store asked for what it has done
+     * @param store provides the count of changed positions
      */
     public Map<String, HttpResource> resources(OffsetStore store) {
         return Map.of(
@@ -75,12 +79,12 @@ public final class NodeMetrics implements AutoCloseable {
                 new ActivityResource(store, storeMeters, requestMeters));
     }
 
-    /** Writes what was slow since it was called last; to be called once a second, by a thread that may wait for the log's disk. */
+    /** Logs slow commits since the last call. Call once per second, from a thread that may block on the log disk. */
     public void writeLog() {
         slowCommits.write();
     }
 
-    /** All metrics in Prometheus's text format. */
+    /** Returns all metrics in Prometheus's text format. */
     synchronized String scrape() {
         if (jvm == null) {
             jvm = new JvmMeters(registry);

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-/** Counts what clients are answered. On event loops, once for all answers that are written together. */
+/** Counts responses to clients. Called on event loops, once per group of responses that are flushed together. */
 final class RequestMeters implements RequestObserver {
 
     private final SlowCommitLog slowCommits;

@@ -6,10 +6,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells of commits that took too long, with the time that the slowest spent in each stage. Any thread.
+ * Logs slow commits, with the time that the slowest one spent in each stage. Thread-safe.
  *
- * <p>Who tells it of them carries commits, and must not wait for the disk of the log file: somebody else calls {@link #write} once a
- * second.
+ * <p>Threads on the commit path must not block on the log disk, so they only record latencies. Another thread calls
+ * {@link #write} once per second.
  */
 final class SlowCommitLog {
 
@@ -17,19 +17,19 @@ final class SlowCommitLog {
 
     private final long slowNanos;
 
-    /** What was slow since the last look; guarded by this. */
+    /** Number of slow commits since the last write. This and the times below are guarded by this. */
     private long commits;
 
     private long queuedNanos;
     private long loggedNanos;
     private long answerNanos;
 
-    /** @param slowCommit from which time on a commit is slow; zero for never */
+    /** @param slowCommit the latency from which a commit is slow; zero disables the log */
     SlowCommitLog(Duration slowCommit) {
         this.slowNanos = slowCommit.isZero() ? Long.MAX_VALUE : slowCommit.toNanos();
     }
 
-    /** The commits of one batch are answered; the first of them came {@code queued} nanoseconds before it was proposed. */
+    /** Records a completed batch, whose oldest commit waited {@code queued} nanoseconds to be proposed. */
     void committed(int requests, long queued, long logged) {
         if (queued + logged >= slowNanos) {
             slow(requests, queued, logged);
@@ -44,7 +44,7 @@ final class SlowCommitLog {
         }
     }
 
-    /** Answers were written that had been ready for so long. */
+    /** Records how long responses waited to be written after they were ready. */
     void answered(long nanos) {
         if (nanos >= slowNanos) {
             slowAnswer(nanos);
@@ -55,7 +55,7 @@ final class SlowCommitLog {
         answerNanos = Math.max(answerNanos, nanos);
     }
 
-    /** Writes what was slow since it was called last, if anything was. */
+    /** Logs the slow commits and responses since the last call, if there were any. */
     void write() {
         String commitLine;
         String answerLine;

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Timer;
 import io.tidemark.raft.StoreObserver;
 import java.util.concurrent.TimeUnit;
 
-/** Counts and times what the store does. On the threads that carry commits and reads, once for many of them. */
+/** Counts and times store operations. Called on the commit and read paths, once per batch. */
 final class StoreMeters implements StoreObserver {
 
     private final SlowCommitLog slowCommits;
@@ -66,7 +66,8 @@ final class StoreMeters implements StoreObserver {
     @Override
     public void answered(boolean applied, int requests, int positions, long queuedNanos, long loggedNanos) {
         if (requests > 0) {
-            // Otherwise they are of another node's clients, and counted there with their way here.
+            // A batch without local requests was forwarded by another node, which counts its commits and their full
+            // latency.
             commits.increment(applied ? requests : 0);
             commit.record(queuedNanos + loggedNanos, TimeUnit.NANOSECONDS);
             slowCommits.committed(requests, queuedNanos, loggedNanos);

@@ -8,14 +8,14 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
- * Runs a task once, however often it is handed over meanwhile, when the calling worker has read what has come on all of its
- * connections; on any other thread at once.
+ * Defers a task until the calling event loop has finished its current round of reads on all its connections. A task
+ * that is submitted several times in one round runs once. On any other thread, the task runs immediately.
  */
 final class AfterReadExecutor implements Executor {
 
     private final EventLoopGroup workers;
 
-    /** What the calling worker has yet to run. */
+    /** Tasks that the calling event loop has scheduled and not yet run. */
     private final FastThreadLocal<Set<Runnable>> due = new FastThreadLocal<>() {
         @Override
         protected Set<Runnable> initialValue() {

@@ -1,8 +1,6 @@
 package io.tidemark.server.remoting;
 
-/**
- * What a client can be refused for because of its number or its size, by the setting that says how much is too much.
- */
+/** A limit for which a client's connection or commit can be rejected, with the setting that configures it. */
 public enum ClientLimit {
     CONNECTIONS("connectionsMax"),
     ADDRESS_CONNECTIONS("connectionsPerAddressMax"),
@@ -19,7 +17,7 @@ public enum ClientLimit {
         this.setting = setting;
     }
 
-    /** The key in {@code tidemark.conf}; of what only accounts have, that in their file. */
+    /** Returns the key in {@code tidemark.conf}, or in the accounts file for a limit that only accounts have. */
     public String setting() {
         return setting;
     }

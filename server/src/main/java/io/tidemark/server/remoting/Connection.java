@@ -35,25 +35,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection: hands its requests to the router and writes the answers. Everything but {@link #answered}
- * belongs to the connection's event loop.
+ * One client connection: passes its requests to the router and writes the responses. Every method except
+ * {@link #answered} runs on the connection's event loop.
  *
- * <p>Answers come from any thread, most of them many at a time from the one that applies log entries. They are queued,
- * and one task on the event loop encodes and writes all that are there with one flush.
+ * <p>Responses can come from any thread; most come in bursts from the thread that applies log entries. They are queued,
+ * and one event loop task encodes and writes all queued responses with a single flush.
  */
 final class Connection extends ChannelInboundHandlerAdapter implements ResponseSink {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
 
-    /** Answers are written in pieces of about this size. */
+    /** Approximate size of the buffers in which responses are written, in bytes. */
     private static final int WRITE_BYTES = 64 << 10;
 
-    /** Within which a client has to take an answer that keeps a place until then, as in {@code TableScans}. */
+    /** Write timeout, in seconds, for a response that holds a permit until it is written, as in {@code TableScans}. */
     private static final int WRITE_SECONDS_MAX = 30;
 
     private final Channel channel;
 
-    /** Who asks here, as long as no account signs. */
+    /** The client's identity for unsigned requests: its address and certificate, without an account. */
     private Caller caller;
 
     private final ClientLimits.@Nullable Quota quota;
@@ -64,32 +64,32 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     private final StalledBytes.Share stalled;
     private final RateLimitedLog faultLog;
 
-    /** What was answered while requests are being read; it is written when that ends. */
+    /** Requests that completed on the event loop during the current read; written when that read ends. */
     private final Queue<RequestExchange> answeredAtOnce = new ArrayDeque<>();
 
-    /** When the first of them was; means nothing without any. */
+    /** When the first entry of {@link #answeredAtOnce} was added; meaningless while that queue is empty. */
     private long answeredAtOnceNanos;
 
-    /** Whether requests are being read. */
+    /** Whether the event loop is currently reading requests from this connection. */
     private boolean inRead;
 
     private final Queue<RequestExchange> answered = new ConcurrentLinkedQueue<>();
 
-    /** Whether the task that empties the queue is on its way; set by whoever puts it there. */
+    /** Whether a {@link #drain} task is scheduled. Set by the thread that schedules it. */
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
-    /** When it was put there; written by whoever does that, and read before the next one may. */
+    /** When the drain task was scheduled. Written by the thread that sets the flag, and read before it is cleared. */
     private long readyNanos;
 
-    /** Requests, oneway ones too, that no handler has answered yet, and the bytes of their frames. */
+    /** Requests in flight, including oneway ones; the next field is the total size of their frames. */
     private int openRequests;
 
     private long openRequestBytes;
 
-    /** Answers that were handed to the channel, and that the client has not taken. */
+    /** Bytes of responses that were passed to the channel and have not been written to the socket yet. */
     private long unwrittenBytes;
 
-    /** @param stalled told what the client does not take of its answers */
+    /** @param stalled accounts for the response bytes that the client has not read */
     Connection(
             Channel channel,
             RequestRouter router,
@@ -112,7 +112,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     public void channelRead(ChannelHandlerContext context, Object message) {
         InboundFrame frame = (InboundFrame) message;
         if (frame.command().isResponse()) {
-            // Nothing was asked of this client, so nothing waits for it.
+            // The node sends no requests to clients, so a response frame is ignored.
             return;
         }
         inRead = true;
@@ -120,13 +120,14 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         openRequestBytes += frame.bytes();
         router.route(
                 frame.command(), caller, new RequestExchange(this, quota, frame.command(), frame.bytes()), barrier);
-        // After each, since one wake-up may read many times; what a single read brought is taken in any case.
+        // Check after every request, because one wake-up of the event loop may read the socket many times. Requests
+        // that were already read are processed even if this pauses reading.
         readOrPause();
     }
 
     /**
-     * Writes what was answered meanwhile. A task would come after the reading of all other connections, and so let the
-     * answers of all of them pile up.
+     * Writes the responses that completed during this read. A scheduled task would run only after all other connections
+     * were read, so the responses of all connections would pile up.
      */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
@@ -153,7 +154,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             return;
         }
         answered.add(exchange);
-        // Looking first saves a contended write while answers come in their hundreds.
+        // The plain read avoids a contended compare-and-set when hundreds of responses arrive in a burst.
         if (!drainScheduled.get() && drainScheduled.compareAndSet(false, true)) {
             readyNanos = System.nanoTime();
             try {
@@ -166,15 +167,19 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
 
     private void drain() {
         long firstReadyNanos = readyNanos;
-        // Before the queue is looked at: an answer that comes after the last look schedules a task of its own.
+        // Clear the flag before polling the queue, so that a response added after the last poll schedules a new task.
         drainScheduled.set(false);
         write(answered, firstReadyNanos);
     }
 
-    /** Writes all answers of a queue, the first of which was ready at {@code firstReadyNanos}, and reads on if it may. */
+    /**
+     * Writes all responses in a queue, and resumes reading if the connection's limits allow it.
+     *
+     * @param firstReadyNanos when the first of the responses was ready
+     */
     private void write(Queue<RequestExchange> answers, long firstReadyNanos) {
         int written = 0;
-        ByteBuf piece = null;
+        ByteBuf buffer = null;
         boolean disconnect = false;
         for (RequestExchange next = answers.poll(); next != null; next = answers.poll()) {
             written++;
@@ -187,18 +192,18 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             RemotingCommand response = deliverable(next);
             disconnect |= response == null && next.response() != null;
             if (response != null && channel.isActive()) {
-                piece = add(next.request(), response, piece);
+                buffer = add(next.request(), response, buffer);
             }
             Runnable afterwards = next.afterwards();
-            if (piece != null && (piece.readableBytes() >= WRITE_BYTES || afterwards != null)) {
-                write(piece, afterwards);
-                piece = null;
+            if (buffer != null && (buffer.readableBytes() >= WRITE_BYTES || afterwards != null)) {
+                write(buffer, afterwards);
+                buffer = null;
             } else if (afterwards != null) {
                 afterwards.run();
             }
         }
-        if (piece != null) {
-            write(piece, null);
+        if (buffer != null) {
+            write(buffer, null);
         }
         channel.flush();
         if (disconnect) {
@@ -211,7 +216,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         readOrPause();
     }
 
-    /** Returns the response in a form that the client does not misread; null for a oneway request, and to disconnect. */
+    /**
+     * Returns the response in a form that the client cannot misinterpret (see {@link ErrorDelivery}). Returns null for
+     * a oneway request, and when the client must be disconnected instead.
+     */
     private @Nullable RemotingCommand deliverable(RequestExchange exchange) {
         RemotingCommand request = exchange.request();
         RemotingCommand response = exchange.response();
@@ -232,9 +240,12 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         return disconnect ? null : ErrorDelivery.unknownOffset(request, error, remark);
     }
 
-    /** Adds an answer to a piece, or to a new one; null when there is no memory for it, and the connection is closed. */
-    private @Nullable ByteBuf add(RemotingCommand request, RemotingCommand response, @Nullable ByteBuf piece) {
-        ByteBuf target = piece;
+    /**
+     * Encodes a response into {@code buffer}, or into a new buffer if that is null, and returns the buffer. If direct
+     * memory is exhausted, closes the connection and returns null.
+     */
+    private @Nullable ByteBuf add(RemotingCommand request, RemotingCommand response, @Nullable ByteBuf buffer) {
+        ByteBuf target = buffer;
         try {
             if (target == null) {
                 target = channel.alloc().ioBuffer();
@@ -242,8 +253,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             encode(request, response, target);
             return target;
         } catch (OutOfMemoryError e) {
-            // Netty's bound on direct memory, which other connections hold; the JVM's own error ends the process. The
-            // answer is lost, and the client shall not wait for it.
+            // Netty's direct memory limit was reached because other connections hold the memory; the JVM's own
+            // OutOfMemoryError would terminate the process. The response is lost, so close the connection instead of
+            // letting the client wait for it.
             if (target != null) {
                 target.release();
             }
@@ -253,13 +265,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         }
     }
 
-    /** A write that fails closes the channel, which is all there is to do about it. */
-    private void write(ByteBuf piece, @Nullable Runnable afterwards) {
-        int bytes = piece.readableBytes();
+    /** Writes a buffer. A failed write closes the channel, so it needs no handling here. */
+    private void write(ByteBuf buffer, @Nullable Runnable afterwards) {
+        int bytes = buffer.readableBytes();
         unwrittenBytes += bytes;
-        ChannelFuture written = channel.write(piece).addListener(done -> {
+        ChannelFuture written = channel.write(buffer).addListener(done -> {
             unwrittenBytes -= bytes;
-            if (stalled.isSome()) {
+            if (stalled.holdsBytes()) {
                 stalled.set(unwrittenBytes);
             }
             if (afterwards != null) {
@@ -267,13 +279,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             }
         });
         if (afterwards != null) {
-            Future<?> end = channel.eventLoop().schedule(this::closeUntaken, WRITE_SECONDS_MAX, TimeUnit.SECONDS);
+            Future<?> end = channel.eventLoop().schedule(this::closeOnWriteTimeout, WRITE_SECONDS_MAX, TimeUnit.SECONDS);
             written.addListener(done -> end.cancel(false));
         }
     }
 
-    /** Who reads nothing and goes on asking is never idle, and would keep the answer's place from others for ever. */
-    private void closeUntaken() {
+    /**
+     * Disconnects a client that does not read a response. If the client keeps sending requests, the idle timeout never
+     * fires, and the response would hold its permit forever.
+     */
+    private void closeOnWriteTimeout() {
         faultLog.warn("closing connection remote=" + channel.remoteAddress() + ": the client did not read a response"
                 + " within seconds=" + WRITE_SECONDS_MAX);
         ChannelFuture unused = channel.close();
@@ -283,7 +298,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         try {
             append(response, target);
         } catch (RuntimeException e) {
-            // The handlers bound what they answer, so this is a mistake of ours; the client still gets its answer.
+            // Handlers limit the size of their responses, so this is a bug. The client still gets an error response.
             LOG.error("cannot encode the response to {}", request, e);
             ErrorKind kind = inPlaceOf(response);
             append(
@@ -296,7 +311,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         }
     }
 
-    /** What to say when an answer cannot be told: what it says to be done, or perhaps done, must not become "not done". */
+    /**
+     * Returns the error to send in place of a response that cannot be encoded. A request that was applied, or may have
+     * been, must not be reported as "not applied".
+     */
     private static ErrorKind inPlaceOf(RemotingCommand response) {
         int code = response.code();
         return code == ResponseCode.SUCCESS || code == ResponseCode.OUTCOME_UNKNOWN
@@ -312,8 +330,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     }
 
     /**
-     * Reads on, or leaves what comes in to TCP: while the client takes no answers, and while it has too many requests
-     * open. Paused for those, a connection is read again when half of them are answered.
+     * Applies backpressure by switching auto-read on or off. Reading pauses while the client is not reading its
+     * responses, or has too many requests in flight. It resumes once the requests in flight are down to half the limit.
      */
     private void readOrPause() {
         boolean reading = channel.config().isAutoRead();
@@ -342,7 +360,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // TLS that broke is the network's or the client's doing, too; what was not agreed on, TlsGate tells.
+        // I/O and TLS errors are caused by the network or the client. TlsGate logs failed handshakes.
         if (cause instanceof IOException || cause.getCause() instanceof SSLException) {
             LOG.debug("closing connection remote={}", channel.remoteAddress(), cause);
         } else {

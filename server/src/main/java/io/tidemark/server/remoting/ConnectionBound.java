@@ -8,8 +8,9 @@ import io.tidemark.server.limit.ClientLimits;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Bounds the connections of a listener, all together and those of each address: sits before the acceptor and closes
- * those beyond, before anything is set up for them. On the acceptor's event loop; connections end on their own.
+ * Enforces the total and per-address connection limits of a listener. It precedes the acceptor in the pipeline and
+ * closes excess connections before anything is allocated for them. Runs on the acceptor's event loop; the count is
+ * decremented on each connection's own event loop.
  */
 @Sharable
 final class ConnectionBound extends ChannelInboundHandlerAdapter {
@@ -32,7 +33,7 @@ final class ConnectionBound extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel connection = (Channel) message;
-        // Only this thread counts up, so looking first and counting then is safe.
+        // Only this thread increments the count, so checking first and incrementing later is safe.
         if (open.get() >= connectionsMax) {
             observer.limited(ClientLimit.CONNECTIONS);
             surplusLog.warn("closing connection remote=" + connection.remoteAddress() + ": the node has reached connectionsMax=" + connectionsMax);

@@ -12,9 +12,9 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The listener's threads: one that accepts, and those that serve connections.
+ * The listener's event loops: one accepts connections, and the workers serve them.
  *
- * @param channelType what goes with them: epoll where there is Linux, else the JDK's selectors
+ * @param channelType the matching server channel: epoll where available (Linux), otherwise NIO
  */
 record EventLoops(EventLoopGroup acceptor, EventLoopGroup workers, Class<? extends ServerChannel> channelType) {
 
@@ -34,7 +34,7 @@ record EventLoops(EventLoopGroup acceptor, EventLoopGroup workers, Class<? exten
                         NioServerSocketChannel.class);
     }
 
-    /** Ends them; the channels are closed by then. */
+    /** Stops the event loops. The caller has already closed the channels. */
     void stop() {
         var acceptorStopped = acceptor.shutdownGracefully(0, STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);
         var workersStopped = workers.shutdownGracefully(0, STOP_MILLIS_MAX, TimeUnit.MILLISECONDS);

@@ -3,8 +3,8 @@ package io.tidemark.server.remoting;
 import io.tidemark.core.protocol.RemotingCommand;
 
 /**
- * A command as it came in.
+ * A decoded command and the size of its frame.
  *
- * @param bytes the size of its frame with the length word
+ * @param bytes the size of the frame, including the length prefix
  */
 record InboundFrame(RemotingCommand command, int bytes) {}

@@ -1,6 +1,6 @@
 package io.tidemark.server.remoting;
 
-/** A listener, of this protocol or of HTTP, cannot have its address, or something else that it needs. */
+/** The remoting or HTTP listener cannot bind its address, or lacks another resource that it needs. */
 public final class ListenException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -11,12 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Has requests that this process makes itself answered as those of clients are: by the same handlers and within the same
- * bounds. Any thread that may wait.
+ * Sends requests from within this process through the same handlers and limits as client requests. Thread-safe; calls
+ * block.
  */
 public final class LocalRequests {
 
-    /** The store answers within 3 s; the rest is for those whose scans are before this one's. */
+    /** Timeout in seconds. The store responds within 3 s; the remainder covers table scans queued earlier. */
     private static final int ANSWER_SECONDS_MAX = 10;
 
     private final RequestRouter router;
@@ -25,7 +25,7 @@ public final class LocalRequests {
         this.router = router;
     }
 
-    /** An answer, which counts as being written until it is closed. */
+    /** A response. It counts as unwritten, and keeps any permit that it holds, until it is closed. */
     public static final class Answer implements AutoCloseable {
 
         private final RequestExchange exchange;
@@ -48,12 +48,12 @@ public final class LocalRequests {
     }
 
     /**
-     * Asks, and waits for the answer, which may be an error.
+     * Sends a request and waits for the response, which may be an error.
      *
      * @param connection {@link Caller#NODE} to skip the permission checks; otherwise the client on whose behalf the
      *     request is made, which is then authenticated by the request's signature
-     * @throws TimeoutException there is none after {@value #ANSWER_SECONDS_MAX} s
-     * @throws InterruptedException the process ends
+     * @throws TimeoutException if there is no response after {@value #ANSWER_SECONDS_MAX} s
+     * @throws InterruptedException if the process is shutting down
      */
     public Answer ask(RemotingCommand request, Caller connection) throws TimeoutException, InterruptedException {
         CompletableFuture<Answer> answer = new CompletableFuture<>();
@@ -66,7 +66,7 @@ public final class LocalRequests {
         } catch (ExecutionException e) {
             throw new IllegalStateException("the response future never completes exceptionally", e);
         } catch (TimeoutException | InterruptedException e) {
-            var unused = answer.thenAccept(Answer::close); // whenever it comes, nobody reads it
+            var unused = answer.thenAccept(Answer::close); // release the permits of a late response
             throw e;
         }
     }

@@ -6,24 +6,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How many files a process may have open. Each connection is one, and clients must not take the last: a node that cannot open a
- * file writes no snapshot and no new part of its log, and connects to no other node.
+ * The process's file descriptor limit. Each connection uses a descriptor, and clients must not use them all: without
+ * free descriptors a node cannot write a snapshot, create a log file or connect to another node.
  *
- * @param reserved how many of them the node needs for itself
+ * @param reserved the descriptors that the node needs for itself
  */
 record OpenFileLimit(long files, int reserved) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenFileLimit.class);
 
-    /** For jars and other nodes, 128 files of the log and 64 connections of HTTP, with room to spare. */
+    /** Descriptors for jars, connections to other nodes, 128 log files and 64 HTTP connections, plus a margin. */
     private static final int RESERVED = 400;
 
     private static final int FILES_OF_EVENT_LOOP = 3;
 
-    /** Those of bolt's server and client. */
+    /** Event loops that Bolt's RPC server and client create per CPU. */
     private static final int EVENT_LOOPS_OF_PROCESSOR = 3;
 
-    /** That of this process, whose listener has so many threads; infinite where the system has none. */
+    /** Returns this process's limit, or an infinite one if the operating system reports none. */
     static OpenFileLimit ofThisProcess(int workerThreads) {
         long files = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
                 ? unix.getMaxFileDescriptorCount()
@@ -34,9 +34,9 @@ record OpenFileLimit(long files, int reserved) {
     }
 
     /**
-     * How many connections of clients fit in, so many at most; the log tells when they are fewer.
+     * Returns how many client connections fit, up to {@code connectionsMax}. Logs a warning if that is fewer.
      *
-     * @throws ListenException when none does
+     * @throws ListenException if no connection fits
      */
     int connections(int connectionsMax) throws ListenException {
         long room = files - reserved;

@@ -3,33 +3,33 @@ package io.tidemark.server.remoting;
 import org.slf4j.Logger;
 
 /**
- * Warnings of one kind that clients bring about; only one of them is written at a time, so that nobody can fill the log's disk
- * from outside. Any thread.
+ * A log for one kind of warning that clients can trigger. It writes at most one line per interval, so that clients
+ * cannot fill the log disk. Thread-safe.
  *
- * <p>Who warns serves clients, and must not wait for that disk: it only notes the line. Somebody else calls {@link #write} once
- * a second.
+ * <p>Threads that serve clients must not block on that disk, so {@link #warn} only records the line. Another thread
+ * calls {@link #write} once per second.
  */
 public final class RateLimitedLog {
 
     private final Logger log;
 
-    /** The last line; guarded by this. */
+    /** The most recent warning; guarded by this. */
     private String last = "";
 
-    /** How many there were since one was written; guarded by this. */
+    /** Number of warnings since the last write; guarded by this. */
     private long noted;
 
     public RateLimitedLog(Logger log) {
         this.log = log;
     }
 
-    /** Notes a line; waits for nothing. */
+    /** Records a warning without doing any I/O. */
     public synchronized void warn(String message) {
         last = message;
         noted++;
     }
 
-    /** Writes the last line that was noted since the last call, and how many came before it. Waits for the disk. */
+    /** Logs the latest warning since the previous call, with the number of suppressed ones. May block on the disk. */
     public void write() {
         String message;
         long before;

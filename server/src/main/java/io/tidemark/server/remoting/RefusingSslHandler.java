@@ -13,12 +13,12 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * A listener's TLS on one connection, which lets a client that is refused read why.
+ * A server-side TLS handler that lets a rejected client read the reason.
  *
- * <p>With TLS 1.3 a client sends its first requests before the listener has judged its certificate. The system answers bytes
- * that come after a close with a reset, and a client whose writes fail for that may never read the alert that lies before
- * it: then it cannot know that nothing of its requests was looked at. So the listener ends its own side, and drops what
- * still comes until the client ends the other one, or the time is over.
+ * <p>With TLS 1.3, a client sends its first requests before the server has validated its certificate. If those bytes
+ * arrive after the socket is closed, the kernel sends a TCP reset. The client's writes then fail, and it may never read
+ * the TLS alert, so it cannot know that none of its requests was processed. This handler therefore shuts down only its
+ * output, and discards input until the client closes the connection or the linger time expires.
  */
 final class RefusingSslHandler extends SslHandler {
 
@@ -34,14 +34,14 @@ final class RefusingSslHandler extends SslHandler {
         super.handlerAdded(context);
     }
 
-    /** Whether there is a reason that the client may read: none is sent to who is gone, or was silent for too long. */
+    /** Returns whether the handshake failed with an alert. None is sent if the client disconnected or timed out. */
     private boolean hasRefused() {
         Throwable cause = handshakeFuture().cause();
         return cause instanceof SSLException && !(cause instanceof SslHandshakeTimeoutException);
     }
 
-    /** Stands between the network and TLS, whose closing it takes its time with. */
-    @SuppressWarnings("FutureReturnValueIgnored") // All that they could tell is told by the channel's closing.
+    /** Sits between the socket and the TLS handler, and delays the close after a rejected handshake. */
+    @SuppressWarnings("FutureReturnValueIgnored") // The channel's close future reports the outcome.
     private final class LingeringClose extends ChannelDuplexHandler {
 
         private boolean lingers;

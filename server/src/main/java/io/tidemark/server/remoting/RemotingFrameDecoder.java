@@ -11,14 +11,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link InboundFrame}s of one connection's bytes, on its event loop. A frame's length is judged before anything
- * is kept for it; bytes that are no frame close the connection, since nothing after them can be trusted.
+ * Decodes one connection's bytes into {@link InboundFrame}s, on its event loop. A frame's length is validated before
+ * its content is buffered. A malformed frame closes the connection, because the bytes after it cannot be trusted.
  */
 final class RemotingFrameDecoder extends ByteToMessageDecoder {
 
     private static final int LENGTH_BYTES = Integer.BYTES;
 
-    /** Less than this of a frame is not counted as stalled: the bound on connections bounds it. */
+    /** Partial frames below this size do not count as stalled; the connection limit already bounds their total. */
     private static final int STALLED_BYTES_MIN = 4 << 10;
 
     private final int frameBytesMax;
@@ -26,17 +26,17 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
     private final StalledBytes.Share stalled;
     private final RateLimitedLog malformedLog;
 
-    /** When the frame that is half here was first seen; means nothing unless {@link #frameBegan}. */
+    /** When the current partial frame was first seen; valid only while {@link #frameBegan} is true. */
     private long frameBeganNanos;
 
     private boolean frameBegan;
 
-    /** Set with the first bytes that are no frame: everything after them is thrown away. */
+    /** Set by the first malformed or rejected frame. All later bytes are discarded. */
     private boolean broken;
 
     /**
-     * @param frameNanosMax how long a frame may take from its first byte to its last
-     * @param stalled told what is there of a frame that is half here
+     * @param frameNanosMax the longest time allowed between a frame's first and last byte
+     * @param stalled accounts for the buffered bytes of a partial frame
      */
     RemotingFrameDecoder(
             int frameBytesMax, long frameNanosMax, StalledBytes.Share stalled, RateLimitedLog malformedLog) {
@@ -90,7 +90,7 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
         return new InboundFrame(command, LENGTH_BYTES + length);
     }
 
-    /** Notes that a frame is half here; a sender that trickles may not hold its place for ever. */
+    /** Times a partial frame, so that a client that trickles bytes cannot hold its connection forever. */
     private void awaitRest() throws RefusedFrameException {
         long now = System.nanoTime();
         if (!frameBegan) {
@@ -107,7 +107,7 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
         stalled.set(0);
     }
 
-    /** A frame that may be well-formed, but that this node does not take. */
+    /** A frame that may be well-formed, but is too large or arrives too slowly. */
     private static final class RefusedFrameException extends Exception {
 
         private static final long serialVersionUID = 1L;

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Listens for RocketMQ clients and serves them from a store. One thread accepts; each connection belongs to one of the
- * worker threads.
+ * The client port: accepts RocketMQ remoting connections and serves them from a store. One thread accepts connections,
+ * and each connection belongs to one worker event loop.
  */
 public final class RemotingListener implements AutoCloseable {
 
@@ -54,7 +54,7 @@ public final class RemotingListener implements AutoCloseable {
     private final ClientLimits limits;
     private final ConnectionBound bound;
 
-    /** All that follow; each kind of line is written by itself. */
+    /** The logs declared below. Each kind of warning is rate-limited separately. */
     private final List<RateLimitedLog> logs = new ArrayList<>();
 
     private final RateLimitedLog surplusLog = newLog();
@@ -94,18 +94,19 @@ public final class RemotingListener implements AutoCloseable {
         this.loops = EventLoops.start(settings.workerThreads());
         this.connections = new DefaultChannelGroup(loops.acceptor().next());
         this.acceptor = bind();
-        this.everySecond = loops.acceptor().scheduleWithFixedDelay(this::lookAround, 1, 1, TimeUnit.SECONDS);
+        this.everySecond = loops.acceptor().scheduleWithFixedDelay(this::runMaintenance, 1, 1, TimeUnit.SECONDS);
     }
 
     /**
-     * Binds the port and begins to serve.
+     * Binds the port and starts serving.
      *
      * @param brokerName the broker whose positions are the default table, or ""
-     * @param clientAddress where clients reach this node, as its status tells it
-     * @param access says who may do what
-     * @param observer hears how clients are answered
-     * @param troubles told what of the certificates needs a person's eye
-     * @throws ListenException names what cannot be had, and why: the address, a file of TLS, or room for connections
+     * @param clientAddress the address advertised to clients
+     * @param access authenticates and authorizes requests
+     * @param observer receives events for metrics
+     * @param troubles receives warnings about the certificates
+     * @throws ListenException if the address cannot be bound, a TLS file is unusable, or the file descriptor limit
+     *     allows no connection
      */
     public static RemotingListener start(
             ListenSettings settings,
@@ -131,40 +132,43 @@ public final class RemotingListener implements AutoCloseable {
         return ServerTls.load("clients", settings.tls().get(), Optional.of(host), handshakeMax, troubles);
     }
 
-    /** Where it listens, also when the settings left the port to the system. */
+    /** Returns the bound address, including the port that the system chose if the setting was 0. */
     public InetSocketAddress address() {
         return (InetSocketAddress) acceptor.localAddress();
     }
 
-    /** Has this process's own requests answered as those of clients are. */
+    /** Returns an entry point for requests that this process sends to its own handlers. */
     public LocalRequests localRequests() {
         return new LocalRequests(router);
     }
 
-    /** Runs tasks when the calling thread has read what clients have sent by now; on threads that read nothing at once. */
+    /**
+     * Returns an executor that defers a task until the calling event loop has finished its current round of reads. On
+     * other threads, it runs the task immediately.
+     */
     public Executor afterReading() {
         return new AfterReadExecutor(loops.workers());
     }
 
-    /** How many connections are open. */
+    /** Returns the number of open connections. */
     public int connections() {
         return bound.open();
     }
 
     /**
-     * Writes why clients were refused since it was called last; to be called once a second, by a thread that may wait for the
-     * log's disk.
+     * Logs the rate-limited warnings recorded since the last call. Call once per second, from a thread that may block
+     * on the log disk.
      */
     public void writeLog() {
         logs.forEach(RateLimitedLog::write);
     }
 
-    /** Takes no more connections; those that are open are served on. */
+    /** Stops accepting connections. Open connections are still served. */
     public void stopAccepting() {
         acceptor.close().awaitUninterruptibly();
     }
 
-    /** Ends all connections, after what is answered by now is written. */
+    /** Writes the responses that are ready, then closes all connections. */
     @Override
     public void close() {
         stopAccepting();
@@ -237,8 +241,8 @@ public final class RemotingListener implements AutoCloseable {
         });
     }
 
-    /** Forgets clients that are gone, and finds new accounts and certificates; it holds up accepting. */
-    private void lookAround() {
+    /** Evicts disconnected clients and reloads changed accounts and certificates. Delays accepts while it runs. */
+    private void runMaintenance() {
         limits.tidy();
         access.refresh();
         if (tls != null) {

@@ -2,20 +2,20 @@ package io.tidemark.server.remoting;
 
 import io.tidemark.core.protocol.ErrorKind;
 
-/** Hears how clients are answered, for metrics. Called on event loops, so it returns at once and never throws. */
+/** Receives request events for metrics. Called on event loops, so it must not block or throw. */
 public interface RequestObserver {
 
     /**
-     * Answers to one connection were handed to the network together.
+     * Reports responses that were flushed to one connection together.
      *
-     * @param answers how many; oneway requests, which get none, are counted too
-     * @param nanos for how long the one that was ready first waited for that
+     * @param answers the number of completed requests, including oneway requests, which get no response
+     * @param nanos how long the oldest of the responses waited to be flushed
      */
     default void answered(int answers, long nanos) {}
 
-    /** One of them told of an error, or would have. */
+    /** Reports a request that ended with an error, including a oneway request. */
     default void failed(ErrorKind kind) {}
 
-    /** A connection was closed, or a request refused, because a client has or wants more than it may. */
+    /** Reports a connection that was closed, or a request that was rejected, because of a client limit. */
     default void limited(ClientLimit limit) {}
 }

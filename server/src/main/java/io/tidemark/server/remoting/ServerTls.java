@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A listener's side of TLS. After its files have changed, connections that come then are shown the new certificate;
- * those that are open keep what they agreed on. Any thread.
+ * The server side of TLS for one listener. When the files change, new connections get the new certificate, and open
+ * connections keep their sessions. Thread-safe.
  */
 public final class ServerTls {
 
@@ -35,10 +35,10 @@ public final class ServerTls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-    /** How long the end of a connection waits for a client to take the notice of it. One that reads nothing never does. */
+    /** How long a close waits to flush close_notify, in ms. A client that does not read would delay it forever. */
     private static final long CLOSE_NOTICE_MILLIS_MAX = 100;
 
-    /** What people read behind "TLS for". */
+    /** Names the listener in messages, after "TLS for". */
     private final String purpose;
 
     private final boolean enforced;
@@ -62,13 +62,13 @@ public final class ServerTls {
     private record Shown(Identity identity, SslContext context) {}
 
     /**
-     * Reads the files; {@link #refresh} does so again.
+     * Loads the TLS files; {@link #refresh} reloads them.
      *
-     * @param purpose what people read behind "TLS for"
-     * @param host by which clients are told to reach this node; empty when they are told none
-     * @param handshakeMax how long a client may take until it begins, and then until both sides have agreed
-     * @param troubles told when the files cannot be used any more, or should be renewed
-     * @throws ListenException names the file that cannot be used, and why
+     * @param purpose names the listener in messages, after "TLS for"
+     * @param host the host advertised to clients, which the certificate should cover; empty if none is advertised
+     * @param handshakeMax the timeout for starting the handshake, and again for completing it
+     * @param troubles receives a warning when the files become unusable or the certificate needs renewal
+     * @throws ListenException if a file is unusable; the message names the file and the reason
      */
     public static ServerTls load(
             String purpose, TlsSettings settings, Optional<String> host, Duration handshakeMax, Troubles troubles)
@@ -98,14 +98,14 @@ public final class ServerTls {
         }
         try {
             Shown shown = new Shown(identity, builder.build());
-            tell(files.own().certificate(), identity, host);
+            logCertificate(files.own().certificate(), identity, host);
             return shown;
         } catch (SSLException e) {
             throw new PemException(files.own().certificate(), "it cannot be used for TLS: " + e.getMessage(), e);
         }
     }
 
-    private static void tell(Path file, Identity identity, Optional<String> host) {
+    private static void logCertificate(Path file, Identity identity, Optional<String> host) {
         identity.expiry(Instant.now())
                 .ifPresentOrElse(
                         expiry -> LOG.warn("{}: {}", file, expiry),
@@ -114,29 +114,30 @@ public final class ServerTls {
                                 file,
                                 identity,
                                 identity.validUntil()));
-        host.filter(told -> !identity.isFor(told))
-                .ifPresent(told -> LOG.warn(
-                        "{}: the certificate of {} is not valid for {}, the host of advertisedAddress. Clients that verify"
-                                + " host names will reject this node; add the host to subjectAltName",
+        host.filter(advertised -> !identity.isFor(advertised))
+                .ifPresent(advertised -> LOG.warn(
+                        "{}: the certificate of {} is not valid for {}, the host of advertisedAddress."
+                                + " Clients that verify host names will reject this node; add the host to"
+                                + " subjectAltName",
                         file,
                         identity,
-                        told));
+                        advertised));
     }
 
-    /** Whether connections without TLS are closed. */
+    /** Returns whether plaintext connections are closed. */
     boolean enforced() {
         return enforced;
     }
 
-    /** How long a client may take until it begins to speak TLS, and then until both sides have agreed. */
+    /** Returns the timeout for starting the handshake, which applies again to completing it. */
     long handshakeMillisMax() {
         return handshakeMillisMax;
     }
 
     /**
-     * The handler of one connection, which has to come before all that read and write.
+     * Creates the TLS handler for one connection. It must precede all handlers that read or write application data.
      *
-     * @param onRefused told why both sides did not agree; then the connection ends
+     * @param onRefused receives the reason if the handshake fails; the connection is then closed
      */
     public SslHandler newHandler(ByteBufAllocator allocator, Consumer<String> onRefused) {
         SslHandler handler = new RefusingSslHandler(shown.current().context().newEngine(allocator));
@@ -144,7 +145,7 @@ public final class ServerTls {
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         handler.handshakeFuture().addListener(done -> {
             if (!done.isSuccess()) {
-                // Netty's message of what is no TLS has all bytes of it.
+                // Netty's message for non-TLS data includes a dump of all the bytes.
                 boolean garbled = done.cause() instanceof NotSslRecordException;
                 onRefused.accept("TLS handshake failed: " + (garbled ? "the data is not a TLS record" : done.cause()));
             }
@@ -152,7 +153,7 @@ public final class ServerTls {
         return handler;
     }
 
-    /** Whom the client's certificate names that was taken, as {@code CN=billing}; empty when it showed none. */
+    /** Returns the subject of the verified client certificate, such as {@code CN=billing}; empty if there is none. */
     static Optional<String> client(SslHandler handler) {
         try {
             return Optional.of(handler.engine().getSession().getPeerPrincipal().getName());
@@ -163,8 +164,8 @@ public final class ServerTls {
     }
 
     /**
-     * Reads the files anew if they have changed, and says whether a person should look at them. While they cannot be used,
-     * what was read before is.
+     * Reloads the files if they have changed, and raises or clears the node's warning about them. While the files are
+     * unusable, the previously loaded certificate stays in use.
      */
     public void refresh() {
         try {

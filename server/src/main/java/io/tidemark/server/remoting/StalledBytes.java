@@ -6,25 +6,25 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Bounds what slow clients keep in a node's memory, on all connections together: frames that they do not finish, and
- * answers that they do not take. When it is too much, those are disconnected who have kept some for longest, so that who
- * stays cannot keep out who comes. Any thread.
+ * Limits the memory that slow clients hold across all connections: partial frames and unread responses. When the total
+ * exceeds the limit, the connections that have been stalled longest are closed, so that they cannot lock out new
+ * clients. Thread-safe.
  */
 final class StalledBytes {
 
     private final long bytesMax;
 
-    /** Whoever keeps some, for longest first; guarded by this. */
+    /** The shares that hold any bytes, longest stalled first; guarded by this. */
     private final Set<Share> shares = new LinkedHashSet<>();
 
-    /** What they keep together; guarded by this. */
+    /** Total bytes of all shares; guarded by this. */
     private long bytes;
 
     StalledBytes(long bytesMax) {
         this.bytesMax = bytesMax;
     }
 
-    /** @param disconnect ends a connection, which gives back what it keeps; called by any thread */
+    /** @param disconnect closes the connection, which frees its memory; may be called on any thread */
     Share share(Runnable disconnect) {
         return new Share(disconnect);
     }
@@ -60,32 +60,32 @@ final class StalledBytes {
         }
     }
 
-    /** What one connection keeps; belongs to its event loop. */
+    /** The stalled bytes of one connection. Its methods are called only on that connection's event loop. */
     final class Share {
 
         private final Runnable disconnect;
 
-        /** Guarded by the outer object. */
+        /** Bytes counted for this share; guarded by the enclosing instance. */
         private long kept;
 
-        /** Its connection is being closed, and what still comes of it counts no more; guarded by the outer object. */
+        /** Whether the connection is being closed, so that updates are ignored; guarded by the enclosing instance. */
         private boolean ended;
 
-        private boolean some;
+        private boolean holding;
 
         private Share(Runnable disconnect) {
             this.disconnect = disconnect;
         }
 
-        /** Whether it kept anything when it was last told. */
-        boolean isSome() {
-            return some;
+        /** Returns whether the last value passed to {@link #set} was positive. */
+        boolean holdsBytes() {
+            return holding;
         }
 
-        /** Tells how much it keeps by now. */
+        /** Updates the number of bytes that the connection holds. */
         void set(long now) {
-            if (some || now > 0) {
-                some = now > 0;
+            if (holding || now > 0) {
+                holding = now > 0;
                 change(this, now);
             }
         }

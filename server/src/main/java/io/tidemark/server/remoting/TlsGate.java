@@ -10,33 +10,34 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells by a connection's first byte whether it speaks TLS, as RocketMQ's server does, and lets it in or closes it as
- * {@code tls.server.mode} says. Then it makes place for TLS, or for nothing. On the connection's event loop.
+ * Detects TLS from a connection's first byte, as RocketMQ's server does, and accepts or closes the connection according
+ * to {@code tls.server.mode}. It then replaces itself with the TLS handler, or removes itself for a plaintext
+ * connection. Runs on the connection's event loop.
  */
 final class TlsGate extends ByteToMessageDecoder {
 
-    /** Begins each handshake. A frame begins with its length, whose first byte is 0 or 1. */
+    /** First byte of a TLS handshake. A remoting frame starts with its length, whose first byte is 0 or 1. */
     private static final int HANDSHAKE_RECORD = 0x16;
 
-    /** Null: the listener speaks no TLS. */
+    /** Null if TLS is disabled. */
     private final @Nullable ServerTls tls;
 
     private final RateLimitedLog refusalLog;
     private boolean refused;
 
-    /** Ends a connection that says nothing; only where TLS has to begin. */
-    private @Nullable Future<?> silenceLimit;
+    /** Closes a connection that sends nothing. Scheduled only if TLS is enforced. */
+    private @Nullable Future<?> handshakeTimeout;
 
     TlsGate(@Nullable ServerTls tls, RateLimitedLog refusalLog) {
         this.tls = tls;
         this.refusalLog = refusalLog;
     }
 
-    /** A stranger who says nothing must not hold one of the connections for as long as a client may idle. */
+    /** Starts the handshake timeout, so that a silent, unauthenticated client is closed before the idle timeout. */
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         if (tls != null && tls.enforced()) {
-            silenceLimit = context.executor()
+            handshakeTimeout = context.executor()
                     .schedule(
                             () -> {
                                 refuse(context, "the client did not start a TLS handshake in time");
@@ -49,8 +50,8 @@ final class TlsGate extends ByteToMessageDecoder {
 
     @Override
     protected void handlerRemoved0(ChannelHandlerContext context) {
-        if (silenceLimit != null) {
-            silenceLimit.cancel(false);
+        if (handshakeTimeout != null) {
+            handshakeTimeout.cancel(false);
         }
     }
 
@@ -61,7 +62,7 @@ final class TlsGate extends ByteToMessageDecoder {
             return;
         }
         boolean encrypted = in.getUnsignedByte(in.readerIndex()) == HANDSHAKE_RECORD;
-        // What has come so far is handed to the next handler as this one goes.
+        // Netty passes the buffered bytes to the next handler when this one is removed.
         if (encrypted && tls != null) {
             context.pipeline().replace(this, null, tls.newHandler(context.alloc(), reason -> refuse(context, reason)));
         } else if (!encrypted && (tls == null || !tls.enforced())) {

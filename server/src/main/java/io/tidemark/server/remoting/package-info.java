@@ -1,8 +1,9 @@
 /**
- * The client port: the Netty listener, TLS, frame decoding and connections. It passes each decoded request to {@code
- * routing} and writes the response. May use {@code routing}, {@code request}, {@code scan} and {@code limit}.
+ * The client port: the Netty listener, TLS, frame decoding and connections. It passes each decoded request to
+ * {@code routing} and writes the response. May use {@code routing}, {@code request}, {@code scan}, {@code limit},
+ * {@code access}, {@code audit} and {@code settings}.
  *
- * {@code ClientLimit}, {@code RequestObserver} and {@code RateLimitedLog} depend on nothing else here, and other
+ * <p>{@code ClientLimit}, {@code RequestObserver} and {@code RateLimitedLog} depend on nothing else here, and other
  * packages may use them.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package io.tidemark.server.request;
 
-/** A body would be larger than a frame; its request is refused. */
+/** A response body would not fit in one frame, so the request is rejected. */
 public final class AnswerTooLargeException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;

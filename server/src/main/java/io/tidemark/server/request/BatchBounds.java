@@ -4,10 +4,12 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 
-/** What a batch may be at most, judged by its bytes before any of them is taken apart. */
+/** The size limit of a batch request, checked before its body is decoded. */
 public final class BatchBounds {
 
-    /** A command's bound, which the body cannot undercut by much: past it no batch fits one log entry. */
+    /**
+     * Equals the size limit of a command. A command is about as large as its body, so no larger batch fits an entry.
+     */
     static final int BODY_BYTES_MAX = 1 << 20;
 
     private BatchBounds() {}
@@ -16,7 +18,7 @@ public final class BatchBounds {
         return request.body().length > BODY_BYTES_MAX;
     }
 
-    /** Answers a batch that is too large; whether it did. */
+    /** Rejects the request if its body is too large, and returns whether it did. */
     public static boolean refuseTooLarge(RemotingCommand request, RequestExchange exchange) {
         if (!isTooLarge(request)) {
             return false;

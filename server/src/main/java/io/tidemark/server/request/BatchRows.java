@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The keys of one batch's positions; each row is made and checked once however many positions are in it. */
+/** Builds the position keys of one batch. Each row key is built and validated once, and shared by its positions. */
 public final class BatchRows {
 
     private final PositionList positions;
@@ -23,18 +23,18 @@ public final class BatchRows {
     }
 
     /**
-     * The key of a position.
+     * Returns the key of the position at this index in the batch.
      *
-     * @throws InvalidPositionException when one of its names, or its queue id, is bad
+     * @throws InvalidPositionException if one of its names or its queue id is invalid
      */
     public PositionKey key(int position) {
         return new PositionKey(row(positions.rowOf(position)), positions.queueId(position));
     }
 
     /**
-     * The positions of a batch with their offsets.
+     * Returns the batch's positions with their offsets.
      *
-     * @throws InvalidFieldException names the position and its part that is bad
+     * @throws InvalidFieldException if a position is invalid; the message names the position and the field
      */
     public List<Position> positions(CommitOffsetsBody body) {
         int size = body.positions().size();

@@ -4,29 +4,29 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 
 /**
- * Decides which broker's table a request is about, and what a table's broker is called.
+ * Translates between broker names in requests and in row keys, where the default broker is "".
  *
  * @param defaultBroker the broker whose positions are the default table, or ""
  */
 public record BrokerNames(String defaultBroker) {
 
     /**
-     * What routes call the default table's broker when the settings name none. Clients send the name back with what they
-     * ask of that broker's queues.
+     * The default broker's name in routes when {@code brokerName} is not set. Clients send this name back in requests
+     * for that broker's queues.
      */
     static final String UNNAMED = "tidemark";
 
-    /** The broker's name for a position's key: "" for the default table, which is also what no name means. */
+    /** Returns the broker name to use in a key: "" if the requested name is blank or is the default broker's. */
     public String resolve(String requested) {
         return requested.isBlank() || requested.equals(told("")) ? "" : requested;
     }
 
-    /** The name for a position's key that the request's fields ask for. */
+    /** Returns the broker name to use in a key, from the request's {@code bname} field. */
     public String resolve(ExtFields fields) {
         return resolve(fields.getOr(FieldName.BROKER_NAME, ""));
     }
 
-    /** What clients are told of a table's broker: its name, also that of the default table. */
+    /** Returns the name that clients see for the broker in a row key. The result is never empty. */
     public String told(String broker) {
         if (!broker.isEmpty()) {
             return broker;

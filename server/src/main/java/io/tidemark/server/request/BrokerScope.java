@@ -5,10 +5,10 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 
 /**
- * The brokers that a request of RocketMQ's tools covers: the one in {@code bname}, or else all of them. The tools name no
- * broker, because they expect one address for each; a node stands for all brokers at once.
+ * The brokers that a request from RocketMQ's tools covers: the one in {@code bname}, or otherwise all of them. The
+ * tools name no broker because they expect each broker to have its own address, whereas a node serves all brokers.
  *
- * @param broker the named broker as in a row's key; "" for the default broker, and with {@code all}
+ * @param broker the broker name as in a row key; "" for the default broker, and when {@code all} is true
  */
 public record BrokerScope(String broker, boolean all) {
 

@@ -2,7 +2,10 @@ package io.tidemark.server.request;
 
 import io.tidemark.core.protocol.RemotingCommand;
 
-/** Recognizes RocketMQ's clients by the language and version in a request's header. Versions are ordinals of its {@code MQVersion}. */
+/**
+ * Identifies RocketMQ clients by the language and version in a request header. Versions are ordinals of RocketMQ's
+ * {@code MQVersion}.
+ */
 public final class ClientVersions {
 
     private static final int LANGUAGE_CPP = 1;
@@ -22,12 +25,15 @@ public final class ClientVersions {
         return !isBareTransport(request) && request.version() < V5_0_0;
     }
 
-    /** Returns whether the sender is of a release before 4.9.5, whose commits have no {@code bname}. */
+    /** Returns whether the sender predates 4.9.5, and so sends no {@code bname} in its commits. */
     public static boolean commitsWithoutBrokerName(RemotingCommand request) {
         return !isBareTransport(request) && request.version() < V4_9_5;
     }
 
-    /** RocketMQ's Java consumers and tools always send their version. Only a program that uses the transport directly sends 0. */
+    /**
+     * RocketMQ's Java consumers and tools always send their version. Only a program that uses the transport directly
+     * sends 0.
+     */
     private static boolean isBareTransport(RemotingCommand request) {
         return request.languageCode() == RemotingCommand.LANGUAGE_JAVA && request.version() == 0;
     }

@@ -9,8 +9,9 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.ResponseCode;
 
 /**
- * How an error reaches the client. RocketMQ's clients before 5.0 and its C++ client take any error code to request 14 for
- * "never committed" (-1) and skip to the end of the queue. Their offset stores must return -2, "unknown, try again", instead.
+ * How an error is delivered to the client. RocketMQ's clients before 5.0 and its C++ client interpret any error code
+ * for request 14 (offset query) as "never committed" (-1), and skip to the end of the queue. The node must make their
+ * offset stores return -2, "unknown, try again", instead.
  */
 public enum ErrorDelivery {
     /** The response carries the error's code. */
@@ -20,8 +21,9 @@ public enum ErrorDelivery {
     DISCONNECT,
 
     /**
-     * The response is a success with the offset -2, which the C++ client's offset store passes on. Disconnecting does not help
-     * there: its {@code MQClientAPIImpl::queryConsumerOffset} reports a missing response like an error code.
+     * The response is a success with the offset -2, which the C++ client's offset store passes on. Disconnecting does
+     * not help with that client: its {@code MQClientAPIImpl::queryConsumerOffset} treats a missing response like an
+     * error code.
      */
     UNKNOWN_OFFSET;
 

@@ -5,15 +5,15 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.InvalidFieldException;
 
-/** Reads names from requests that are about no single position; they have to keep the rules of positions all the same. */
+/** Reads topic and group names from requests, and validates them by the same rules as the names in a position. */
 public final class NameFields {
 
     private NameFields() {}
 
     /**
-     * The topic that a field names.
+     * Returns the topic name in a field.
      *
-     * @throws InvalidFieldException when the field is missing or there can be no such topic
+     * @throws InvalidFieldException if the field is missing or is not a valid topic name
      */
     public static String requireTopic(ExtFields fields, String field) {
         String topic = fields.require(field);
@@ -25,9 +25,9 @@ public final class NameFields {
     }
 
     /**
-     * The consumer group that a field names.
+     * Returns the consumer group name in a field.
      *
-     * @throws InvalidFieldException when the field is missing or there can be no such group
+     * @throws InvalidFieldException if the field is missing or is not a valid group name
      */
     public static String requireGroup(ExtFields fields, String field) {
         String group = fields.require(field);

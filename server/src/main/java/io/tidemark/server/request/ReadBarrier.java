@@ -12,16 +12,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives one connection read-your-writes: a read starts only when the writes that arrived before it are decided. The read is
- * linearizable, so it then sees them on any node. Writes never wait, and a read never waits for a write that arrived after it.
- * Confined to the connection's event loop.
+ * Gives one connection read-your-writes consistency: a read starts only after the writes that arrived before it have
+ * completed. The read is linearizable, so it then sees those writes on any node. Writes never wait, and a read never
+ * waits for a write that arrived after it. Confined to the connection's event loop.
  *
- * <p>A rejected write is not applied, so the reads behind it go ahead. If a write found no leader, or its outcome is unknown, the
- * reads behind it are rejected: they might miss the write, and a second wait for a leader would outlast the client's timeout.
+ * <p>A rejected write is not applied, so the reads after it proceed. If a write found no leader, or its outcome is
+ * unknown, the reads after it are rejected: they might miss the write, and a second wait for a leader would outlast the
+ * client's timeout.
  */
 public final class ReadBarrier {
 
-    /** Longest wait of a read. RocketMQ's clients time out after 5 s. */
+    /** Longest time that a read waits, in ms. RocketMQ's clients time out after 5 s. */
     public static final int WAIT_MILLIS_MAX = 3_000;
 
     /** Heap that the waiting reads of all connections may hold together, in bytes. */
@@ -33,13 +34,17 @@ public final class ReadBarrier {
     private final ScheduledExecutorService eventLoop;
     private final Semaphore nodeBytes;
 
-    /** Segments that a read has ended, oldest first. Invariant: the first one has an open write. */
+    /** Segments that were closed by a read, oldest first. Invariant: the first one has a write in flight. */
     private final Deque<Segment> ended = new ArrayDeque<>();
 
     /** The writes since the last waiting read. */
     private Segment current = new Segment();
 
-    /** @param nodeBytes one permit for each byte that waiting reads may hold; shared by all connections */
+    /**
+     * Creates the barrier of one connection.
+     *
+     * @param nodeBytes one permit for each byte that waiting reads may hold; shared by all connections
+     */
     public ReadBarrier(ScheduledExecutorService eventLoop, Semaphore nodeBytes) {
         this.eventLoop = eventLoop;
         this.nodeBytes = nodeBytes;
@@ -62,7 +67,7 @@ public final class ReadBarrier {
         write.joinSegment(current);
     }
 
-    /** Runs {@code start} when the open writes are decided, or rejects the read. Requires {@link #hasOpenWrites}. */
+    /** Runs {@code start} once the writes in flight complete, or rejects the read. Requires {@link #hasOpenWrites}. */
     public void addRead(RequestExchange read, Runnable start) {
         int bytes = read.frameBytes() + READ_OVERHEAD_BYTES;
         if (!nodeBytes.tryAcquire(bytes)) {
@@ -76,7 +81,7 @@ public final class ReadBarrier {
         ended.getLast().reads.add(new WaitingRead(read, start, bytes));
     }
 
-    /** Takes any answered request of the connection; a write releases the reads that waited for it. */
+    /** Must be called for every completed request. If it is a write, releases the reads that waited only for it. */
     public void answered(RequestExchange exchange) {
         Segment segment = exchange.segment();
         if (segment == null) {
@@ -103,7 +108,7 @@ public final class ReadBarrier {
         }
     }
 
-    /** A read that waits; it is started or rejected, once. */
+    /** A waiting read. It is either started or rejected, exactly once. */
     private final class WaitingRead {
 
         private final RequestExchange exchange;

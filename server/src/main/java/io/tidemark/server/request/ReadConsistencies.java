@@ -3,7 +3,7 @@ package io.tidemark.server.request;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.raft.ReadConsistency;
 
-/** Says what a client asks of a read in the store's words. */
+/** Maps the protocol's read consistency to the store's. */
 public final class ReadConsistencies {
 
     private ReadConsistencies() {}

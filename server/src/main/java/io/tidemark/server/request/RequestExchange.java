@@ -12,22 +12,22 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request's one answer. Any thread may answer, once; what is answered after that is dropped, and so is
- * every answer to a oneway request. A handler has to answer oneway requests all the same: until then they count as
- * open.
+ * One request and its single response. Any thread may complete the exchange; only the first call counts and returns
+ * true. The response to a oneway request is dropped, but a handler must still complete the exchange, because the
+ * request counts as in flight until then.
  *
- * <p>It lives as long as the request is open, and there may be many of them on many connections, so it does not keep
- * what the request carries: large frames must not pile up in memory while they wait.
+ * <p>Many exchanges can be in flight on many connections, so an exchange does not retain the request's content.
+ * Otherwise large frames would pile up in memory while they wait.
  */
 public final class RequestExchange {
 
     private static final AtomicIntegerFieldUpdater<RequestExchange> ANSWERED =
             AtomicIntegerFieldUpdater.newUpdater(RequestExchange.class, "answered");
 
-    private final ResponseSink taker;
+    private final ResponseSink sink;
     private final @Nullable RequestQuota quota;
 
-    /** Invariant: without content. */
+    /** The request, stripped of its content. */
     private final RemotingCommand request;
 
     private final int frameBytes;
@@ -35,33 +35,35 @@ public final class RequestExchange {
     @SuppressWarnings("unused") // by the updater
     private volatile int answered;
 
-    /** Written before the exchange is handed to who waits, who reads it. */
+    /** Written before the exchange is passed to the {@link ResponseSink}, which reads it. */
     private @Nullable RemotingCommand response;
 
-    /** Written and read with it; null in a success. */
+    /** Published together with {@link #response}; null on success. */
     private @Nullable ErrorKind error;
 
-    /** Set by the handler before it answers. */
+    /** The {@link #whenWritten} action. Set by the handler before it completes the exchange. */
     private @Nullable Runnable afterwards;
 
-    /** Set before the handler answers. */
+    /** The {@link #whenAnswered} callbacks. Set before the exchange is completed. */
     private @Nullable BiConsumer<RemotingCommand, @Nullable ErrorKind> listener;
 
-    /** Set in a write of a connection. Accessed only by the connection's event loop. */
+    /** The read barrier segment of a write, otherwise null. Accessed only by the connection's event loop. */
     private ReadBarrier.@Nullable Segment segment;
 
     /**
-     * @param quota what its sender may take of the node; null for the node itself
-     * @param frameBytes the size of the request's frame with the length word
+     * Creates the exchange for a request.
+     *
+     * @param quota the limits of the sender; null for the node's own requests
+     * @param frameBytes the size of the request's frame, including the length prefix
      */
-    public RequestExchange(ResponseSink taker, @Nullable RequestQuota quota, RemotingCommand request, int frameBytes) {
-        this.taker = taker;
+    public RequestExchange(ResponseSink sink, @Nullable RequestQuota quota, RemotingCommand request, int frameBytes) {
+        this.sink = sink;
         this.quota = quota;
         this.request = request.withoutContent();
         this.frameBytes = frameBytes;
     }
 
-    /** What is answered, without its content. */
+    /** Returns the request without its content. */
     public RemotingCommand request() {
         return request;
     }
@@ -78,79 +80,80 @@ public final class RequestExchange {
         return segment;
     }
 
-    /** Answers a request of somebody who has too many connections; whether it did. */
+    /** Rejects the request if the caller's account has too many connections, and returns whether it did. */
     public boolean refuseBeyondQuota(Caller caller) {
         return quota != null && quota.refuse(caller, this);
     }
 
-    /** Answers a commit that is more than its sender may; whether it did. */
+    /** Rejects a commit that exceeds the sender's rate or position limits, and returns whether it did. */
     public boolean refuseBeyondQuota(OffsetCommit commit) {
         return quota != null && quota.refuse(commit, this);
     }
 
     /**
-     * Answers a reset that is more than its sender may commit, though it may use the reserve; whether it did. Who has signed it may
-     * administer, and is not held up by the commits that come from the same address.
+     * Rejects a reset that exceeds the sender's commit rate, and returns whether it did. Position limits do not apply,
+     * so a reset may use the reserved positions. A signed reset is exempt: its account has the ADMIN permission, and
+     * must not be throttled by commits from the same address.
      */
     public boolean refuseBeyondRate(int positions) {
         return quota != null && !quota.isSigned() && quota.refuseTooFast(positions, this);
     }
 
-    /** What is to be written, or null when nothing is. */
+    /** Returns the response to write; null for a oneway request, and before the exchange is completed. */
     public @Nullable RemotingCommand response() {
         return response;
     }
 
-    /** Why it was refused or failed, or null when it was not. */
+    /** Returns why the request was rejected or failed, or null if it succeeded. */
     public @Nullable ErrorKind error() {
         return error;
     }
 
-    /** Answers SUCCESS. */
+    /** Responds with SUCCESS. */
     public boolean succeed(ExtFields extFields) {
         return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, null, extFields), null);
     }
 
-    /** Answers SUCCESS with a text for people. */
+    /** Responds with SUCCESS and a human-readable remark. */
     public boolean succeed(ExtFields extFields, String remark) {
         return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, remark, extFields), null);
     }
 
-    /** Answers SUCCESS with a body. */
+    /** Responds with SUCCESS and a body. */
     public boolean succeed(ExtFields extFields, byte[] body) {
         return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, null, extFields, body), null);
     }
 
     /**
-     * Answers SUCCESS to what was refused, where a client of RocketMQ's cannot do with an error; who knows of {@code
-     * errorKind} sees that it is none.
+     * Rejects the request with the code SUCCESS, for RocketMQ clients that cannot handle an error here. A client that
+     * reads {@code errorKind} still sees the rejection.
      */
     public boolean refuseAsSuccess(ErrorKind kind, String remark) {
         ExtFields fields = AnswerHeader.error(kind).toFields();
         return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, remark, fields), kind);
     }
 
-    /** Answers with an error that stands nowhere in the history. */
+    /** Responds with an error that carries no revision. */
     public boolean fail(ErrorKind kind, String remark) {
         return fail(kind, remark, AnswerHeader.error(kind));
     }
 
-    /** Answers with an error. */
+    /** Responds with an error and the given header. */
     public boolean fail(ErrorKind kind, String remark, AnswerHeader header) {
         return answer(RemotingCommand.response(request, kind.code(), remark, header.toFields()), kind);
     }
 
     /**
-     * Has the answer told, also that of a oneway request, with the kind of error when it is one. On the thread that
-     * answers, which may be the one that applies log entries: the listener may not wait for anything.
+     * Adds a callback that receives the response, even for a oneway request, and the error kind if there is one. It
+     * runs on the completing thread, which may be the one that applies log entries, so it must not block.
      */
-    public void whenAnswered(BiConsumer<RemotingCommand, @Nullable ErrorKind> told) {
-        listener = listener == null ? told : listener.andThen(told);
+    public void whenAnswered(BiConsumer<RemotingCommand, @Nullable ErrorKind> callback) {
+        listener = listener == null ? callback : listener.andThen(callback);
     }
 
     /**
-     * Has {@code action} run, by whoever takes the answer, when the answer is on its way or will never be. A client
-     * that goes on not taking it is disconnected, so that it comes to that.
+     * Sets an action that the {@link ResponseSink} runs once the response is written or dropped. The action always runs
+     * eventually, because a client that does not read the response is disconnected.
      */
     public void whenWritten(Runnable action) {
         afterwards = action;
@@ -171,7 +174,7 @@ public final class RequestExchange {
         if (listener != null) {
             listener.accept(command, kind);
         }
-        taker.answered(this);
+        sink.answered(this);
         return true;
     }
 }

@@ -3,15 +3,16 @@ package io.tidemark.server.request;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.RemotingCommand;
 
-/** Serves the requests of one code. Called on event loops, so it may not wait for anything. */
+/** Handles the requests with one request code. Called on event loops, so it must not block. */
 @FunctionalInterface
 public interface RequestHandler {
 
     /**
-     * Answers now, or sees to it that the exchange is answered later.
+     * Completes the exchange now, or arranges for it to be completed later.
      *
-     * @param request may be 16 MiB large: what waits for an answer keeps what it needs of it, never the request
-     * @throws InvalidFieldException when a field is missing or bad and nothing was done; answered with its name
+     * @param request up to 16 MiB; asynchronous work must copy what it needs and not retain the request
+     * @throws InvalidFieldException if a field is missing or invalid and nothing was done; the error response names the
+     *     field
      */
     void handle(RemotingCommand request, RequestExchange exchange);
 }

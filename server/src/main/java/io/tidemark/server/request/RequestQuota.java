@@ -3,7 +3,7 @@ package io.tidemark.server.request;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.server.access.Caller;
 
-/** The limits that apply to the sender of a request. Each method that returns true has rejected the exchange. */
+/** The limits that apply to a request's sender. Each {@code refuse} method returns whether it rejected the request. */
 public interface RequestQuota {
 
     /** Counts the connection for the caller's account, and rejects the request if the account has too many. */
@@ -15,6 +15,6 @@ public interface RequestQuota {
     /** Rejects a request that sets more positions than the sender's rate allows. */
     boolean refuseTooFast(int positions, RequestExchange exchange);
 
-    /** Whether an account signed the current request. */
+    /** Returns whether an account signed the current request. */
     boolean isSigned();
 }

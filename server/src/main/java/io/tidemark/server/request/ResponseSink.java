@@ -1,9 +1,9 @@
 package io.tidemark.server.request;
 
-/** Who waits for the answer of an exchange. */
+/** Receives completed exchanges and delivers their responses. */
 @FunctionalInterface
 public interface ResponseSink {
 
-    /** Takes an exchange whose answer is ready. Any thread, once for each exchange. */
+    /** Accepts an exchange whose response is ready. Called once per exchange, on any thread. */
     void answered(RequestExchange exchange);
 }

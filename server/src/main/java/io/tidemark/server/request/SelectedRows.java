@@ -6,20 +6,20 @@ import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 
 /**
- * Says which rows a request is about.
+ * Builds the row selection of a request.
  *
- * @param brokers which broker's table a name means
- * @param groupField how the request calls its group
+ * @param brokers resolves broker names
+ * @param groupField the name of the request's group field, for error messages
  */
 public record SelectedRows(BrokerNames brokers, String groupField) {
 
     /**
-     * The rows of a topic, a group or both.
+     * Selects the rows of a topic, a group or both.
      *
-     * @param topic its name, or "" for any
-     * @param group its name, or "" for any
-     * @param allBrokers whether it is about all brokers, whatever {@code broker} says
-     * @throws InvalidFieldException names the field that breaks RocketMQ's rules
+     * @param topic the topic name, or "" for any
+     * @param group the group name, or "" for any
+     * @param allBrokers whether to select all brokers instead of {@code broker}
+     * @throws InvalidFieldException if a name breaks RocketMQ's rules; the message names the field
      */
     public RowSelection of(String topic, String group, String broker, boolean allBrokers) {
         if (broker.equals(RowSelection.ANY_BROKER)) {

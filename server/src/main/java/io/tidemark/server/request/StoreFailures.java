@@ -3,12 +3,12 @@ package io.tidemark.server.request;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.StoreFailure;
 
-/** Says the store's failures in the protocol's words. */
+/** Maps store failures to protocol errors. */
 public final class StoreFailures {
 
     private StoreFailures() {}
 
-    /** Answers with what the store said. */
+    /** Completes the exchange with the failure's error kind and remark. */
     public static void answer(RequestExchange exchange, StoreFailure failure) {
         ErrorKind kind = switch (failure.kind()) {
             case BUSY -> ErrorKind.BUSY;

@@ -4,29 +4,29 @@ import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 
-/** Tells a client which field breaks the rules of positions, by the name that the field has on the wire. */
+/** Converts position validation errors to field errors that use the field's name on the wire. */
 public final class WireNames {
 
     private WireNames() {}
 
-    /** For a request about one position. */
+    /** Converts an error in a request for one position. */
     public static InvalidFieldException invalid(InvalidPositionException cause) {
         return invalid(nameOf(cause.field()), cause);
     }
 
-    /** For a request that has another name for its group. */
+    /** Converts an error in a request whose group field is named {@code groupField}. */
     public static InvalidFieldException invalid(InvalidPositionException cause, String groupField) {
         return invalid(
                 cause.field() == InvalidPositionException.Field.GROUP ? groupField : nameOf(cause.field()), cause);
     }
 
-    /** For the i-th position of a batch. */
+    /** Converts an error in the i-th position of a batch. */
     public static InvalidFieldException invalidInBatch(int i, InvalidPositionException cause) {
         String part = cause.field() == InvalidPositionException.Field.OFFSET ? FieldName.OFFSET : nameOf(cause.field());
         return invalid(FieldName.ofPosition(i, part), cause);
     }
 
-    /** For a field of any other name. */
+    /** Converts an error in the named field. */
     static InvalidFieldException invalid(String field, InvalidPositionException cause) {
         InvalidFieldException invalid = new InvalidFieldException(field, field + ": " + cause.getMessage());
         invalid.initCause(cause);

@@ -2,7 +2,7 @@
  * One request and its response ({@code RequestExchange}), and the validation of the fields that several handlers
  * share. Uses no handler and no Netty.
  *
- * Internal: types are public only for the other packages of the server.
+ * <p>Internal: types are public only for the other packages of the server.
  */
 @NullMarked
 package io.tidemark.server.request;

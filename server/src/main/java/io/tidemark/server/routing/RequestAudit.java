@@ -20,14 +20,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the audit log what operators ask for and what becomes of it, and who is refused for want of a permission. */
+/** Creates audit events for operator requests with their outcomes, and for requests that lack a permission. */
 public final class RequestAudit {
 
-    /** Of a batch that are told with their offsets; enough for a reset of a topic. */
-    private static final int POSITIONS_TOLD_MAX = 100;
+    /** Most positions of a batch that are logged with their offsets; enough for the reset of one topic. */
+    private static final int POSITIONS_LOGGED_MAX = 100;
 
-    /** Those that say what a request is about. Others may be secrets, or there may be a thousand of them. */
-    private static final Set<String> TOLD_FIELDS = Set.of(
+    /** The request fields that are logged. Other fields may hold secrets, and a request may have thousands. */
+    private static final Set<String> LOGGED_FIELDS = Set.of(
             FieldName.TOPIC,
             FieldName.CONSUMER_GROUP,
             FieldName.GROUP_NAME,
@@ -50,7 +50,7 @@ public final class RequestAudit {
         this.log = log;
     }
 
-    /** Tells of a request when it is answered, if it is one to tell of. */
+    /** Logs the request when it completes, if requests of its kind are audited. */
     void watch(ServedRequest served, RemotingCommand request, Caller caller, RequestExchange exchange) {
         if (served.isAudited(request)) {
             Map<String, Object> about = about(served, request);
@@ -74,17 +74,17 @@ public final class RequestAudit {
             RemotingCommand answer,
             @Nullable ErrorKind error) {
         ExtFields fields = answer.extFields();
-        Map<String, Object> told = new LinkedHashMap<>();
+        Map<String, Object> logged = new LinkedHashMap<>();
         fields.forEach((name, value) -> {
             if (!name.equals(FieldName.REVISION) && !name.equals(FieldName.ERROR_KIND)) {
-                told.put(name, value);
+                logged.put(name, value);
             }
         });
         if (answer.remark() != null) {
-            told.put("remark", answer.remark());
+            logged.put("remark", answer.remark());
         }
         AuditEvent event =
-                new AuditEvent(caller, served.name(), about, error == null ? AuditEvent.SUCCESS : error.name(), told);
+                new AuditEvent(caller, served.name(), about, error == null ? AuditEvent.SUCCESS : error.name(), logged);
         if (error == ErrorKind.OUTCOME_UNKNOWN || (error == null && !event.isUnfinished())) {
             log.tell(event, AnswerHeader.from(fields).revision());
         } else {
@@ -95,7 +95,7 @@ public final class RequestAudit {
     private static Map<String, Object> about(ServedRequest served, RemotingCommand request) {
         Map<String, Object> about = new LinkedHashMap<>();
         request.extFields().forEach((name, value) -> {
-            if (TOLD_FIELDS.contains(name)) {
+            if (LOGGED_FIELDS.contains(name)) {
                 about.put(name, bounded(value));
             }
         });
@@ -107,11 +107,11 @@ public final class RequestAudit {
         return about;
     }
 
-    /** The first positions, as {@code consumerOffset.json} has them. */
+    /** Returns the first positions of the batch, in the layout of {@code consumerOffset.json}. */
     private static Map<String, Map<Integer, Long>> offsets(CommitOffsetsBody body) {
         PositionList positions = body.positions();
         Map<String, Map<Integer, Long>> offsets = new LinkedHashMap<>();
-        for (int i = 0; i < Math.min(positions.size(), POSITIONS_TOLD_MAX); i++) {
+        for (int i = 0; i < Math.min(positions.size(), POSITIONS_LOGGED_MAX); i++) {
             int row = positions.rowOf(i);
             String key = positions.topic(row)
                     + '@'
@@ -122,7 +122,7 @@ public final class RequestAudit {
         return offsets;
     }
 
-    /** No name that counts is longer than a row's key may be. */
+    /** Truncates text to the maximum length of a row key, which no valid name exceeds. */
     private static String bounded(String text) {
         return text.length() <= RowKey.LENGTH_MAX ? text : text.substring(0, RowKey.LENGTH_MAX) + "...";
     }

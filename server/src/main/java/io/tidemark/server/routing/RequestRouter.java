@@ -49,14 +49,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the handler of a request's code, and answers what no handler should have to: unknown codes, callers without the
- * permission that it takes, and mistakes.
+ * Dispatches each request to the handler for its code. The router itself responds to unknown codes, missing permissions
+ * and exceptions thrown by handlers.
  */
 public final class RequestRouter {
 
     private static final Logger LOG = LoggerFactory.getLogger(RequestRouter.class);
 
-    /** By the codes of their requests. */
+    /** Routes by request code. */
     private final Map<Integer, Route> routes;
 
     private final AccessControl access;
@@ -64,10 +64,14 @@ public final class RequestRouter {
 
     private final Semaphore waitingReadBytes = new Semaphore(ReadBarrier.NODE_BYTES_MAX);
 
-    /** What a request takes, and who answers it. */
+    /** The access rules and the handler for one request code. */
     private record Route(ServedRequest served, RequestHandler handler) {}
 
-    /** @throws IllegalArgumentException nobody has said in {@link ServedRequest} which permission a request takes */
+    /**
+     * Creates a router with the given handlers, by request code.
+     *
+     * @throws IllegalArgumentException if a code has no entry in {@link ServedRequest}, which defines its permission
+     */
     public RequestRouter(Map<Integer, RequestHandler> handlers, AccessControl access, RequestAudit audit) {
         Map<Integer, Route> found = new HashMap<>();
         handlers.forEach((code, handler) -> found.put(code, new Route(ServedRequest.of(code), handler)));
@@ -76,7 +80,7 @@ public final class RequestRouter {
         this.audit = audit;
     }
 
-    /** The router of a node. */
+    /** Creates a router with all of a node's handlers. */
     public static RequestRouter of(
             OffsetStore store,
             BrokerNames brokers,
@@ -107,7 +111,7 @@ public final class RequestRouter {
                 entry(RequestCode.READ_SNAPSHOT, new ReadSnapshotHandler(store)));
     }
 
-    /** What changes more than single offsets, by RocketMQ's requests and by ours. */
+    /** Returns the handlers for deletes, clones, resets and snapshots, both RocketMQ's requests and Tidemark's. */
     private static Map<Integer, RequestHandler> changes(OffsetStore store, BrokerNames brokers, TableScans scans) {
         DeleteOffsetsHandler deletes = new DeleteOffsetsHandler(store, brokers);
         CloneGroupHandler clones = new CloneGroupHandler(store, brokers);
@@ -124,7 +128,7 @@ public final class RequestRouter {
                 entry(RequestCode.WRITE_SNAPSHOT, snapshots));
     }
 
-    /** What RocketMQ's tools ask a broker about its groups. */
+    /** Returns the handlers for the group queries that RocketMQ's tools send to a broker. */
     private static Map<Integer, RequestHandler> queriesOfTools(
             BrokerNames brokers, String clientAddress, TableScans scans) {
         NameHandlers names = new NameHandlers(brokers, scans, clientAddress);
@@ -138,7 +142,7 @@ public final class RequestRouter {
                 entry(RequestCode.QUERY_CORRECTION_OFFSET, new CorrectionOffsetHandler(brokers, scans)));
     }
 
-    /** What makes a node the name server of RocketMQ's clients, and the broker that takes note of them. */
+    /** Returns the handlers for name server requests, and for client registration at a broker. */
     private static Map<Integer, RequestHandler> nameServer(
             OffsetStore store, BrokerNames brokers, String clientAddress, TableScans scans) {
         TopicHandlers topics = new TopicHandlers(store, brokers, scans);
@@ -183,17 +187,18 @@ public final class RequestRouter {
     }
 
     /**
-     * Has a request answered; never throws because of what it holds.
+     * Authorizes a request and passes it to its handler. An invalid request gets an error response and never causes an
+     * exception here.
      *
-     * @param connection who is at the other end of the connection that it came from
-     * @param barrier orders the reads of that connection behind its writes
+     * @param connection the client that sent the request, before authentication
+     * @param barrier orders that connection's reads after its writes
      */
     public void route(
             RemotingCommand request, Caller connection, RequestExchange exchange, @Nullable ReadBarrier barrier) {
         int code = request.code();
         Route route = routes.get(code);
         if (route == null) {
-            // RocketMQ's words, with its leading space.
+            // RocketMQ's exact remark, including the leading space.
             exchange.fail(ErrorKind.UNSUPPORTED, " request type " + code + " not supported");
             return;
         }
@@ -210,7 +215,7 @@ public final class RequestRouter {
             } else {
                 handle(route, request, exchange);
             }
-            // After addRead: a shift both reads and writes, and must not wait for itself.
+            // Must follow addRead: a reset with a shift both reads and writes, and must not wait for itself.
             if (barrier != null && served.writesOffsets()) {
                 barrier.addWrite(exchange);
             }

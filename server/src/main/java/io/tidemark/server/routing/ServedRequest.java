@@ -29,15 +29,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every request that nodes serve, with the permission that it takes and the offsets for which it takes it. The
- * {@link RequestRouter} serves none that is not here.
+ * Every request that nodes serve, with the permission that it requires and the topics and groups that it requires it
+ * for. The {@link RequestRouter} serves only the requests listed here.
  *
- * <p>A list is answered whole or refused, never shortened to what an account may see: whoever copies a table, or plans
- * a change by it, would not notice the gaps.
+ * <p>A listing is either returned in full or rejected, never filtered down to what the account may see. A client that
+ * copies a table, or plans a change from the listing, would not notice the gaps.
  */
-@SuppressWarnings("ImmutableEnumChecker")
-public // the functions hold nothing
-enum ServedRequest {
+@SuppressWarnings("ImmutableEnumChecker") // the functions are stateless
+public enum ServedRequest {
     QUERY_CONSUMER_OFFSET(RequestCode.QUERY_CONSUMER_OFFSET, GET, ServedRequest::query),
     UPDATE_CONSUMER_OFFSET(
             RequestCode.UPDATE_CONSUMER_OFFSET, COMMIT, named(FieldName.TOPIC, FieldName.CONSUMER_GROUP)),
@@ -74,7 +73,7 @@ enum ServedRequest {
     UPGRADE_CLUSTER(RequestCode.UPGRADE_CLUSTER, ADMIN, ServedRequest::everything),
     TRANSFER_LEADERSHIP(RequestCode.TRANSFER_LEADERSHIP, ADMIN, ServedRequest::everything),
 
-    // Where the nodes are and how they are, how many queues a topic has, and what is answered the same to everybody.
+    // Open to every account: node addresses and status, queue counts, and responses that are the same for everyone.
     NODE_STATUS(RequestCode.NODE_STATUS),
     FORMAT_LEVELS(RequestCode.FORMAT_LEVELS),
     GET_BROKER_CLUSTER_INFO(RequestCode.GET_BROKER_CLUSTER_INFO),
@@ -95,7 +94,7 @@ enum ServedRequest {
     private final @Nullable Permission permission;
     private final Needs needs;
 
-    /** One that every account may send. */
+    /** Declares a request that every account may send. */
     ServedRequest(int code) {
         this(code, null, (permission, request) -> List.of());
     }
@@ -106,14 +105,14 @@ enum ServedRequest {
         this.needs = needs;
     }
 
-    /** Finds out by a request's fields and body what it is about, as its handler does. */
+    /** Derives the required permissions from a request's fields and body, read the same way as by its handler. */
     private interface Needs {
 
-        /** @throws InvalidFieldException when a field that tells it is missing or bad */
+        /** @throws InvalidFieldException if a field that determines the permissions is missing or invalid */
         List<Need> of(Permission permission, RemotingCommand request);
     }
 
-    /** @throws IllegalArgumentException there is none with this code, so nobody knows who may send it */
+    /** @throws IllegalArgumentException if no constant has this code, so that its permission is undefined */
     static ServedRequest of(int code) {
         ServedRequest served = BY_CODE.get(code);
         if (served == null) {
@@ -127,13 +126,13 @@ enum ServedRequest {
         return code;
     }
 
-    /** What it takes at least; null when every account may send it. */
+    /** Returns the minimum permission, or null if every account may send the request. */
     @Nullable
     Permission permission() {
         return permission;
     }
 
-    /** Whether its body holds positions with offsets. */
+    /** Returns whether the request's body holds positions with offsets. */
     boolean isBatch() {
         return this == COMMIT_OFFSETS || this == RESET_OFFSETS;
     }
@@ -155,10 +154,10 @@ enum ServedRequest {
     }
 
     /**
-     * Returns whether the request reads the table linearizably, and so waits for earlier writes of its connection. A clone reads
-     * its source in the log, behind those writes.
+     * Returns whether the request reads the table linearizably, and so waits for earlier writes on its connection. A
+     * clone does not need to wait: it reads its source when its log entry is applied, which is after those writes.
      *
-     * @throws InvalidFieldException when the field {@code consistency} is invalid
+     * @throws InvalidFieldException if the field {@code consistency} is invalid
      */
     boolean readsLinearizably(RemotingCommand request) {
         return switch (this) {
@@ -170,16 +169,16 @@ enum ServedRequest {
         };
     }
 
-    /** Whether the audit log tells of it: of what only operators do, and of commits that they say are theirs. */
+    /** Returns whether the request is audited: ADMIN requests, and commits that are flagged as an operator's. */
     boolean isAudited(RemotingCommand request) {
         return permission == ADMIN
                 || (this == COMMIT_OFFSETS && request.extFields().flag(FieldName.BY_OPERATOR));
     }
 
     /**
-     * What its sender has to be allowed; nothing when every account may send it.
+     * Returns the permissions that the sender needs; empty if every account may send the request.
      *
-     * @throws InvalidFieldException when a field that tells it is missing or bad
+     * @throws InvalidFieldException if a field that determines the permissions is missing or invalid
      */
     List<Need> needs(RemotingCommand request) {
         return permission == null ? List.of() : needs.of(permission, request);
@@ -192,13 +191,13 @@ enum ServedRequest {
                 request.extFields().require(groupField)));
     }
 
-    /** All topics of a group. */
+    /** Requires the permission for all topics of the group in this field. */
     private static Needs group(String field) {
         return (permission, request) ->
                 List.of(new Need(permission, "", request.extFields().require(field)));
     }
 
-    /** All groups of a topic. */
+    /** Requires the permission for all groups of the request's topic. */
     private static List<Need> topic(Permission permission, RemotingCommand request) {
         return List.of(new Need(permission, request.extFields().require(FieldName.TOPIC), ""));
     }
@@ -208,13 +207,14 @@ enum ServedRequest {
     }
 
     /**
-     * Unless it says otherwise, it takes the position over: what a reset holds is let go, as by a consumer's commit.
+     * Requires COMMIT unless the query is stale or sets {@code takeOver=false}. By default a query releases a position
+     * that a reset holds, which is a write on behalf of the consumer.
      */
     private static List<Need> query(Permission permission, RemotingCommand request) {
         ExtFields fields = request.extFields();
-        boolean looksOnly = Consistency.from(fields) == Consistency.STALE
+        boolean readOnly = Consistency.from(fields) == Consistency.STALE
                 || fields.getOr(FieldName.TAKE_OVER, "").equals("false");
-        return named(FieldName.TOPIC, FieldName.CONSUMER_GROUP).of(looksOnly ? permission : COMMIT, request);
+        return named(FieldName.TOPIC, FieldName.CONSUMER_GROUP).of(readOnly ? permission : COMMIT, request);
     }
 
     private static List<Need> batchQuery(Permission permission, RemotingCommand request) {
@@ -224,7 +224,7 @@ enum ServedRequest {
                 body -> QueryOffsetsBody.decode(body).positions());
     }
 
-    /** Those that say that they are an operator's take his permission: consumers shall not fill the audit log. */
+    /** Commits flagged as an operator's require ADMIN, so that consumers cannot flood the audit log. */
     private static List<Need> commits(Permission permission, RemotingCommand request) {
         return batch(request.extFields().flag(FieldName.BY_OPERATOR) ? ADMIN : permission, request);
     }
@@ -237,7 +237,7 @@ enum ServedRequest {
     private static List<Need> ofRows(
             Permission permission, RemotingCommand request, Function<byte[], PositionList> reader) {
         if (BatchBounds.isTooLarge(request)) {
-            return List.of(); // whoever sent it is told that, and nothing else
+            return List.of(); // the handler rejects it as too large and reveals nothing else
         }
         PositionList positions = reader.apply(request.body());
         int rows = positions.rowCount();

@@ -11,7 +11,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A scan that waits or runs, with the request that it answers. A fault of one does not reach the others of its batch. */
+/** A queued or running scan with its request. If the scan throws, the other scans of its batch are unaffected. */
 final class PendingScan {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingScan.class);
@@ -19,7 +19,7 @@ final class PendingScan {
     private final RequestExchange exchange;
     private final TableScan scan;
 
-    /** Whether it broke, and its request is answered; the scanning thread's alone. */
+    /** Whether the scan threw and its request has failed. Accessed only by the scan thread. */
     private boolean broken;
 
     PendingScan(RequestExchange exchange, TableScan scan) {

@@ -15,10 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The scans of one consistency. The table is read for one batch at a time; what comes meanwhile waits and makes the next
- * one, so that one reading, and one look through the table, serve all who waited. Of large scans a batch has one: what
- * they collect takes several times the heap of their answers. A scan never sees a table that was read before its request
- * came.
+ * Batches the scans of one consistency level. One batch runs at a time, and scans that arrive meanwhile form the next
+ * batch, so they share one read and one pass over the table. A batch has at most one large scan, because the data that
+ * it collects takes several times the heap of its response. A scan never sees a table that was read before its request
+ * arrived.
  */
 final class ScanQueue {
 
@@ -34,10 +34,10 @@ final class ScanQueue {
     /** Guarded by this. */
     private List<PendingScan> waiting = new ArrayList<>();
 
-    /** Whether a batch is under way; guarded by this. */
+    /** Whether a batch is in flight; guarded by this. */
     private boolean busy;
 
-    /** @param thread where rows are looked at, one task after the other */
+    /** @param thread the single-threaded executor that scans rows */
     ScanQueue(OffsetStore store, Consistency consistency, int bodyBytesMax, Executor thread) {
         this.store = store;
         this.consistency = consistency;
@@ -45,7 +45,7 @@ final class ScanQueue {
         this.thread = thread;
     }
 
-    /** Has the scan answered; any thread. */
+    /** Queues a scan. Thread-safe. */
     void submit(PendingScan scan) {
         synchronized (this) {
             waiting.add(scan);
@@ -57,7 +57,7 @@ final class ScanQueue {
         beginNext();
     }
 
-    /** Reads for those who wait, if anybody does. Called by whoever ended the batch before. */
+    /** Starts the next batch if any scan is waiting. Called by the thread that set {@link #busy} or ended a batch. */
     private void beginNext() {
         List<PendingScan> batch;
         synchronized (this) {
@@ -90,7 +90,7 @@ final class ScanQueue {
         batch.forEach(scan -> scan.answer(table, stale, bodyBytesMax));
     }
 
-    /** Goes on on the thread, or tells the batch and all who wait that the node stops. */
+    /** Runs a task on the scan thread. If the node is stopping, fails the batch and all waiting scans instead. */
     private void run(List<PendingScan> batch, Runnable task) {
         try {
             thread.execute(task);
@@ -124,7 +124,7 @@ final class ScanQueue {
         return taken;
     }
 
-    /** Hears of the table that was read for one batch. */
+    /** Receives the table for one batch. */
     private final class Reading implements TableListener {
 
         private final List<PendingScan> batch;
@@ -148,7 +148,7 @@ final class ScanQueue {
         public void failed(StoreFailure failure) {
             batch.forEach(scan -> scan.failed(failure));
             if (failure.kind() == FailureKind.UNAVAILABLE) {
-                // Who waited behind them would wait for a leader as long again, and longer than clients do.
+                // The queued scans would wait just as long for a leader again, and outlast their clients' timeouts.
                 takeWaiting().forEach(scan -> scan.failed(failure));
             }
             run(List.of(), ScanQueue.this::beginNext);

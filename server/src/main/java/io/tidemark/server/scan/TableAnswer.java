@@ -7,10 +7,10 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.server.request.RequestExchange;
 
 /**
- * The answer to a request that had the table looked through; it carries the revision at which the table was read.
+ * Sends the response to a table scan. The response carries the revision at which the table was read.
  *
- * @param stale whether it was not read linearizably
- * @param bodyBytesMax the greatest body that fits a frame
+ * @param stale whether the read was stale instead of linearizable
+ * @param bodyBytesMax the largest body that fits in a frame
  */
 public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean stale, int bodyBytesMax) {
 
@@ -18,12 +18,12 @@ public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean
         return table.summary().index();
     }
 
-    /** Answers SUCCESS with a body, if it fits a frame. */
+    /** Responds with SUCCESS and a body, or rejects the request if the body does not fit in a frame. */
     public void succeed(byte[] body) {
         succeed(AnswerHeader.read(revision(), stale).toFields(), body);
     }
 
-    /** Answers SUCCESS with a body, if it fits a frame. */
+    /** Responds with SUCCESS, these fields and a body, or rejects the request if the body does not fit in a frame. */
     public void succeed(ExtFields fields, byte[] body) {
         if (body.length > bodyBytesMax) {
             refuseTooLarge();
@@ -32,7 +32,7 @@ public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean
         }
     }
 
-    /** Answers that what was asked for is not there, as far as this node knows when it was a stale read. */
+    /** Responds with "not found". After a stale read, the error says that other nodes may have the data. */
     public void missing(ErrorKind kind, String remark) {
         if (stale) {
             exchange.fail(

@@ -3,21 +3,26 @@ package io.tidemark.server.scan;
 import io.tidemark.core.offset.OffsetRow;
 import java.io.IOException;
 
-/** What one request makes of a table: it is shown every row once, if it wants to be, and then answers. One thread at a time uses it. */
+/**
+ * One request's pass over the table: it receives each row once, unless it opts out, and then responds. Used by one
+ * thread at a time.
+ */
 public interface TableScan {
 
-    /** Takes a row of any broker, in no particular order; {@code offsets} stand still and may be kept. */
+    /** Receives a row of any broker, in no particular order. {@code offsets} does not change and may be retained. */
     void row(String row, OffsetRow offsets);
 
-    /** Whether it is to be shown the rows; one that is not finds those that it needs in the answer's table. */
+    /**
+     * Returns whether to call {@link #row}. A scan that returns false reads its rows from the table in its response.
+     */
     default boolean looksAtEveryRow() {
         return true;
     }
 
-    /** Answers, once. */
+    /** Sends the response. Called once. */
     void answer(TableAnswer answer) throws IOException;
 
-    /** Whether the answer may be as large as a frame. */
+    /** Returns whether the response may be as large as a frame. */
     default boolean isLarge() {
         return true;
     }

@@ -9,23 +9,23 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 
 /**
- * Answers the requests for which the whole table has to be looked through: from a view that stands still, on a thread
- * of their own, so that event loops never do it. There are few at a time, from the request until the last byte is
- * written: an answer may take 16 MiB, and a client that does not read keeps it.
+ * Serves requests that scan the whole table. Scans run against a frozen view on a dedicated thread, never on an event
+ * loop. Only a few are admitted at a time, and each holds its permit until the last byte is written: a response can
+ * take 16 MiB, and stays in memory while the client does not read it.
  */
 public final class TableScans implements AutoCloseable {
 
-    /** Of scans whose answers may be as large as a frame. */
+    /** Most concurrent scans whose responses may be as large as a frame. */
     private static final int LARGE_MAX = 4;
 
-    /** Of all: as many are fed at once by one look through the table, which lasts the longer for each. */
+    /** Most concurrent scans in total. They can share one pass over the table, and each makes that pass slower. */
     private static final int SCANS_MAX = 64;
 
-    /** More than the frame's lengths and the header of such an answer take. */
+    /** Upper bound on the length prefixes and header of a scan's response, in bytes. */
     private static final int HEADER_BYTES_MAX = 4_096;
 
-    private final Semaphore largePlaces = new Semaphore(LARGE_MAX);
-    private final Semaphore places = new Semaphore(SCANS_MAX);
+    private final Semaphore largePermits = new Semaphore(LARGE_MAX);
+    private final Semaphore permits = new Semaphore(SCANS_MAX);
     private final ExecutorService thread = Threads.pool("tidemark-table", 1);
     private final ScanQueue linearizable;
     private final ScanQueue stale;
@@ -37,12 +37,12 @@ public final class TableScans implements AutoCloseable {
         this.stale = new ScanQueue(store, Consistency.STALE, bodyBytesMax, thread);
     }
 
-    /** The greatest body that fits a frame. */
+    /** Returns the size of the largest body that fits in a frame. */
     public int bodyBytesMax() {
         return bodyBytesMax;
     }
 
-    /** Has the table read and scanned, and the request answered; or answers BUSY. Any thread; returns at once. */
+    /** Queues a scan, or responds with BUSY if too many are in flight. Thread-safe; never blocks. */
     public void submit(RequestExchange exchange, Consistency consistency, TableScan scan) {
         if (!admit(exchange, scan)) {
             return;
@@ -54,24 +54,24 @@ public final class TableScans implements AutoCloseable {
         queue.submit(new PendingScan(exchange, scan));
     }
 
-    /** Takes the places of a scan, given back when its answer is written. */
+    /** Acquires the scan's permits, which are released when its response is written. */
     private boolean admit(RequestExchange exchange, TableScan scan) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             exchange.fail(ErrorKind.BUSY, "the node is already serving " + SCANS_MAX + " table scans; try again");
             return false;
         }
         if (!scan.isLarge()) {
-            exchange.whenWritten(places::release);
+            exchange.whenWritten(permits::release);
             return true;
         }
-        if (!largePlaces.tryAcquire()) {
-            places.release();
+        if (!largePermits.tryAcquire()) {
+            permits.release();
             exchange.fail(ErrorKind.BUSY, "the node is already writing " + LARGE_MAX + " large responses; try again");
             return false;
         }
         exchange.whenWritten(() -> {
-            largePlaces.release();
-            places.release();
+            largePermits.release();
+            permits.release();
         });
         return true;
     }

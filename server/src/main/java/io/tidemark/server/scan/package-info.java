@@ -2,7 +2,7 @@
  * Runs requests that read the whole table on a thread of their own. Requests that wait share one pass over a frozen
  * table. May use {@code request}.
  *
- * Internal: types are public only for the other packages of the server.
+ * <p>Internal: types are public only for the other packages of the server.
  */
 @NullMarked
 package io.tidemark.server.scan;

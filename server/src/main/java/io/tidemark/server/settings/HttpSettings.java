@@ -3,10 +3,10 @@ package io.tidemark.server.settings;
 import java.util.Optional;
 
 /**
- * What the HTTP listener is told.
+ * The settings of the HTTP listener.
  *
  * @param address the local address to bind to
  * @param port the port to bind to; 0 lets the system choose
- * @param tls how it speaks TLS; empty when it does not
+ * @param tls the TLS settings; empty if TLS is off
  */
 public record HttpSettings(String address, int port, Optional<TlsSettings> tls) {}

@@ -8,9 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Every key there is. Their comments for operators are in {@code conf/tidemark.conf}; a test holds the two together.
- */
+/** All setting keys. {@code conf/tidemark.conf} documents them for operators, and a test keeps the two in sync. */
 final class Keys {
 
     private static final int ONE_MINUTE_MILLIS = 60_000;
@@ -19,19 +17,19 @@ final class Keys {
     private static final long POSITIONS_MAX = 1_000_000_000L;
 
     /**
-     * Takes the largest batch, of 1 MiB, with its header. A longer frame ends its connection without an answer, after
-     * which clients would send the same again.
+     * Fits the largest batch, 1 MiB, with its header. An oversized frame closes the connection without a response, and
+     * clients would then resend it.
      */
     private static final int FRAME_BYTES_MIN = 2 * MIB;
 
-    /** Beyond this a limit on clients holds nobody up. */
+    /** Above this value, a client limit has no practical effect. */
     private static final int LIMIT_MAX = 10_000_000;
 
-    /** Below this, a healthy cluster would refuse what it needs a moment for. */
+    /** With less, a healthy cluster would reject requests during brief delays. */
     private static final int REQUEST_PARK_MILLIS_MIN = 100;
 
     /**
-     * A commit that is proposed at the end of it has 400 ms more to come back, and has to be answered within 3 s of its
+     * A commit proposed at the end of this wait has another 400 ms to complete, and must get its response within 3 s of
      * arrival.
      */
     private static final int REQUEST_PARK_MILLIS_MAX = 2_500;
@@ -42,13 +40,13 @@ final class Keys {
     final Setting<List<MemberAddress>> members = add(Setting.required("members", Kinds.MEMBERS_KIND));
     final Setting<Path> storePathRootDir = add(Setting.required("storePathRootDir", Kinds.PATH_KIND));
 
-    /** Its default is the place's shape; the loader puts the directory in. */
+    /** The default is a placeholder; the loader substitutes the directory. */
     final Setting<Path> logPath = add(Setting.optional("logPath", "<storePathRootDir>/raft", Kinds.PATH_KIND));
 
     final Setting<String> listenAddress = add(Setting.optional("listenAddress", "127.0.0.1", Kinds.HOST_KIND));
     final Setting<Integer> listenPort = port("listenPort", 10_911);
 
-    /** Its default is the address's shape; the loader puts the two parts in. */
+    /** The default is a placeholder; the loader substitutes the address and port. */
     final Setting<HostPort> advertisedAddress =
             add(Setting.optional("advertisedAddress", "<listenAddress>:<listenPort>", Kinds.HOST_PORT_KIND));
 
@@ -125,7 +123,7 @@ final class Keys {
                 name, Integer.toString(defaultValue), Kinds.integer("a number of " + unit, least, most)));
     }
 
-    /** A limit on each client; there is none unless it is set. */
+    /** Adds a per-client limit, which defaults to 0 (unlimited). */
     private Setting<Integer> limit(String name, String unit) {
         return number(name, 0, unit, 0, LIMIT_MAX);
     }

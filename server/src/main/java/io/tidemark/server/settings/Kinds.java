@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The kinds of values that settings have. A reader throws {@link IllegalArgumentException} for a bad text. */
+/** The value types of settings. A reader throws {@link IllegalArgumentException} for invalid text. */
 final class Kinds {
 
     private static final int MEMBERS_MAX = 9;
@@ -61,7 +61,7 @@ final class Kinds {
         return new Kind<>(unit + ", " + least + " to " + most, text -> inRange(text, least, most));
     }
 
-    /** One of an enum's words, written in small letters. */
+    /** One of an enum's constants, in lower case. */
     static <E extends Enum<E>> Kind<E> word(Class<E> words) {
         Map<String, E> byText = new LinkedHashMap<>();
         for (E word : words.getEnumConstants()) {
@@ -107,7 +107,7 @@ final class Kinds {
         return address;
     }
 
-    /** Whether it means all addresses of a machine, which one can listen on and not connect to. */
+    /** Returns whether the host is a wildcard address, which can be bound but not connected to. */
     static boolean isWildcard(String host) {
         return WILDCARD.matcher(host).matches();
     }

@@ -1,15 +1,16 @@
 package io.tidemark.server.settings;
 
 /**
- * What one client may take of a node, so that something is left for the others. 0 is no limit.
+ * Per-client limits that keep one client from starving the others. 0 means unlimited.
  *
  * @param connectionsPerAddressMax connections from one IP address
  * @param connectionsPerAccountMax connections on which one account has signed a request
- * @param commitsPerSecondPerAddressMax positions that are committed from one IP address
- * @param commitsPerSecondPerAccountMax positions that one account commits
- * @param newPositionsPerHourPerAddressMax positions that commits from one IP address create
+ * @param commitsPerSecondPerAddressMax positions committed per second from one IP address
+ * @param commitsPerSecondPerAccountMax positions committed per second by one account
+ * @param newPositionsPerHourPerAddressMax positions created per hour by commits from one IP address
  * @param positionsMax positions in the table
- * @param positionsReserved the last of them, in which not everybody may create new ones
+ * @param positionsReserved the last part of {@code positionsMax}, in which commits cannot create positions but resets
+ *     can
  */
 public record LimitSettings(
         int connectionsPerAddressMax,
@@ -20,6 +21,6 @@ public record LimitSettings(
         long positionsMax,
         long positionsReserved) {
 
-    /** No limit at all. */
+    /** No limits. */
     public static final LimitSettings NONE = new LimitSettings(0, 0, 0, 0, 0, Long.MAX_VALUE, 0);
 }

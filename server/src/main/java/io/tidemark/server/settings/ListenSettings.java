@@ -4,21 +4,21 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * What the listener for clients is told.
+ * The settings of the client port.
  *
  * @param address the local address to bind to
  * @param port the port to bind to; 0 lets the system choose
- * @param connectionsMax connections at once; one more is closed as it is accepted
- * @param limits what each client may take of the node
- * @param connectionIdle a connection on which nothing moved for so long is closed; a frame may take no longer either
- * @param connectionRequestsMax open requests of one connection past which it is not read
- * @param connectionRequestBytesMax the same bound in bytes of frames
- * @param frameBytesMax size of a whole frame
- * @param stalledBytesMax bytes that half-received frames and unwritten answers of all connections may take
- * @param writeBufferHighBytes unwritten bytes past which a connection is not read
- * @param writeBufferLowBytes unwritten bytes below which it is read again
- * @param workerThreads threads that serve connections
- * @param tls how it speaks TLS; empty when it does not
+ * @param connectionsMax the limit on concurrent connections; further ones are closed when accepted
+ * @param limits the per-client limits
+ * @param connectionIdle the idle timeout of a connection, and the timeout for receiving one frame
+ * @param connectionRequestsMax requests in flight above which a connection is not read
+ * @param connectionRequestBytesMax the same limit in frame bytes
+ * @param frameBytesMax the maximum size of a whole frame
+ * @param stalledBytesMax the limit on partial frames and unwritten responses across all connections, in bytes
+ * @param writeBufferHighBytes unwritten bytes above which a connection is not read
+ * @param writeBufferLowBytes unwritten bytes below which reading resumes
+ * @param workerThreads the number of event loops that serve connections
+ * @param tls the TLS settings; empty if TLS is off
  */
 public record ListenSettings(
         String address,

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Everything a node is told at its start, checked.
+ * The validated settings of a node.
  *
- * @param brokerName the broker whose positions are the default table, or "" when none has a name for it
- * @param slowCommit how long a commit may take before the log tells of it; zero for ever
- * @param listen the listener for clients
- * @param accounts the file that says what clients may do; empty when everybody may do everything
+ * @param brokerName the broker whose positions are the default table, or "" if it is not set
+ * @param slowCommit the latency from which a commit is logged as slow; zero disables that log
+ * @param listen the client port
+ * @param accounts the accounts file; empty if every request is allowed
  * @param http the HTTP listener
  * @param httpAuthentication whether the HTTP listener requires an account and applies its permissions
  * @param store replication and storage
- * @param shown every setting but the secret ones, in the order of conf/tidemark.conf
+ * @param shown all settings except secrets, in the order of conf/tidemark.conf
  */
 public record ServerSettings(
         String brokerName,
@@ -32,9 +32,9 @@ public record ServerSettings(
     /**
      * Reads a settings file.
      *
-     * @param overrides keys with values that go before those of the file
-     * @param form whether an empty directory may found a new cluster
-     * @throws SettingsException tells every problem at once
+     * @param overrides values that take precedence over the file
+     * @param form whether an empty directory may bootstrap a new cluster
+     * @throws SettingsException if the settings are invalid; it lists all problems
      */
     public static ServerSettings load(Path file, Map<String, String> overrides, boolean form) throws SettingsException {
         return SettingsLoader.load(file, overrides, form);

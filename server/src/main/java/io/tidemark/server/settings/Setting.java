@@ -6,23 +6,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One key of the settings: its name, its default, and how its text becomes a value.
+ * One setting: its key, its default and its parser.
  *
- * @param name the key as it stands in {@code tidemark.conf}
- * @param defaultText what holds when the key is absent, as it would be written; null when the key is required
- * @param kind how the text is read
+ * @param name the key in {@code tidemark.conf}
+ * @param defaultText the default, as it would be written in the file; null if the key is required
+ * @param kind parses the text
  */
 record Setting<T>(String name, @Nullable String defaultText, Kind<T> kind) {
 
     /**
-     * A kind of value.
+     * A value type.
      *
-     * @param expected what a good value is, for people: "a port, 0 to 65535"
-     * @param reader makes the value of its text, and throws {@link IllegalArgumentException} when it cannot
+     * @param expected describes a valid value in error messages, such as "a port, 0 to 65535"
+     * @param reader parses the text, and throws {@link IllegalArgumentException} if it is invalid
      */
     record Kind<T>(String expected, Function<String, T> reader) {
 
-        /** Whether {@code text} is a good value. */
+        /** Returns whether {@code text} is a valid value. */
         boolean accepts(String text) {
             try {
                 T unused = reader.apply(text);
@@ -38,7 +38,7 @@ record Setting<T>(String name, @Nullable String defaultText, Kind<T> kind) {
         }
     }
 
-    /** Whether its value is nobody's business, by its name: what is called a password, a secret or a token. */
+    /** Returns whether the value must be hidden, because the key contains "password", "secret" or "token". */
     boolean isSecret() {
         return isSecret(name);
     }

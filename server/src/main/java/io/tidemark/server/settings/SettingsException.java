@@ -3,14 +3,18 @@ package io.tidemark.server.settings;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The settings cannot be used; it tells everything that is wrong with them at once. */
+/** The settings are invalid. Lists all problems at once. */
 public final class SettingsException extends Exception {
 
     private static final long serialVersionUID = 1L;
 
     private final transient List<String> problems;
 
-    /** @param problems one line each: place, key, value and what was expected */
+    /**
+     * Creates the exception.
+     *
+     * @param problems one line each, with the location, key, value and what was expected
+     */
     public SettingsException(List<String> problems) {
         this(problems, null);
     }
@@ -20,7 +24,7 @@ public final class SettingsException extends Exception {
         this.problems = List.copyOf(problems);
     }
 
-    /** One line for each thing that is wrong. */
+    /** Returns one line per problem. */
     public List<String> problems() {
         return problems;
     }

@@ -16,10 +16,11 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * A properties file, decoded by {@link TextFile}, with the line of every entry, which {@link Properties} does not tell.
+ * A properties file, decoded by {@link TextFile}, with the line number of each entry, which {@link Properties} does not
+ * provide.
  *
- * @param entries in the order of the file; a key may occur twice
- * @param problems lines that are no entries
+ * @param entries in file order; a key may occur twice
+ * @param problems lines that cannot be parsed
  * @param warnings entries that were accepted but should be corrected; no warning contains a value
  */
 record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> warnings) {
@@ -27,9 +28,9 @@ record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> wa
     private static final Pattern INLINE_COMMENT = Pattern.compile("\\s#");
 
     /**
-     * One key with its value and where it stands.
+     * One key with its value and location.
      *
-     * @param line the line of the file, or what {@link Problem#line} is instead
+     * @param line the line in the file, or a sort key as in {@link Problem#line}
      */
     record Entry(String key, String value, String place, int line) {}
 
@@ -108,7 +109,7 @@ record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> wa
         return inside.get();
     }
 
-    /** A line goes on when it ends in an odd number of backslashes and is no comment. */
+    /** A line continues if it ends in an odd number of backslashes and is not a comment. */
     private static boolean isContinued(CharSequence line) {
         String text = line.toString();
         String first = text.stripLeading();

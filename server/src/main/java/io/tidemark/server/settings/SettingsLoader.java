@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes settings of a file and overrides, once. It checks every key before it uses any, so that all problems are told
- * together, in the order of the file.
+ * Builds the settings from a file and overrides; single use. It validates every key before using any, so that all
+ * problems are reported together, in file order.
  */
 final class SettingsLoader {
 
@@ -80,7 +80,7 @@ final class SettingsLoader {
         }
     }
 
-    /** Checks what two good values have to do with each other. */
+    /** Checks the constraints between settings that are individually valid. */
     private void checkTogether() {
         if (areGood(keys.nodeId, keys.members)
                 && value(keys.members).stream()
@@ -208,7 +208,7 @@ final class SettingsLoader {
         return entry == null ? Objects.requireNonNull(setting.defaultText(), setting.name()) : entry.value();
     }
 
-    /** Notes what is wrong with a key's value, or with its default. */
+    /** Records a problem with a setting's value or default. */
     void problem(Setting<?> setting, String expected) {
         Entry entry = entries.get(setting.name());
         problem(
@@ -228,7 +228,7 @@ final class SettingsLoader {
         problems.add(new Problem(entry.line(), text));
     }
 
-    /** Whether its value is a password, also when the key is mistyped. */
+    /** Returns whether the value is a secret, even if the key is mistyped. */
     private boolean isSecret(String key) {
         String nearest = nearestKey(key);
         return keys.all().stream().anyMatch(setting -> setting.name().equals(nearest) && setting.isSecret());

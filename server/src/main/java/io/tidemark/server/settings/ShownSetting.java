@@ -1,9 +1,9 @@
 package io.tidemark.server.settings;
 
 /**
- * A setting as an operator may see it.
+ * A setting as displayed to operators.
  *
- * @param value its text as in the settings file
- * @param given whether it was given, or is the default
+ * @param value the text as in the settings file
+ * @param given whether it was set explicitly instead of defaulted
  */
 public record ShownSetting(String name, String value, boolean given) {}

@@ -9,7 +9,7 @@ import io.tidemark.core.tls.TlsFiles;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Makes the settings of TLS of their keys, and reads the files that they name, so that a bad one is told in time. */
+/** Builds the TLS settings, and reads the files that they name so that an unusable file is reported at startup. */
 final class TlsLoader {
 
     private final Keys keys;
@@ -20,7 +20,7 @@ final class TlsLoader {
         this.loader = loader;
     }
 
-    /** Tells the loader what is wrong; after every key has been looked at for itself. */
+    /** Reports problems to the loader. Call after each key has been validated individually. */
     void check() {
         checkServer();
         checkHttp();
@@ -33,7 +33,7 @@ final class TlsLoader {
         }
     }
 
-    /** The other nodes connect to the host that stands among the members, and refuse a certificate for another one. */
+    /** Checks that the certificate covers this node's host in {@code members}; other nodes reject it otherwise. */
     private void checkRaftHost(String reason) {
         String nodeId = loader.value(keys.nodeId);
         loader.value(keys.members).stream()
@@ -75,7 +75,7 @@ final class TlsLoader {
         }
     }
 
-    /** How the listener for clients speaks TLS, if it does. */
+    /** Returns the TLS settings of the client port, if TLS is on. */
     Optional<TlsSettings> server() {
         return isServerOn()
                 ? Optional.of(new TlsSettings(
@@ -85,10 +85,7 @@ final class TlsLoader {
                 : Optional.empty();
     }
 
-    /**
-     * How the listener for HTTP speaks TLS, if it does. It has no accounts, so a certificate is all that can be asked
-     * for.
-     */
+    /** Returns the TLS settings of the HTTP port, if TLS is on. Setting a CA makes client certificates mandatory. */
     Optional<TlsSettings> http() {
         if (!loader.value(keys.tlsHttpEnable)) {
             return Optional.empty();
@@ -98,7 +95,7 @@ final class TlsLoader {
                 new TlsSettings(true, files, files.trusted().isPresent() ? ClientAuth.REQUIRE : ClientAuth.NONE));
     }
 
-    /** With which files the nodes speak TLS with each other, if they do. */
+    /** Returns the TLS files of the Raft port, if TLS is on. */
     Optional<TlsFiles> raft() {
         return loader.value(keys.tlsRaftEnable) ? Optional.of(files(keys.tlsRaft)) : Optional.empty();
     }
@@ -119,7 +116,7 @@ final class TlsLoader {
         return new TlsFiles(own, loader.value(files.trustCertPath()));
     }
 
-    /** Whether the files have a certificate and its key; if not, the loader is told why. */
+    /** Returns whether the files hold a certificate and its key; if not, reports the problem to the loader. */
     private boolean checkIdentity(TlsFileKeys files, String reason) {
         boolean certificate =
                 reads(files.certPath(), reason, path -> PemFile.read(path).certificates());
@@ -134,7 +131,7 @@ final class TlsLoader {
         reads(files.trustCertPath(), reason, path -> PemFile.read(path).certificates());
     }
 
-    /** Whether a file is named and can be read; if not, the loader is told why. */
+    /** Returns whether the file is set and readable; if not, reports the problem to the loader. */
     private boolean reads(Setting<Optional<Path>> file, String reason, Reading reading) {
         Optional<Path> path = loader.value(file);
         if (path.isEmpty()) {

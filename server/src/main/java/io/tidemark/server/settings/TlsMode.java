@@ -1,11 +1,11 @@
 package io.tidemark.server.settings;
 
-/** Which connections the listener for clients takes: RocketMQ's three modes. */
+/** RocketMQ's three TLS modes for the client port. */
 enum TlsMode {
-    /** Those without TLS. */
+    /** Plaintext connections only. */
     DISABLED,
-    /** Both; a connection's first byte tells. */
+    /** Plaintext and TLS, distinguished by a connection's first byte. */
     PERMISSIVE,
-    /** Those with TLS. */
+    /** TLS connections only. */
     ENFORCING
 }

@@ -4,10 +4,10 @@ import io.netty.handler.ssl.ClientAuth;
 import io.tidemark.core.tls.TlsFiles;
 
 /**
- * How a listener speaks TLS.
+ * The TLS settings of a listener.
  *
- * @param enforced whether a connection without TLS is closed, rather than served as well
- * @param files the listener's certificate and key, and the authorities that clients' certificates come from
- * @param clientAuth whether clients have to show a certificate
+ * @param enforced whether plaintext connections are closed instead of served
+ * @param files the listener's certificate and key, and the CAs for client certificates
+ * @param clientAuth whether clients must present a certificate
  */
 public record TlsSettings(boolean enforced, TlsFiles files, ClientAuth clientAuth) {}

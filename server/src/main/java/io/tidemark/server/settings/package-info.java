@@ -1,4 +1,7 @@
-/** What a node is told at its start: the settings file, the overrides of the command line, and their checks. */
+/**
+ * A node's settings: the settings file, command-line overrides and their validation. Uses no other package of the
+ * server.
+ */
 @NullMarked
 package io.tidemark.server.settings;
 

@@ -122,7 +122,7 @@ class AccountsClientTest {
                 first.commit(OWN);
                 assertThatThrownBy(() -> second.commit(OWN))
                         .isInstanceOf(BusyException.class)
-                        .hasMessageContaining("account=billing has connectionsPerAccountMax=1");
+                        .hasMessageContaining("account=billing has reached connectionsPerAccountMax=1");
                 first.commit(OWN);
             }
         }

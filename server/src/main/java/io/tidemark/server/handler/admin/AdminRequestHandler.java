@@ -82,7 +82,7 @@ public final class AdminRequestHandler implements RequestHandler {
         store.administer(reader.apply(request.extFields()), new Answer(exchange));
     }
 
-    /** Answers when the store has done it, or a step of it. */
+    /** Sends the response when the store completes the operation, or one step of it. */
     private record Answer(RequestExchange exchange) implements AdminListener {
 
         @Override

@@ -9,14 +9,18 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 
-/** Our request for what a node knows of itself and its cluster; answered from cached values, with or without a leader. */
+/** Handles {@code NODE_STATUS}: the node's view of itself and its cluster, from cached values. Needs no leader. */
 public final class NodeStatusHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
     private final String clientAddress;
 
-    /** @param clientAddress where clients reach this node, host:port */
+    /**
+     * Creates the handler.
+     *
+     * @param clientAddress the host:port advertised to clients
+     */
     public NodeStatusHandler(OffsetStore store, BrokerNames brokers, String clientAddress) {
         this.store = store;
         this.brokers = brokers;

@@ -13,15 +13,15 @@ import io.tidemark.server.request.StoreFailures;
 import java.util.concurrent.Semaphore;
 
 /**
- * Our request for the whole table as the file that a node keeps of it, a part of some 1 MiB at a time. There are few at
- * a time, from the request until the part is written: a client that does not read keeps it.
+ * Handles {@code READ_SNAPSHOT}: returns the whole table as a snapshot file, in parts of about 1 MiB. Only a few parts
+ * are in flight at a time, because each stays in memory until the client has read it.
  */
 public final class ReadSnapshotHandler implements RequestHandler {
 
     private static final int PARTS_MAX = 8;
 
     private final OffsetStore store;
-    private final Semaphore places = new Semaphore(PARTS_MAX);
+    private final Semaphore permits = new Semaphore(PARTS_MAX);
 
     public ReadSnapshotHandler(OffsetStore store) {
         this.store = store;
@@ -30,11 +30,11 @@ public final class ReadSnapshotHandler implements RequestHandler {
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
         ReadSnapshotRequestHeader header = ReadSnapshotRequestHeader.from(request.extFields());
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             exchange.fail(ErrorKind.BUSY, "the node is already sending " + PARTS_MAX + " snapshot parts; try again");
             return;
         }
-        exchange.whenWritten(places::release);
+        exchange.whenWritten(permits::release);
         if (header.equals(ReadSnapshotRequestHeader.FIRST)) {
             store.beginCopy(new Answer(exchange));
         } else {
@@ -42,7 +42,7 @@ public final class ReadSnapshotHandler implements RequestHandler {
         }
     }
 
-    /** Answers with the part. */
+    /** Sends the part as the response. */
     private record Answer(RequestExchange exchange) implements SnapshotPartListener {
 
         @Override

@@ -13,8 +13,8 @@ import io.tidemark.server.request.StoreFailures;
 import java.util.List;
 
 /**
- * The requests that have this node write consumerOffset.json now: ours, and RocketMQ's for configurations that its broker
- * keeps in RocksDB (355), of which the consumer offsets are the only one that there is here.
+ * Handles the requests that make this node write consumerOffset.json now: {@code WRITE_SNAPSHOT}, and RocketMQ's
+ * request 355. A broker exports its RocksDB configurations on 355; Tidemark has only one of them, the consumer offsets.
  */
 public final class WriteSnapshotHandler implements RequestHandler {
 
@@ -26,13 +26,13 @@ public final class WriteSnapshotHandler implements RequestHandler {
         this.store = store;
     }
 
-    /** Serves 11014. */
+    /** Handles {@code WRITE_SNAPSHOT} (11014). */
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
         store.saveSnapshot(new Answer(exchange));
     }
 
-    /** Serves 355. */
+    /** Handles {@code EXPORT_ROCKSDB_CONFIG_TO_JSON} (355). */
     public void export(RemotingCommand request, RequestExchange exchange) {
         String types = request.extFields().require(FieldName.CONFIG_TYPE);
         if (!List.of(types.split(";", -1)).contains(CONSUMER_OFFSETS)) {
@@ -41,7 +41,7 @@ public final class WriteSnapshotHandler implements RequestHandler {
         store.saveSnapshot(new Answer(exchange));
     }
 
-    /** Answers when the snapshot is published. */
+    /** Sends the response when the snapshot is published. */
     private record Answer(RequestExchange exchange) implements SnapshotListener {
 
         @Override

@@ -1,7 +1,7 @@
 /**
  * Handlers for node status, membership, leadership, format levels and snapshots. May use {@code request}.
  *
- * Internal: types are public only for the other packages of the server.
+ * <p>Internal: types are public only for the other packages of the server.
  */
 @NullMarked
 package io.tidemark.server.handler.admin;

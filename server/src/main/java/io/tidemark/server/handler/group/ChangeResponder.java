@@ -6,7 +6,7 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.StoreFailures;
 
-/** Answers a change of the table when the store has decided it. */
+/** Sends the response to a table change when the store reports its outcome. */
 record ChangeResponder(RequestExchange exchange) implements ChangeListener {
 
     @Override

@@ -17,9 +17,10 @@ import io.tidemark.server.request.SelectedRows;
 import io.tidemark.server.request.WireNames;
 
 /**
- * Sets a group's positions to those of another one, in one log entry: our request, and RocketMQ's (314), whose fields
- * are among ours. Without a topic all of the group's are cloned; RocketMQ's own broker then clones none. Without a broker's name
- * ours covers the default broker, and 314 all brokers (see {@link BrokerScope}).
+ * Copies one group's positions to another group in one log entry. Handles {@code CLONE_GROUP} and RocketMQ's request
+ * 314, which has a subset of its fields. Without a topic, all topics are cloned, whereas a RocketMQ broker clones none.
+ * Without a broker name, {@code CLONE_GROUP} covers the default broker and 314 covers all brokers (see
+ * {@link BrokerScope}).
  */
 public final class CloneGroupHandler implements RequestHandler {
 

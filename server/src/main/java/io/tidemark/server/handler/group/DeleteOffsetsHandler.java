@@ -15,12 +15,14 @@ import io.tidemark.server.request.SelectedRows;
 import java.util.Set;
 
 /**
- * The requests that delete positions in one log entry: ours, and RocketMQ's for a group (207) and for a topic (215).
- * RocketMQ's cover the brokers of their {@link BrokerScope}.
+ * Deletes positions in one log entry. Handles {@code DELETE_OFFSETS}, and RocketMQ's requests to delete a group (207)
+ * or a topic (215), which cover the brokers in their {@link BrokerScope}.
  */
 public final class DeleteOffsetsHandler implements RequestHandler {
 
-    /** RocketMQ's {@code TopicValidator} has them: a broker's own topics, like all with the prefix. */
+    /**
+     * RocketMQ's system topics, from its {@code TopicValidator}. Topics with the prefix below are system topics too.
+     */
     private static final Set<String> SYSTEM_TOPICS = Set.of(
             "BenchmarkTest",
             "CHECKPOINT_TOPIC",
@@ -45,7 +47,7 @@ public final class DeleteOffsetsHandler implements RequestHandler {
         this.brokers = brokers;
     }
 
-    /** Serves 11011. */
+    /** Handles {@code DELETE_OFFSETS} (11011). */
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
         DeleteOffsetsRequestHeader header = DeleteOffsetsRequestHeader.from(request.extFields());
@@ -53,7 +55,7 @@ public final class DeleteOffsetsHandler implements RequestHandler {
         delete(rows, header.topic(), header.consumerGroup(), header.brokerName(), header.allBrokers(), exchange);
     }
 
-    /** Serves 207. A group has no configuration here, so without {@code cleanOffset} there is nothing to delete. */
+    /** Handles request 207. Tidemark stores no group configuration, so it is a no-op without {@code cleanOffset}. */
     public void deleteSubscriptionGroup(RemotingCommand request, RequestExchange exchange) {
         ExtFields fields = request.extFields();
         String group = fields.require(FieldName.GROUP_NAME);
@@ -65,7 +67,7 @@ public final class DeleteOffsetsHandler implements RequestHandler {
         }
     }
 
-    /** Serves 215. What is a topic of RocketMQ's own is refused, as by its broker. */
+    /** Handles request 215. Rejects RocketMQ's system topics, as a broker does. */
     public void deleteTopic(RemotingCommand request, RequestExchange exchange) {
         ExtFields fields = request.extFields();
         String topic = fields.require(FieldName.TOPIC);

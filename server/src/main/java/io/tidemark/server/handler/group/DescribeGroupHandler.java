@@ -20,7 +20,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Our request for all positions of a group, at every broker, a page of whole rows at a time. */
+/** Handles {@code DESCRIBE_GROUP}: returns a group's positions on all brokers, in pages of whole rows. */
 public final class DescribeGroupHandler implements RequestHandler {
 
     private final TableScans scans;
@@ -36,7 +36,7 @@ public final class DescribeGroupHandler implements RequestHandler {
         scans.submit(exchange, header.consistency(), new PageScan(group, header.after(), scans.bodyBytesMax()));
     }
 
-    /** Keeps the first rows behind a key; rows come in no order, so a later one may push out the last. */
+    /** Collects the first rows after a key. Rows arrive unordered, so a new row may evict the last one. */
     private static final class PageScan implements TableScan {
 
         private final String group;
@@ -47,7 +47,7 @@ public final class DescribeGroupHandler implements RequestHandler {
         private long positions;
         private long bytes;
 
-        /** The first row that was pushed out; a page has no gaps, so none behind it can be in it. */
+        /** The smallest evicted key. A page has no gaps, so it cannot include any later row. */
         private @Nullable String end;
 
         private boolean groupExists;

@@ -18,7 +18,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Our request for the groups that have positions, of any broker, a page at a time. */
+/** Handles {@code LIST_GROUPS}: returns the groups that have positions on any broker, one page at a time. */
 public final class ListGroupsHandler implements RequestHandler {
 
     private final TableScans scans;
@@ -33,7 +33,7 @@ public final class ListGroupsHandler implements RequestHandler {
         scans.submit(exchange, header.consistency(), new PageScan(header.search(), header.after(), header.max()));
     }
 
-    /** Keeps the first groups behind a name; rows come in no order, so a later one may push out the last. */
+    /** Collects the first groups after a name. Rows arrive unordered, so a new group may evict the last one. */
     private static final class PageScan implements TableScan {
 
         /** In lower case. */
@@ -43,8 +43,8 @@ public final class ListGroupsHandler implements RequestHandler {
         private final int max;
 
         /**
-         * Invariant: at most {@link #max}, and no group that was pushed out comes before the last: once there are so many
-         * in front of a group, there always will be.
+         * Invariant: holds at most {@link #max} groups, and every evicted group sorts after the last one. An evicted
+         * group never returns, because the groups before it remain.
          */
         private final NavigableMap<String, CountedGroup> groups = new TreeMap<>();
 
@@ -85,7 +85,7 @@ public final class ListGroupsHandler implements RequestHandler {
         }
     }
 
-    /** Counts what one group has. Keys of rows are kept, and not the names in them, of which a table holds no Strings. */
+    /** Totals of one group. Keeps row keys, because the table has no separate strings for the names in them. */
     private static final class CountedGroup {
 
         private final List<String> rows = new ArrayList<>(1);

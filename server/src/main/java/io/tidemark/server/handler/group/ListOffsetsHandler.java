@@ -12,7 +12,10 @@ import io.tidemark.server.scan.TableAnswer;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 
-/** Our request for all positions, a page of whole rows at a time. A page costs what is on it, however large the table is. */
+/**
+ * Handles {@code LIST_OFFSETS}: returns all positions, in pages of whole rows. The cost of a page depends on its size,
+ * not on the size of the table.
+ */
 public final class ListOffsetsHandler implements RequestHandler {
 
     private final TableScans scans;
@@ -27,7 +30,7 @@ public final class ListOffsetsHandler implements RequestHandler {
         scans.submit(exchange, header.consistency(), new Page(header.after(), scans.bodyBytesMax()));
     }
 
-    /** Takes rows as long as they fit. */
+    /** Collects rows until the page is full. */
     private static final class Page implements TableScan {
 
         private final String after;
@@ -37,7 +40,7 @@ public final class ListOffsetsHandler implements RequestHandler {
         private long positions;
         private long bytes;
 
-        /** Whether a row did not fit any more. */
+        /** Whether a row was left out because the page was full. */
         private boolean full;
 
         Page(String after, long bytesMax) {

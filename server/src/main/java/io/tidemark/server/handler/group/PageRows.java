@@ -4,17 +4,17 @@ import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 
-/** How whole rows of the table come into a page of positions, and what they take there. */
+/** Adds whole rows to a page of positions, and estimates their encoded size. */
 final class PageRows {
 
-    /** What a row takes in the body besides its names, and what a position takes, at most. */
+    /** Upper bounds on the encoded size of a row without its names, and of a position. */
     private static final int ROW_BYTES = 50;
 
     private static final int POSITION_BYTES = 20;
 
     private PageRows() {}
 
-    /** The most bytes that the row takes. */
+    /** Returns an upper bound on the row's encoded size. */
     static long bytesMax(String row, OffsetRow offsets) {
         return ROW_BYTES + row.length() + (long) POSITION_BYTES * offsets.size();
     }

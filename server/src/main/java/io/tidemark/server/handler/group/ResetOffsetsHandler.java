@@ -10,7 +10,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 
-/** Our request that sets positions on behalf of an operator, in one log entry, and has them held. */
+/** Handles {@code RESET_OFFSETS}: sets positions for an operator in one log entry, and marks them as held. */
 public final class ResetOffsetsHandler implements RequestHandler {
 
     private final OffsetStore store;

@@ -10,7 +10,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 
-/** Our request for several positions of any groups and brokers: all of them are committed in one log entry, or none. */
+/** Handles {@code COMMIT_OFFSETS}: commits positions of any groups and brokers atomically, in one log entry. */
 public final class CommitOffsetsHandler implements RequestHandler {
 
     private final OffsetStore store;

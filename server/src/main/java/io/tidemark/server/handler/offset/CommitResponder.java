@@ -6,7 +6,7 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.StoreFailures;
 
-/** Answers a commit, of one position or of a batch, when the store has decided it. */
+/** Sends the response to a commit when the store reports its outcome. */
 record CommitResponder(RequestExchange exchange) implements CommitListener {
 
     @Override

@@ -24,13 +24,15 @@ import io.tidemark.server.request.WireNames;
 import java.util.List;
 
 /**
- * Request 14: the offset of one position. A RocketMQ broker answers 0 for an unknown position when the queue's first
- * message is still in memory; there are no messages here, so an unknown position is always "not found". Unless it is
- * stale, or says {@code takeOver=false}, it takes the position over when a reset holds it.
+ * Handles RocketMQ's request 14, which reads the offset of one position. For an unknown position, a RocketMQ broker
+ * returns 0 if the queue's first message is still in memory. Tidemark stores no messages, so it always returns "not
+ * found".
+ *
+ * <p>If a reset holds the position, the read releases it, unless the read is stale or sets {@code takeOver=false}.
  */
 public final class QueryConsumerOffsetHandler implements RequestHandler {
 
-    /** RocketMQ's words ({@code ConsumerManageProcessor}). */
+    /** RocketMQ's exact remark, from {@code ConsumerManageProcessor}. */
     private static final String NOT_FOUND = "Not found, V3_0_6_SNAPSHOT maybe this group consumer boot first";
 
     private static final String STALE_NOT_FOUND =
@@ -48,13 +50,14 @@ public final class QueryConsumerOffsetHandler implements RequestHandler {
     public void handle(RemotingCommand request, RequestExchange exchange) {
         QueryConsumerOffsetRequestHeader header = QueryConsumerOffsetRequestHeader.from(request.extFields());
         boolean stale = header.consistency() == Consistency.STALE;
-        // RocketMQ's consumers ask when they start and when they get a queue, and go on from the answer.
+        // RocketMQ's consumers send this query at startup and when they are assigned a queue, and resume from the
+        // result. That is why the query releases a held position by default.
         boolean takeOver = !stale && takesOver(request.extFields().getOr(FieldName.TAKE_OVER, "true"));
         OffsetQuery query = new OffsetQuery(List.of(key(header)), ReadConsistencies.of(header.consistency()), takeOver);
         store.query(query, new Answer(exchange, stale));
     }
 
-    /** Strictly: a mistyped "false" must not let a position go. */
+    /** Parses {@code takeOver} strictly, because a mistyped "false" must not release a held position. */
     private static boolean takesOver(String value) {
         return switch (value) {
             case "true" -> true;
@@ -72,7 +75,7 @@ public final class QueryConsumerOffsetHandler implements RequestHandler {
         }
     }
 
-    /** Answers when the store has read. */
+    /** Sends the response when the store completes the read. */
     private record Answer(RequestExchange exchange, boolean stale) implements QueryListener {
 
         @Override

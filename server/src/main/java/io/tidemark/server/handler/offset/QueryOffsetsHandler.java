@@ -24,7 +24,7 @@ import io.tidemark.server.request.WireNames;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Our request for the offsets of several positions, all read at one revision. */
+/** Handles {@code QUERY_OFFSETS}: reads the offsets of several positions at a single revision. */
 public final class QueryOffsetsHandler implements RequestHandler {
 
     private final OffsetStore store;
@@ -61,7 +61,7 @@ public final class QueryOffsetsHandler implements RequestHandler {
                 new Answer(exchange, consistency == Consistency.STALE));
     }
 
-    /** Answers when the store has read. */
+    /** Sends the response when the store completes the read. */
     private record Answer(RequestExchange exchange, boolean stale) implements QueryListener {
 
         @Override

@@ -13,7 +13,10 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.WireNames;
 import java.util.List;
 
-/** Request 15: commits one offset. RocketMQ's clients send it oneway every 5 s for every queue, or wait for it. */
+/**
+ * Handles RocketMQ's request 15, which commits one offset. RocketMQ's clients send it for every queue every 5 s as a
+ * oneway request; they can also send it synchronously.
+ */
 public final class UpdateConsumerOffsetHandler implements RequestHandler {
 
     private final OffsetStore store;

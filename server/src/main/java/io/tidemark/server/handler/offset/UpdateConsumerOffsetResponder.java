@@ -9,13 +9,13 @@ import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.StoreFailures;
 
 /**
- * Answers request 15. A commit to a position that a reset holds is answered with code 0, as RocketMQ's broker
- * does: its {@code resetOffsetByQueueId} commits before it resets, and would break off at an error. Who knows of
- * {@code errorKind} sees that it is no success.
+ * Sends the response to request 15. A commit to a held position is rejected with code 0 (SUCCESS), as on a RocketMQ
+ * broker, because RocketMQ's {@code resetOffsetByQueueId} commits before it resets and would abort on an error. A
+ * client that reads {@code errorKind} still sees the rejection.
  */
 record UpdateConsumerOffsetResponder(RequestExchange exchange) implements CommitListener {
 
-    /** RocketMQ's words ({@code ConsumerManageProcessor}). */
+    /** RocketMQ's exact remark, from {@code ConsumerManageProcessor}. */
     private static final String RESET_BEFORE = "Offset has been previously reset";
 
     @Override

@@ -1,7 +1,7 @@
 /**
  * Handlers that commit and read individual positions: the commit path and the read path. May use {@code request}.
  *
- * Internal: types are public only for the other packages of the server.
+ * <p>Internal: types are public only for the other packages of the server.
  */
 @NullMarked
 package io.tidemark.server.handler.offset;

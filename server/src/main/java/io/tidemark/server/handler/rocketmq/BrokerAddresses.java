@@ -7,19 +7,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The cluster as RocketMQ's clients see a broker: the leader is its master, with the id 0, the other voters are its
- * slaves. All take every request, so a client that knows an older leader, or none, is served as well.
+ * Presents the cluster as a RocketMQ broker: the leader is the master (id 0), and the other voters are its slaves.
+ * Every node accepts every request, so a client that knows an outdated leader, or none, is still served.
  */
 final class BrokerAddresses {
 
-    /** RocketMQ's {@code brokerClusterName} when nobody chose one. */
+    /** RocketMQ's default {@code brokerClusterName}. */
     static final String CLUSTER = "DefaultCluster";
 
     private static final int MASTER = 0;
 
     private BrokerAddresses() {}
 
-    /** Where clients reach the voters, by broker ids; of those that have told, and so empty when none has. */
+    /** Returns the voters' client addresses by broker id, omitting voters that have not reported one. May be empty. */
     static SortedMap<Integer, String> of(StoreStatus status) {
         SortedMap<Integer, String> addresses = new TreeMap<>();
         if (!status.leaderClientAddress().isEmpty()) {
@@ -36,7 +36,7 @@ final class BrokerAddresses {
         return addresses;
     }
 
-    /** Answers when there is no address: tools cannot do with a broker that has none. */
+    /** Rejects a request when no address is known, because RocketMQ's tools cannot handle a broker without one. */
     static void refuse(RequestExchange exchange) {
         exchange.fail(ErrorKind.UNAVAILABLE, "the node knows no member addresses yet; try again or use another node");
     }

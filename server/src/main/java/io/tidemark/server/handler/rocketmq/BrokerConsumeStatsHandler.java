@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Request 317: how far all groups are, on the brokers of its {@link BrokerScope}. Its {@code isOrder} has no effect: which topics are consumed in order
- * is not known here.
+ * Handles request 317: the progress of all groups on the brokers in its {@link BrokerScope}. Ignores {@code isOrder},
+ * because Tidemark does not know which topics are ordered.
  */
 public final class BrokerConsumeStatsHandler implements RequestHandler {
 
@@ -26,7 +26,11 @@ public final class BrokerConsumeStatsHandler implements RequestHandler {
     private final TableScans scans;
     private final String clientAddress;
 
-    /** @param clientAddress where clients reach this node */
+    /**
+     * Creates the handler.
+     *
+     * @param clientAddress the address advertised to clients
+     */
     public BrokerConsumeStatsHandler(BrokerNames brokers, TableScans scans, String clientAddress) {
         this.brokers = brokers;
         this.scans = scans;
@@ -39,7 +43,7 @@ public final class BrokerConsumeStatsHandler implements RequestHandler {
         scans.submit(exchange, Consistency.from(fields), new GroupsScan(BrokerScope.of(fields, brokers)));
     }
 
-    /** Collects the covered rows, as long as their text can fit a frame. */
+    /** Collects the rows in scope, until their JSON can no longer fit in a frame. */
     private final class GroupsScan implements TableScan {
 
         private final BrokerScope scope;

@@ -8,29 +8,29 @@ import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 
 /**
- * What RocketMQ's clients tell a broker of themselves, and tools ask it about them. Nodes keep no account of clients:
- * whatever is told is taken note of by nobody, and nobody is known to be connected.
+ * Handles the requests by which RocketMQ's clients register at a broker, and tools query those clients. Nodes do not
+ * track clients: registrations are acknowledged and discarded, and no client is ever reported as connected.
  */
 public final class ClientHandlers {
 
     private ClientHandlers() {}
 
     /**
-     * Requests 34 (heartbeat), 35 (a client leaves), 46 (whether a subscription can be served: there are no messages to
-     * choose from), 216 (a topic is taken off a name server: routes come from positions) and 102 (a name server's
-     * key-value setting is deleted: nodes store none).
+     * Acknowledges a request without doing anything. Handles 34 (heartbeat), 35 (unregister a client), 46 (check a
+     * subscription; there are no messages to filter), 216 (delete a topic from a name server; routes are derived from
+     * positions) and 102 (delete a name server's key-value setting; nodes store none).
      */
     public static void accept(RemotingCommand request, RequestExchange exchange) {
         exchange.succeed(ExtFields.EMPTY);
     }
 
-    /** Request 203: the connections of a group. */
+    /** Handles request 203, which lists a group's connections. */
     public static void connections(RemotingCommand request, RequestExchange exchange) {
         String group = NameFields.requireGroup(request.extFields(), FieldName.CONSUMER_GROUP);
         exchange.fail(ErrorKind.NOT_ONLINE, "the consumer group[" + group + "] not online");
     }
 
-    /** Request 38: the clients of a group. */
+    /** Handles request 38, which lists a group's clients. */
     public static void ofGroup(RemotingCommand request, RequestExchange exchange) {
         String group = NameFields.requireGroup(request.extFields(), FieldName.CONSUMER_GROUP);
         exchange.fail(ErrorKind.REFUSED, "no consumer for this group, " + group);

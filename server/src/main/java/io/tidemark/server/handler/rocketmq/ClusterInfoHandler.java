@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Request 106: which brokers there are, as a name server tells it. It lists the default broker alone: tools send their changes
- * there, and those cover all brokers. Answered from cached
- * values, with or without a leader.
+ * Handles request 106, a name server's list of brokers. Lists only the default broker: tools send their changes to it,
+ * and those changes cover all brokers. Uses cached values and needs no leader.
  */
 public final class ClusterInfoHandler implements RequestHandler {
 

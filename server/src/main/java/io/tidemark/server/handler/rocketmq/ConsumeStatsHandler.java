@@ -21,7 +21,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Request 208: how far a group is, in all its topics or in those that are named, on the brokers of its {@link BrokerScope}. */
+/**
+ * Handles request 208: a group's progress in all its topics or the named ones, on the brokers in its
+ * {@link BrokerScope}.
+ */
 public final class ConsumeStatsHandler implements RequestHandler {
 
     private static final String TOPIC_SEPARATOR = ";";
@@ -53,11 +56,11 @@ public final class ConsumeStatsHandler implements RequestHandler {
                         ClientVersions.commitsWithoutBrokerName(request)));
     }
 
-    /** The topics that are asked about; none means all of the group's. RocketMQ lets a list go before the one topic. */
+    /** Returns the requested topics; empty means all. As in RocketMQ, a topic list overrides the single topic. */
     public static Set<String> topics(ExtFields fields) {
         String list = fields.getOr(FieldName.TOPIC_LIST, "");
         if (!list.isBlank()) {
-            // Names that a client chose so that they collide make a copyOf slow, and not a HashSet.
+            // Set.copyOf is slow for names that a client chose to collide; HashSet is not.
             return new HashSet<>(Arrays.asList(list.split(TOPIC_SEPARATOR)));
         }
         String topic = fields.getOr(FieldName.TOPIC, "");

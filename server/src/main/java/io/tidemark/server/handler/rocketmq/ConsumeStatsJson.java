@@ -6,13 +6,12 @@ import io.tidemark.server.request.BrokerNames;
 import java.util.Map;
 
 /**
- * Writes what RocketMQ calls {@code ConsumeStats}: for each queue how far a group is, and how far the broker. Nodes have
- * no messages, so the broker is told to be where the group is, nothing to be on its way, and neither times nor speeds
- * to be known.
+ * Writes RocketMQ's {@code ConsumeStats}: the consumer offset and broker offset of each queue. Nodes store no messages,
+ * so the broker and pull offsets equal the consumer offset, and timestamps and rates are 0.
  */
 final class ConsumeStatsJson {
 
-    /** What a queue takes in the text at least. */
+    /** Minimum size of one queue's JSON, in bytes. */
     static final int QUEUE_BYTES_MIN = 100;
 
     private ConsumeStatsJson() {}

@@ -20,9 +20,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Request 308: for each queue of a topic the least offset among its groups but those that are filtered out, or the
- * greatest number where the compared group is behind all of them. A RocketMQ broker deletes the positions of the groups
- * that are filtered out (apache/rocketmq #10987); here it is a read like any other.
+ * Handles request 308. For each queue of a topic, returns the minimum offset of the groups that are not filtered out,
+ * or {@code Long.MAX_VALUE} if the compared group is behind all of them. A RocketMQ broker deletes the positions of the
+ * filtered groups (apache/rocketmq #10987); Tidemark only reads.
  */
 public final class CorrectionOffsetHandler implements RequestHandler {
 
@@ -41,14 +41,14 @@ public final class CorrectionOffsetHandler implements RequestHandler {
         ExtFields fields = request.extFields();
         String topic = NameFields.requireTopic(fields, FieldName.TOPIC);
         String compared = NameFields.requireGroup(fields, FieldName.COMPARE_GROUP);
-        // As in ConsumeStatsHandler, no copyOf.
+        // A HashSet, because Set.copyOf is slow for names that a client chose to collide.
         Set<String> filtered = new HashSet<>(
                 Arrays.asList(fields.getOr(FieldName.FILTER_GROUPS, "").split(GROUP_SEPARATOR)));
         scans.submit(
                 exchange, Consistency.from(fields), new LeastScan(topic, brokers.resolve(fields), compared, filtered));
     }
 
-    /** Finds the least offsets. */
+    /** Finds the minimum offset of each queue. */
     private static final class LeastScan implements TableScan {
 
         private static final long NONE = Long.MAX_VALUE;

@@ -15,8 +15,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
 /**
- * Request 43: the default broker's whole table in one frame, as a RocketMQ slave asks for it. A table that does not
- * fit is refused, never cut.
+ * Handles request 43, which a RocketMQ slave sends: returns the default broker's whole table in one frame. If the table
+ * does not fit, the request is rejected; the table is never truncated.
  */
 public final class GetAllConsumerOffsetHandler implements RequestHandler {
 
@@ -31,7 +31,7 @@ public final class GetAllConsumerOffsetHandler implements RequestHandler {
         scans.submit(exchange, Consistency.from(request.extFields()), new WholeTable());
     }
 
-    /** Writes the table when it knows that there is something to write. */
+    /** Checks that the default broker has a row, then writes its table. */
     private static final class WholeTable implements TableScan {
 
         private boolean hasDefaultRow;
@@ -44,7 +44,7 @@ public final class GetAllConsumerOffsetHandler implements RequestHandler {
         @Override
         public void answer(TableAnswer answer) throws IOException {
             if (!hasDefaultRow) {
-                // RocketMQ's words and code.
+                // RocketMQ's exact remark and code.
                 answer.refuse("No consumer offset in this broker");
                 return;
             }

@@ -14,8 +14,8 @@ import java.util.SortedSet;
 import java.util.function.BiConsumer;
 
 /**
- * RocketMQ's requests for names: 206 (all topics, as a name server lists them), 300 (the groups of a topic) and 343 (the
- * topics of a group). A name is known by its positions.
+ * Handles RocketMQ's requests that list names: 206 (all topics, from a name server), 300 (the groups of a topic) and
+ * 343 (the topics of a group). A topic or group exists if it has positions.
  */
 public final class NameHandlers {
 
@@ -23,14 +23,18 @@ public final class NameHandlers {
     private final TableScans scans;
     private final String clientAddress;
 
-    /** @param clientAddress where clients reach this node */
+    /**
+     * Creates the handlers.
+     *
+     * @param clientAddress the address advertised to clients
+     */
     public NameHandlers(BrokerNames brokers, TableScans scans, String clientAddress) {
         this.brokers = brokers;
         this.scans = scans;
         this.clientAddress = clientAddress;
     }
 
-    /** Request 206. Tools find groups by their retry topics, so each group's is listed whether it has positions or not. */
+    /** Handles request 206. Lists every group's retry topic, even without positions: tools find groups that way. */
     public void topics(RemotingCommand request, RequestExchange exchange) {
         submit(
                 request,
@@ -42,7 +46,7 @@ public final class NameHandlers {
                 (json, names) -> json.name("topicList").values(names));
     }
 
-    /** Request 300. */
+    /** Handles request 300. */
     public void groupsOfTopic(RemotingCommand request, RequestExchange exchange) {
         String topic = NameFields.requireTopic(request.extFields(), FieldName.TOPIC);
         submit(
@@ -56,7 +60,7 @@ public final class NameHandlers {
                 (json, names) -> json.name("groupList").values(names));
     }
 
-    /** Request 343. */
+    /** Handles request 343. */
     public void topicsOfGroup(RemotingCommand request, RequestExchange exchange) {
         String group = NameFields.requireGroup(request.extFields(), FieldName.GROUP);
         submit(

@@ -9,10 +9,10 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Collects names from the rows of some brokers, each once, and lists them in their order; no more than fit a frame. */
+/** Collects distinct names, sorted, from the rows in a broker scope. Rejects a list that does not fit in a frame. */
 final class NamesScan implements TableScan {
 
-    /** What a name takes in a list besides its characters: quotes and a comma. */
+    /** Bytes per listed name in addition to its characters: two quotes and a comma. */
     private static final int NAME_OVERHEAD_BYTES = 3;
 
     private final BrokerScope scope;
@@ -22,12 +22,12 @@ final class NamesScan implements TableScan {
 
     private final SortedSet<String> names = new TreeSet<>();
 
-    /** Invariant: what the names take in a list; nothing is added past the bound. */
+    /** Encoded size of the collected names. No more rows are read once it exceeds the limit. */
     private long bytes;
 
     /**
-     * @param bytesMax how long the list may be
-     * @param listed told the names, to answer with
+     * @param bytesMax the size limit of the list
+     * @param listed receives the names and sends the response
      */
     NamesScan(BrokerScope scope, int bytesMax, Picker picker, BiConsumer<TableAnswer, SortedSet<String>> listed) {
         this.scope = scope;
@@ -36,7 +36,7 @@ final class NamesScan implements TableScan {
         this.listed = listed;
     }
 
-    /** Takes names out of a row's key. */
+    /** Extracts names from a row key. */
     @FunctionalInterface
     interface Picker {
 

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Writes a body in JSON as RocketMQ's tools read it. They know maps from objects, whose text has an object where JSON
- * wants a member's name; so no library for JSON writes it. The text is ASCII.
+ * Writes ASCII JSON in the dialect that RocketMQ's tools read. That dialect allows objects as map keys, which is not
+ * valid JSON, so standard libraries cannot write it.
  */
 final class RocketMqJson {
 
@@ -15,10 +15,10 @@ final class RocketMqJson {
     private final StringBuilder text = new StringBuilder();
     private final int bytesMax;
 
-    /** Whether a value or a member stands before the place where the next one would begin. */
+    /** Whether the next value or member needs a comma before it. */
     private boolean follows;
 
-    /** @param bytesMax past which it throws {@link AnswerTooLargeException} */
+    /** @param bytesMax the size above which writing throws {@link AnswerTooLargeException} */
     RocketMqJson(int bytesMax) {
         this.bytesMax = bytesMax;
     }
@@ -39,19 +39,19 @@ final class RocketMqJson {
         return end(']');
     }
 
-    /** A member's name; its value comes next. */
+    /** Writes a member's name; its value must follow. */
     RocketMqJson name(String name) {
         return value(name).named();
     }
 
-    /** Makes the value before, an object even, the name of a member whose value comes next. */
+    /** Turns the preceding value, which may be an object, into a member's name; its value must follow. */
     RocketMqJson named() {
         text.append(':');
         follows = false;
         return this;
     }
 
-    /** A queue, as the name of a member whose value comes next. */
+    /** Writes a queue as a member's name; its value must follow. */
     RocketMqJson queue(String broker, String topic, int queueId) {
         beginObject().name("brokerName").value(broker);
         return name("queueId")

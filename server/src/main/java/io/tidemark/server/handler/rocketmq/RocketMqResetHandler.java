@@ -28,8 +28,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * RocketMQ's request to reset a group (222): one queue to an offset, or, with our field {@code shift}, one queue or all
- * of a topic by so many messages. To find an offset by time takes the messages, which only RocketMQ's broker has.
+ * Handles RocketMQ's request 222, which resets a group. It sets one queue to an offset or, with Tidemark's field
+ * {@code shift}, moves one or all queues of a topic by a number of messages. A reset by time is rejected: it needs the
+ * messages, which only RocketMQ's broker has.
  */
 public final class RocketMqResetHandler implements RequestHandler {
 
@@ -88,8 +89,9 @@ public final class RocketMqResetHandler implements RequestHandler {
     }
 
     /**
-     * Resets to what it reads and so much more, or less; never below 0. What a consumer commits between the two is
-     * overwritten, as by every reset; its queue then stands a little earlier than it would, so nothing is skipped.
+     * Reads the current offsets and resets them to those offsets plus the shift, but not below 0. A commit between the
+     * read and the reset is overwritten, as with any reset. That queue then ends up slightly earlier, so no extra
+     * messages are skipped.
      */
     private static final class Shift implements TableScan {
 
@@ -139,10 +141,10 @@ public final class RocketMqResetHandler implements RequestHandler {
     }
 
     /**
-     * Answers with the offsets that were set, as RocketMQ's {@code ResetOffsetBody}.
+     * Responds with the new offsets, as RocketMQ's {@code ResetOffsetBody}.
      *
-     * @param broker how the answer calls the broker
-     * @param bodyBytesMax the greatest body that fits a frame
+     * @param broker the broker name to use in the response
+     * @param bodyBytesMax the largest body that fits in a frame
      */
     private record Answer(RequestExchange exchange, String broker, int bodyBytesMax) {
 
@@ -152,7 +154,7 @@ public final class RocketMqResetHandler implements RequestHandler {
             }
         }
 
-        /** @throws AnswerTooLargeException before anything is proposed, so that no reset is done and then called refused */
+        /** @throws AnswerTooLargeException before proposing, so that an applied reset is never reported as rejected */
         private void reset(OffsetStore store, List<Position> positions) {
             byte[] body = body(positions);
             store.change(TableChange.reset(positions), new ChangeListener() {

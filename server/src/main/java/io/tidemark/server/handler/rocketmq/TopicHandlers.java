@@ -16,9 +16,9 @@ import io.tidemark.server.scan.TableScans;
 import java.util.SortedMap;
 
 /**
- * What RocketMQ's clients and tools ask a name server and a broker about one topic, so that a node can be both to them:
- * requests 105 (its route) and 351 (its configuration). Every broker has the addresses of the cluster's nodes, and its queues are
- * read-only: nobody may send messages here.
+ * Handles the topic requests that let a node act as both name server and broker: 105 (route) and 351 (configuration).
+ * Every broker in a route has the addresses of the cluster's nodes. Its queues are read-only, because Tidemark accepts
+ * no messages.
  */
 public final class TopicHandlers {
 
@@ -35,7 +35,7 @@ public final class TopicHandlers {
         this.scans = scans;
     }
 
-    /** Request 105. */
+    /** Handles request 105. */
     public void route(RemotingCommand request, RequestExchange exchange) {
         handle(request, exchange, (topic, queues, answer) -> {
             SortedMap<Integer, String> addresses = BrokerAddresses.of(store.status());
@@ -59,7 +59,7 @@ public final class TopicHandlers {
         });
     }
 
-    /** Request 351, about the named broker or else the default one. */
+    /** Handles request 351 for the named broker, or for the default broker if none is named. */
     public void configuration(RemotingCommand request, RequestExchange exchange) {
         handle(request, exchange, (topic, queues, answer) -> {
             int count = queues.values().iterator().next();
@@ -84,7 +84,7 @@ public final class TopicHandlers {
         try {
             String unused = NameFields.requireTopic(fields, FieldName.TOPIC);
         } catch (InvalidFieldException e) {
-            // To tools no error of theirs: they ask for what their user typed.
+            // Tools pass on whatever their user typed, so report an invalid name as an unknown topic.
             exchange.fail(
                     ErrorKind.NO_TOPIC, "No topic route info in name server, the topic name is invalid: " + e.getMessage());
             return;
@@ -93,7 +93,7 @@ public final class TopicHandlers {
                 exchange, consistency, new TopicQueues(topic, scope, (to, queues) -> answer.answer(topic, queues, to)));
     }
 
-    /** Says what is known of a topic. */
+    /** Builds the response from a topic's queue counts. */
     @FunctionalInterface
     private interface TopicAnswer {
 

@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * Finds how many queues a topic has on each broker, for those who would ask a name server: as many as the greatest queue id that any
- * group has a position of tells. A topic without positions may have consumers that have not committed yet, and they
- * must find their broker, so it has as many as RocketMQ gives a new topic. Only the retry topic of a group without
- * positions does not exist: from that, tools tell a group's name that was mistyped.
+ * Derives a topic's queue count on each broker, for name server requests: the highest queue id in any group's
+ * positions, plus one. A topic without positions gets RocketMQ's default count, because consumers that have not
+ * committed yet must still find their broker. Only the retry topic of a group without positions is reported as missing,
+ * which is how tools detect a mistyped group name.
  */
 final class TopicQueues implements TableScan {
 
@@ -27,14 +27,14 @@ final class TopicQueues implements TableScan {
     /** RocketMQ's {@code retryQueueNums}. */
     private static final int RETRY_DEFAULT = 1;
 
-    /** Most brokers in a route. It keeps the response small; RocketMQ's tools reach the others through the listed ones. */
+    /** Most brokers in a route. Keeps the response small; RocketMQ's tools reach the rest through the listed ones. */
     private static final int BROKERS_MAX = 1_024;
 
     private final String topic;
     private final BrokerScope scope;
     private final BiConsumer<TableAnswer, SortedMap<String, Integer>> found;
 
-    /** The group whose retry topic is asked about, or "". */
+    /** The group whose retry topic is requested, or "". */
     private final String retriedGroup;
 
     /** The number of queues by the broker's name as in a row's key. */

@@ -1,10 +1,10 @@
-/** The two charts, from one look at the node's activity after the other. */
+/** The throughput and latency charts, built from successive samples of the node's activity. */
 
 import {commitSeconds, commitsPerSecond} from "./activity.js";
 import {Chart} from "./chart.js";
 import {latency, number} from "./words.js";
 
-/** Few enough for a spike to be seen, and enough for a percentile to mean something. */
+/** Samples per latency window: few enough to show a spike, and enough for a meaningful percentile. */
 const LATENCY_LOOKS = 5;
 
 export class ActivityView {
@@ -12,10 +12,10 @@ export class ActivityView {
     #rate = new Chart("rate", number, 10);
     #p99 = new Chart("p99", latency, 0.01);
 
-    /** The last of them, oldest first. */
+    /** The latest samples, oldest first. */
     #looks = [];
 
-    /** @param activity what /api/v1/activity answered */
+    /** @param activity the response of /api/v1/activity */
     show(node, activity) {
         const last = this.#looks.at(-1);
         const rate = last === undefined ? null : commitsPerSecond(last, activity);
@@ -28,7 +28,7 @@ export class ActivityView {
         this.#p99.add(p99, p99 === null ? `no recent commits through ${node}` : `for commits through ${node}`);
     }
 
-    /** The node did not answer. */
+    /** Adds a gap, because the node did not respond. */
     showGap() {
         this.#rate.add(null, "");
         this.#p99.add(null, "");

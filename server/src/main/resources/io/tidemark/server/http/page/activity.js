@@ -1,6 +1,6 @@
-/** What two looks at /api/v1/activity tell of the time between them. Knows no document. */
+/** Computes rates and percentiles from two samples of /api/v1/activity. Does not use the DOM. */
 
-/** Commits of all clients of the cluster in a second, or null when the node was started anew meanwhile. */
+/** Returns the positions written per second in the whole cluster, or null if the node restarted in between. */
 export function commitsPerSecond(before, now) {
     const seconds = (now.timeMillis - before.timeMillis) / 1_000;
     const commits = now.changedPositions - before.changedPositions;
@@ -8,8 +8,7 @@ export function commitsPerSecond(before, now) {
 }
 
 /**
- * How many seconds a part of the node's commits took at most, as well as the bounds of the histogram tell it; null when there
- * were none.
+ * Estimates a percentile of commit latency, in seconds, from the histogram buckets; null if there were no commits.
  *
  * @param part 0.99 for the 99th percentile
  */

@@ -1,19 +1,19 @@
 /**
- * What the page shows, kept behind the '#' of its address, so that it can be shared and the browser's "back" works.
+ * The page's view state, kept in the URL fragment so that links can be shared and the back button works.
  *
- * search, after: which groups; group: the one that is open, or ""; show, from: which of its positions; topics: the page of a
- * group so large that the node tells it in several.
+ * search, after: which groups are listed; group: the open group, or ""; show, from: which of its positions are listed;
+ * topics: the page cursor for a group that the node returns in several pages.
  */
 
 const NAMES = ["search", "after", "group", "show", "from", "topics"];
 
-/** What the address asks for now; what it does not name is "". */
+/** Returns the view in the current URL; missing fields are "". */
 export function currentView() {
     const fields = new URLSearchParams(location.hash.slice(1));
     return Object.fromEntries(NAMES.map((name) => [name, fields.get(name) ?? ""]));
 }
 
-/** The address of a view. */
+/** Returns the URL fragment of a view. */
 export function hrefOf(view) {
     return `#${new URLSearchParams(Object.entries(view).filter(([, value]) => value !== ""))}`;
 }

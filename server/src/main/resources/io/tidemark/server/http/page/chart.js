@@ -1,10 +1,10 @@
-/** A line over the last minutes, with its newest value, or the one under the pointer, said above it. */
+/** A line chart of the last few minutes. The latest value, or the one under the pointer, is shown above it. */
 
 import uPlot from "./uPlot.esm.js";
 import {setText} from "./rows.js";
 import {timeOfDay} from "./words.js";
 
-/** It begins with the last minute, so that there is something to see soon. */
+/** The time axis starts at one minute, so that the line is visible early. */
 const SHOWN_SECONDS = {least: 60, most: 300};
 const HEIGHT = 170;
 
@@ -19,16 +19,16 @@ export class Chart {
     #format;
 
     /**
-     * @param name of the elements NAME-chart, NAME-value and NAME-note
-     * @param format makes a text of a value
-     * @param leastTop the top of the scale is never lower, so that noise does not look like news
+     * @param name the id prefix of the elements NAME-chart, NAME-value and NAME-note
+     * @param format formats a value
+     * @param leastTop the minimum top of the scale, so that noise does not look significant
      */
     constructor(name, format, leastTop) {
         const element = document.getElementById(`${name}-chart`);
         this.#reading = document.getElementById(`${name}-value`);
         this.#note = document.getElementById(`${name}-note`);
         this.#format = format;
-        // Colours are asked for whenever something is drawn, since the reader may go from light to dark.
+        // Colours are looked up on every draw, because the user may switch between light and dark mode.
         const colour = (part) => () => getComputedStyle(element).getPropertyValue(part);
         const grid = {stroke: colour("border-top-color"), width: 1};
         const axis = {stroke: colour("color"), grid, ticks: {show: false}};
@@ -53,10 +53,10 @@ export class Chart {
     }
 
     /**
-     * Goes on with a value of now, by this machine's clock.
+     * Appends a value at the browser's current time.
      *
      * @param value null leaves a gap
-     * @param note what stands behind the value
+     * @param note the text shown after the value
      */
     add(value, note) {
         this.#times.push(Date.now() / 1_000);
@@ -76,7 +76,7 @@ export class Chart {
     }
 
     #say() {
-        // Until the chart is drawn anew its index may be of a time that has been dropped.
+        // Until the chart is redrawn, the cursor index may refer to a dropped sample.
         const index = this.#plot?.cursor.idx ?? null;
         const pointed = index < this.#times.length ? index : null;
         const value = this.#values.at(pointed ?? -1) ?? null;

@@ -1,4 +1,4 @@
-/** The verdict and the members. */
+/** The health summary and the member table. */
 
 import {fillTable, keepChildren, setText} from "./rows.js";
 import {number, timeOfDay} from "./words.js";
@@ -7,7 +7,7 @@ import {judge, judgeSilence} from "./verdict.js";
 const SIGNS = {well: "✓", warning: "▲", failure: "✕"};
 const ROLES = {LEADER: "Leader", FOLLOWER: "Follower", LEARNER: "Learner", CANDIDATE: "Candidate"};
 
-/** The title while nobody sees the page: nobody asks meanwhile, and a verdict would grow old. */
+/** The title while the page is hidden. Polling stops then, so a health summary would become outdated. */
 const NO_VERDICT = "Tidemark";
 
 export class ClusterView {
@@ -24,8 +24,8 @@ export class ClusterView {
     }
 
     /**
-     * @param cluster what /api/v1/cluster answered
-     * @param health what /health/ready answered
+     * @param cluster the response of /api/v1/cluster
+     * @param health the response of /health/ready
      */
     show(cluster, health) {
         this.#node = cluster.node;
@@ -44,7 +44,7 @@ export class ClusterView {
 
 function memberRow(member) {
     const role = ROLES[member.role] ?? "";
-    const address = member.clientAddress || "–"; // one that has never answered has told none
+    const address = member.clientAddress || "–"; // unknown until the member has responded once
     if (!member.reachable) {
         const was = role === "" ? "" : `was ${role.toLowerCase()}`;
         return [member.name, {text: "No response", note: was, sign: "failure"}, "–", "–", "–", address, "–"];

@@ -1,4 +1,4 @@
-/** One group's positions, how fast they move, and what the page has seen of that since the group was opened. */
+/** One group's positions, their rates, and the movement observed since the group was opened. */
 
 import {ask} from "./ask.js";
 import {hrefOf} from "./address.js";
@@ -8,10 +8,10 @@ import {Movement, STILL_MILLIS} from "./movement.js";
 
 const PAGE_POSITIONS = 100;
 
-/** A group may have megabytes of them, and the reader a slow line. */
-const PATIENCE_MILLIS = 60_000;
+/** A group's positions can take megabytes, and the connection may be slow. */
+const TIMEOUT_MILLIS = 60_000;
 
-/** What may be shown alone, by the word for it in the address. */
+/** The position filters, by their name in the URL. */
 const CHOICES = new Map([
     ["", {title: "All", includes: () => true}],
     ["stalled", {title: "Stalled", includes: (position) => position.state === "stalled"}],
@@ -60,7 +60,7 @@ export class GroupView {
         let page;
         try {
             const path = `/api/v1/groups/${encodeURIComponent(view.group)}`;
-            page = await ask(path, {after: view.topics, consistency: "stale"}, signal, PATIENCE_MILLIS);
+            page = await ask(path, {after: view.topics, consistency: "stale"}, signal, TIMEOUT_MILLIS);
         } catch (failure) {
             if (!signal.aborted) {
                 if ([401, 403, 404].includes(failure.status)) {
@@ -74,7 +74,7 @@ export class GroupView {
             return;
         }
         if (page.revision < this.#revision) {
-            // Older positions than those that were seen would look like a step backwards.
+            // Positions from an older revision would look as if they had moved backwards.
             this.#say("The node has restarted and is still catching up.");
             return;
         }
@@ -126,7 +126,7 @@ function rowOf(position) {
 }
 
 function stateOf(position) {
-    // RocketMQ's consumers commit also when there is nothing new, but for those with TidemarkOffsetStore.
+    // RocketMQ's consumers commit even without new messages, unless they use TidemarkOffsetStore.
     const silent = position.state === "still" && position.silentMillis >= STILL_MILLIS;
     return silent
         ? {...STATES.still, note: `no commit to its topic for ${ago(position.silentMillis)}`}

@@ -1,4 +1,4 @@
-/** The groups that have positions, a page at a time, as the address asks. */
+/** The list of groups, paged and filtered according to the URL. */
 
 import {ask} from "./ask.js";
 import {currentView, hrefOf} from "./address.js";
@@ -14,12 +14,12 @@ export class GroupsView {
     #search = document.getElementById("search");
     #typing = 0;
 
-    /** @param changed is called when the reader searches for something else */
+    /** @param changed called when the search text changes */
     constructor(changed) {
         this.#search.addEventListener("input", () => {
             clearTimeout(this.#typing);
             this.#typing = setTimeout(() => {
-                // Each letter would be a step "back" otherwise.
+                // Replace the history entry, so that each keystroke does not add one.
                 history.replaceState(null, "", hrefOf({search: this.#search.value}));
                 changed();
             }, TYPING_MILLIS);
@@ -39,11 +39,11 @@ export class GroupsView {
         }
     }
 
-    /** Asks for the page and shows it; the one before stays until then. */
+    /** Fetches and shows the page; the previous one stays visible until then. */
     async refresh(view, signal) {
         let page;
         try {
-            // What the node has applied is good enough to look at, and there also without a leader.
+            // A stale read is good enough for display, and works without a leader.
             const fields = {search: view.search, after: view.after, max: PAGE_GROUPS, consistency: "stale"};
             page = await ask("/api/v1/groups", fields, signal);
         } catch (failure) {
@@ -69,7 +69,7 @@ export class GroupsView {
             since(page, group.committedMillis),
         ]));
         fillLinks(this.#section.querySelector(".pages"), [
-            // First, so that who has gone on by the keyboard stands on it again.
+            // Listed first, so that it keeps the keyboard focus on the next page.
             ...(page.next === null ? [] : [{text: "Next page", href: hrefOf({search: view.search, after: page.next})}]),
             ...(view.after === "" ? [] : [{text: "First page", href: hrefOf({search: view.search})}]),
         ]);
@@ -90,7 +90,7 @@ export class GroupsView {
     }
 }
 
-/** @param millis since 1970 by the nodes' clocks; 0 when that was before this one loaded its table */
+/** @param millis epoch milliseconds by the nodes' clocks; 0 if that was before this node loaded its table */
 function since(page, millis) {
     return millis === 0 ? "–" : ago(page.timeMillis - millis);
 }

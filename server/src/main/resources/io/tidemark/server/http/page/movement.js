@@ -1,12 +1,15 @@
 /**
- * What is remembered of a group's positions while the page looks at them: when each last moved, and whether backwards. The store
- * knows that only of each topic. Knows no document and no clock.
+ * Tracks when each of a group's positions last moved, and whether it moved backwards, while the page polls them. The
+ * store records times only per topic. Uses neither the DOM nor a clock.
  */
 
-/** Six times as long as RocketMQ's consumers take from one commit to the next. */
+/** Six times the commit interval of RocketMQ's consumers. */
 export const STILL_MILLIS = 30_000;
 
-/** More than from one look to the next over a slow line. While the page is hidden nobody looks, nor knows when something moved. */
+/**
+ * Longer than the polling interval on a slow connection. After a longer gap, as when the page was hidden, the time of a
+ * move is unknown.
+ */
 const UNWATCHED_MILLIS = 80_000;
 
 export class Movement {
@@ -18,18 +21,18 @@ export class Movement {
     #movingSince = new Map();
 
     /**
-     * Takes note of positions as they are now.
+     * Records the current offsets.
      *
-     * @param positions as /api/v1/groups/NAME tells them
+     * @param positions from /api/v1/groups/NAME
      * @param now milliseconds since 1970
      * @param nodeTime the same by the node's clock
-     * @returns the same, each with
+     * @returns the positions, each with
      *     moved: whether it was seen to move;
-     *     stillMillis: since it did, or else at least since its topic did or it was first seen;
-     *     silentMillis: since somebody committed to its topic, or 0 when the node does not know;
-     *     backBy: by how much it moved backwards when it last did, or 0;
-     *     state: "held" by a reset, "moving", "stalled" while others of its topic go on, "still" with its whole topic, or
-     *     "watching" until there was time to know
+     *     stillMillis: time since it moved, or a lower bound from its topic's last move or its first sighting;
+     *     silentMillis: time since the last commit to its topic, or 0 when the node does not know;
+     *     backBy: the size of its last backward move, or 0;
+     *     state: "held" by a reset, "moving", "stalled" while others in its topic move, "still" if its topic is idle, or
+     *     "watching" until it has been observed for long enough
      */
     look(positions, now, nodeTime) {
         const looked = positions.map((position) => ({...position, ...this.#remember(position, now, nodeTime)}));
@@ -65,15 +68,15 @@ export class Movement {
         if (topicSince === undefined) {
             return "still";
         }
-        // A topic that has just woken up says nothing of its other queues.
+        // A topic that has only just started moving is no evidence that its other queues are stalled.
         return now - topicSince < STILL_MILLIS ? "watching" : "stalled";
     }
 }
 
 /**
- * How long ago a position's topic moved or was committed, and so at least every queue of it.
+ * Returns the time since a topic's last move or commit, which is a lower bound for each of its queues.
  *
- * @param millis since 1970 by the nodes' clocks; 0 when the node does not know, and then 0 is returned
+ * @param millis epoch milliseconds by the nodes' clocks; 0 if unknown, in which case 0 is returned
  */
 function since(millis, nodeTime) {
     return millis > 0 ? Math.max(0, nodeTime - millis) : 0;

@@ -1,4 +1,4 @@
-/** The page of a node: asks it once a second how the cluster is, and for what the address names as often as is cheap. */
+/** The page's entry point. Polls the cluster state every second, and the groups less often, depending on their cost. */
 
 import {ActivityView} from "./activity-view.js";
 import {ask} from "./ask.js";
@@ -11,7 +11,7 @@ import {repeat} from "./repeat.js";
 const CLUSTER_MILLIS = 1_000;
 const GROUPS_MILLIS = {least: 2_000, most: 15_000};
 
-/** The node looks through its whole table for groups, so it is kept busy with that for a small part of its time at most. */
+/** Listing groups scans the whole table, so pause for this multiple of the last request's duration. */
 const GROUPS_IDLE_PARTS = 10;
 
 const clusterView = new ClusterView();
@@ -37,9 +37,9 @@ async function lookAtCluster(signal) {
         return;
     }
     const [cluster, health, activity] = answers;
-    const known = cluster.clusterId || clusterId; // a node that starts does not know yet
+    const known = cluster.clusterId || clusterId; // a starting node has no cluster id yet
     if (clusterId !== "" && known !== clusterId) {
-        location.reload(); // restored from a backup, say: nothing that was seen of the old one goes on
+        location.reload(); // a different cluster, for example after a restore: discard all observations
         return;
     }
     clusterId = known;
@@ -47,7 +47,7 @@ async function lookAtCluster(signal) {
     activityView.show(cluster.node, activity);
 }
 
-/** Shows the groups or the one group that the address names, and goes on asking for them. */
+/** Shows the group list or the group that the URL names, and keeps polling it. */
 function showAddress() {
     endRefresh();
     const view = currentView();

@@ -1,9 +1,9 @@
 /**
- * Does some work again and again, never twice at once, and not while nobody sees the page.
+ * Runs a task repeatedly, never concurrently, and not while the page is hidden.
  *
- * @param work an asynchronous function; it is given a signal that tells when its result is wanted no more
- * @param pauseMillis how long to wait after work that took so many milliseconds
- * @returns a function that ends it
+ * @param work an asynchronous function; it receives a signal that aborts when its result is no longer needed
+ * @param pauseMillis returns the pause after a run, given the run's duration in milliseconds
+ * @returns a function that stops the repetition
  */
 export function repeat(work, pauseMillis) {
     const end = new AbortController();

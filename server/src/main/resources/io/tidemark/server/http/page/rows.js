@@ -1,13 +1,13 @@
 /**
- * Fills tables and rows of links. What is there already is changed in place, so that neither the focus nor a selection is
- * lost when a page is refreshed; and all of it is set as text, since names come from users.
+ * Fills tables and link lists. Existing elements are updated in place, so that a refresh loses neither the focus nor a
+ * selection. All content is set as text, because names come from users.
  */
 
 /**
- * Makes the body of a table show these rows.
+ * Replaces the rows of a table's body.
  *
- * @param rows arrays of cells, in the order of the table's head: a text, or {text, note, href, sign}. A note is said smaller
- *     behind the text; a sign is one of those that page.css has
+ * @param rows arrays of cells in column order: a string, or {text, note, href, sign}. The note is shown in small print
+ *     after the text; the sign is one of those in page.css
  */
 export function fillTable(table, rows) {
     const titles = [...table.tHead.rows[0].cells];
@@ -32,7 +32,7 @@ function fillCell(element, cell) {
         return;
     }
     element.shown = shown;
-    // A link that is taken out for a moment loses the focus.
+    // Keep the link in the DOM: removing it, even briefly, loses the focus.
     const said = href === "" ? document.createTextNode(text) : link(element.querySelector("a"), text, href);
     [...element.childNodes].filter((node) => node !== said).forEach((node) => node.remove());
     if (said.parentNode !== element) {
@@ -80,7 +80,7 @@ function link(element, text, href) {
     return anchor;
 }
 
-/** Leaves the element alone when it says that already. */
+/** Sets an element's text only if it differs. */
 export function setText(element, text) {
     if (element.textContent !== text) {
         element.textContent = text;

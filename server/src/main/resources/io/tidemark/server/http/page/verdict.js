@@ -1,7 +1,9 @@
 /**
- * Judges what a node tells: can clients work, what is wrong, and what is to be done. Knows no document.
+ * Builds the health summary from a node's data: whether clients can work, what is wrong, and what to do. Does not use
+ * the DOM.
  *
- * Levels are "well"; "warning", when clients notice nothing but one more fault may change that; and "failure".
+ * The levels are "well" (healthy), "warning" (clients are unaffected, but one more fault may change that) and
+ * "failure".
  */
 
 import {number} from "./words.js";
@@ -31,10 +33,10 @@ export function judge(cluster, health) {
 }
 
 /**
- * Judges a node that does not answer.
+ * Builds the summary for a node that is not responding.
  *
- * @param node its name, or "" when it has never answered
- * @param lastAnswer a time of day, or ""
+ * @param node its name, or "" if it has never responded
+ * @param lastAnswer the time of day of its last response, or ""
  */
 export function judgeSilence(node, lastAnswer) {
     return {
