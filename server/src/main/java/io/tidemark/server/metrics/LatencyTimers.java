@@ -4,7 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
 
-/** Makes timers whose histograms have the same bounds, from a fast disk to the 3 s in which a node answers everything. */
+/** Creates timers with common histogram buckets, from a fast fsync up to the node's 3 s response deadline. */
 final class LatencyTimers {
 
     private static final Duration[] BOUNDS = {
@@ -30,12 +30,12 @@ final class LatencyTimers {
         return Timer.builder(name).description(description).serviceLevelObjectives(BOUNDS);
     }
 
-    /** One part of a commit's way through the node. */
+    /** Registers the timer for one stage of the commit path. */
     static Timer commitStage(String stage, MeterRegistry registry) {
         return timer(
                         "tidemark.commit.stage",
-                        "How long commits wait to be proposed (queue), take through the log (log), and wait to be answered"
-                                + " (answer): the longest of each batch")
+                        "Commit latency by stage, for the slowest commit of each batch: waiting to be proposed (queue),"
+                                + " replication and apply (log), waiting for the response to be written (answer)")
                 .tag("stage", stage)
                 .register(registry);
     }

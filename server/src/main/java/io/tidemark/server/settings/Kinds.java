@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The kinds of values that settings have. A reader throws {@link IllegalArgumentException} for a bad text. */
+/** The value types of settings. A reader throws {@link IllegalArgumentException} for invalid text. */
 final class Kinds {
 
     private static final int MEMBERS_MAX = 9;
@@ -31,22 +31,22 @@ final class Kinds {
     static final Kind<String> HOST_KIND = new Kind<>("a host name or an IP address", Kinds::host);
 
     static final Kind<HostPort> HOST_PORT_KIND = new Kind<>(
-            "host:port with a host that others reach, not 0.0.0.0, and a port of 1 to 65535", Kinds::hostPort);
+            "host:port with a reachable host (not 0.0.0.0) and a port of 1 to 65535", Kinds::hostPort);
 
     static final Kind<Path> PATH_KIND = new Kind<>("a directory", Kinds::path);
 
-    static final Kind<Optional<Path>> FILE_KIND = new Kind<>("nothing, or a file", Kinds::file);
+    static final Kind<Optional<Path>> FILE_KIND = new Kind<>("a file path or an empty value", Kinds::file);
 
     static final Kind<String> TEXT_KIND = new Kind<>("any text", text -> text);
 
     static final Kind<Boolean> BOOLEAN_KIND = new Kind<>("true or false", Kinds::bool);
 
     static final Kind<String> BROKER_KIND =
-            new Kind<>("nothing, or a broker's name as RocketMQ allows it", Kinds::broker);
+            new Kind<>("a valid RocketMQ broker name or an empty value", Kinds::broker);
 
     static final Kind<List<MemberAddress>> MEMBERS_KIND = new Kind<>(
             "1 to " + MEMBERS_MAX
-                    + " different members as name=host:port, separated by commas, with hosts that the others reach",
+                    + " distinct members as name=host:port, separated by commas, with hosts that the others can reach",
             Kinds::members);
 
     private Kinds() {}
@@ -61,7 +61,7 @@ final class Kinds {
         return new Kind<>(unit + ", " + least + " to " + most, text -> inRange(text, least, most));
     }
 
-    /** One of an enum's words, written in small letters. */
+    /** One of an enum's constants, in lower case. */
     static <E extends Enum<E>> Kind<E> word(Class<E> words) {
         Map<String, E> byText = new LinkedHashMap<>();
         for (E word : words.getEnumConstants()) {
@@ -107,7 +107,7 @@ final class Kinds {
         return address;
     }
 
-    /** Whether it means all addresses of a machine, which one can listen on and not connect to. */
+    /** Returns whether the host is a wildcard address, which can be bound but not connected to. */
     static boolean isWildcard(String host) {
         return WILDCARD.matcher(host).matches();
     }

@@ -77,11 +77,11 @@ class TlsSettingsTest {
                 tls.server.need.client.auth=optional
                 """))
                 .containsExactly(
-                        conf + " (default): tls.server.certPath=, expected a file in PEM, since tls.server.mode is not"
+                        conf + " (default): tls.server.certPath=, expected a PEM file, because tls.server.mode is not"
                                 + " disabled",
-                        conf + " (default): tls.server.keyPath=, expected a file in PEM, since tls.server.mode is not"
+                        conf + " (default): tls.server.keyPath=, expected a PEM file, because tls.server.mode is not"
                                 + " disabled",
-                        conf + " (default): tls.server.trustCertPath=, expected a file in PEM, since"
+                        conf + " (default): tls.server.trustCertPath=, expected a PEM file, because"
                                 + " tls.server.need.client.auth is not none");
         assertThat(problems("""
                 tls.server.mode=permissive
@@ -90,8 +90,8 @@ class TlsSettingsTest {
                 tls.server.trustCertPath=%s
                 """.formatted(
                         node.own().certificate(), node.own().key(), node.own().certificate())))
-                .containsExactly(conf + " (default): tls.server.need.client.auth=none, expected optional or require"
-                        + " beside tls.server.trustCertPath");
+                .containsExactly(conf + " (default): tls.server.need.client.auth=none, expected optional or require,"
+                        + " because tls.server.trustCertPath is set");
     }
 
     @Test
@@ -107,13 +107,13 @@ class TlsSettingsTest {
                 .satisfiesExactly(
                         certificate -> assertThat(certificate)
                                 .startsWith(conf + ":5: tls.server.certPath=" + text)
-                                .endsWith("it has no -----BEGIN CERTIFICATE-----, so it is no certificate in PEM"),
+                                .endsWith("not a PEM certificate: no -----BEGIN CERTIFICATE----- block found"),
                         key -> assertThat(key)
                                 .startsWith(conf + ":6: tls.server.keyPath=/nowhere/node.key")
-                                .endsWith("there is no such file"),
+                                .endsWith("no such file"),
                         trusted -> assertThat(trusted)
                                 .startsWith(conf + ":8: tls.server.trustCertPath=" + directory)
-                                .contains("it cannot be read"));
+                                .contains("cannot read the file"));
         assertThat(problems("""
                 tls.server.mode=enforcing
                 tls.server.certPath=%s
@@ -122,7 +122,7 @@ class TlsSettingsTest {
                 .singleElement()
                 .asString()
                 .startsWith(conf + ":6: tls.server.keyPath=" + other.own().key())
-                .endsWith("its key is not the one of the first certificate in "
+                .endsWith("the private key does not match the first certificate in "
                         + node.own().certificate());
     }
 
@@ -140,7 +140,7 @@ class TlsSettingsTest {
                 .singleElement()
                 .asString()
                 .startsWith(conf + ":5: tls.raft.certPath=")
-                .contains("CN=node is not for 127.0.0.1, by which members names this node");
+                .contains("CN=node is not valid for 127.0.0.1, this node's host in members");
     }
 
     @Test
@@ -162,7 +162,7 @@ class TlsSettingsTest {
         assertThat(problems(enabled + "tls.http.trustCertPath=/nowhere"))
                 .singleElement()
                 .asString()
-                .contains("tls.http.trustCertPath=/nowhere", "there is no such file");
+                .contains("tls.http.trustCertPath=/nowhere", "no such file");
     }
 
     @Test
