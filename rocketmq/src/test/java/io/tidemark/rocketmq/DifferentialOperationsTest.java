@@ -32,9 +32,9 @@ class DifferentialOperationsTest {
         try (TwinGroups groups = new TwinGroups(deployment, "scaled")) {
             MessageQueue lost = groups.addQueue();
             MessageQueue regained = groups.addQueue();
+            groups.start("c");
             groups.send(lost, 10);
             groups.send(regained, 10);
-            groups.start("c");
             groups.awaitAllConsumed();
             persistUntilStored(groups, lost, 10);
             persistUntilStored(groups, regained, 10);
