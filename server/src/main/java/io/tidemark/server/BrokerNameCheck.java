@@ -79,7 +79,8 @@ final class BrokerNameCheck {
     StoreFailure whyNotYet() {
         return new StoreFailure(
                 FailureKind.UNAVAILABLE,
-                "the node cannot check yet whether brokerName=" + brokerName + " matches the stored data: " + lastFailure);
+                "the node cannot check yet whether brokerName=" + brokerName + " matches the stored data: "
+                        + lastFailure);
     }
 
     /** Runs the check, and returns whether the table could be read. */

@@ -35,8 +35,7 @@ import picocli.CommandLine.Spec;
         name = "load",
         mixinStandardHelpOptions = true,
         description = {
-            "Sends RocketMQ requests to servers, at maximum throughput or a fixed rate, and reports"
-                    + " latency.",
+            "Sends RocketMQ requests to servers, at maximum throughput or a fixed rate, and reports" + " latency.",
             "",
             "Commits each position once, warms up, and then measures."
         },
@@ -45,21 +44,14 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  scripts/load --server 127.0.0.1:10921                          8 connections, 64 in flight on each",
             "  scripts/load --server 127.0.0.1:10921 --in-flight 1024 --seconds 60 --json result.json",
-            "  scripts/load --server 127.0.0.1:10921 --rate 20000             open loop at 20,000 "
-                    + "requests/s",
-            "  scripts/load --server 127.0.0.1:10921 --queries 100            only linearizable "
-                    + "queries",
-            "  scripts/load --server 127.0.0.1:10921 --batches 100            only batches of 16 "
-                    + "positions",
+            "  scripts/load --server 127.0.0.1:10921 --rate 20000             open loop at 20,000 " + "requests/s",
+            "  scripts/load --server 127.0.0.1:10921 --queries 100            only linearizable " + "queries",
+            "  scripts/load --server 127.0.0.1:10921 --batches 100            only batches of 16 " + "positions",
             "  scripts/load --server 127.0.0.1:10921 --through follower       the same through a follower",
             "  scripts/load --server 127.0.0.1:10921 --tls-ca ca.crt          the same with TLS"
         },
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {
-            "0:finished without errors",
-            "1:error responses, or a connection failed",
-            "2:usage error"
-        })
+        exitCodeList = {"0:finished without errors", "1:error responses, or a connection failed", "2:usage error"})
 final class LoadCommand implements Callable<Integer> {
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
@@ -92,19 +84,17 @@ final class LoadCommand implements Callable<Integer> {
             names = "--through",
             paramLabel = "WHICH",
             defaultValue = "leader",
-            description =
-                    "Where to send the load: leader, follower, or given. 'given' uses the servers "
-                            + "as listed, which need not be Tidemark nodes, but must respond with binary "
-                            + "headers and have the topic 'load' and the groups group_000000 and so on "
-                            + "(default: ${DEFAULT-VALUE}).")
+            description = "Where to send the load: leader, follower, or given. 'given' uses the servers "
+                    + "as listed, which need not be Tidemark nodes, but must respond with binary "
+                    + "headers and have the topic 'load' and the groups group_000000 and so on "
+                    + "(default: ${DEFAULT-VALUE}).")
     private Through through = Through.leader;
 
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
             description =
-                    "Use TLS, and trust the CA certificates in this PEM file. No client certificate"
-                            + " is sent.")
+                    "Use TLS, and trust the CA certificates in this PEM file. No client certificate" + " is sent.")
     private Optional<Path> authorities = Optional.empty();
 
     @Option(
@@ -125,18 +115,17 @@ final class LoadCommand implements Callable<Integer> {
             names = "--rate",
             paramLabel = "N",
             defaultValue = "0",
-            description =
-                    "Total requests per second in an open loop, where latency is measured from when"
-                            + " a request was due. 0 selects a closed loop, which sends a request after each "
-                            + "response (default: ${DEFAULT-VALUE}).")
+            description = "Total requests per second in an open loop, where latency is measured from when"
+                    + " a request was due. 0 selects a closed loop, which sends a request after each "
+                    + "response (default: ${DEFAULT-VALUE}).")
     private int rate;
 
     @Option(
             names = "--queries",
             paramLabel = "PERCENT",
             defaultValue = "0",
-            description = "Percentage of requests that query a position; the others commit (default: "
-                    + "${DEFAULT-VALUE}).")
+            description =
+                    "Percentage of requests that query a position; the others commit (default: " + "${DEFAULT-VALUE}).")
     private int queries;
 
     @Option(names = "--stale", description = "Use stale reads for queries.")

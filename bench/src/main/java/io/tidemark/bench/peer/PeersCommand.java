@@ -56,7 +56,10 @@ final class PeersCommand implements Callable<Integer> {
             description = "How many times each system is started and measured (default: 3; quick: 1).")
     private Optional<Integer> rounds = Optional.empty();
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Measurement time per workload, in seconds (default: 12; quick: 4).")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "Measurement time per workload, in seconds (default: 12; quick: 4).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(
@@ -69,8 +72,8 @@ final class PeersCommand implements Callable<Integer> {
             names = "--only",
             paramLabel = "NAME",
             split = ",",
-            description = "Measure only systems with these name prefixes, such as Tidemark,RocketMQ (default: "
-                    + "all).")
+            description =
+                    "Measure only systems with these name prefixes, such as Tidemark,RocketMQ (default: " + "all).")
     private List<String> only = List.of();
 
     @Option(
@@ -83,9 +86,8 @@ final class PeersCommand implements Callable<Integer> {
     @Option(
             names = "--dir",
             paramLabel = "DIR",
-            description =
-                    "Output directory for the table and chart (default: bench/results for a "
-                            + "complete, full-length run, otherwise bench/target/peers/results).")
+            description = "Output directory for the table and chart (default: bench/results for a "
+                    + "complete, full-length run, otherwise bench/target/peers/results).")
     private Optional<Path> directory = Optional.empty();
 
     PeersCommand(PrintWriter out) {

@@ -232,8 +232,8 @@ final class AccountsFile {
         } catch (InvalidPositionException e) {
             problem(
                     line,
-                    "expected TOPIC@GROUP with valid RocketMQ names, each optionally ending in '*':"
-                            + " " + e.getMessage());
+                    "expected TOPIC@GROUP with valid RocketMQ names, each optionally ending in '*':" + " "
+                            + e.getMessage());
             return;
         }
         Arrays.stream(Permission.values())

@@ -18,10 +18,9 @@ public final class SecretFile {
     public static Optional<String> exposure(Path file) {
         try {
             return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)
-                    ? Optional.of(
-                            file + ": THIS FILE CONTAINS SECRETS AND IS WORLD-READABLE; chmod 600 it (if "
-                                    + "another user needs it, such as the node's, chown it to that user "
-                                    + "first)")
+                    ? Optional.of(file + ": THIS FILE CONTAINS SECRETS AND IS WORLD-READABLE; chmod 600 it (if "
+                            + "another user needs it, such as the node's, chown it to that user "
+                            + "first)")
                     : Optional.empty();
         } catch (IOException | UnsupportedOperationException e) {
             return Optional.empty(); // missing file (reported when read), or no POSIX permissions

@@ -16,8 +16,7 @@ public record RowSelection(String topic, String group, String broker) {
     public RowSelection {
         if (topic.isEmpty() && group.isEmpty()) {
             throw new InvalidPositionException(
-                    InvalidPositionException.Field.GROUP,
-                    "group and topic are both missing, expected at least one");
+                    InvalidPositionException.Field.GROUP, "group and topic are both missing, expected at least one");
         }
         if (!topic.isEmpty()) {
             NameRules.requireTopic(topic, 0, topic.length());

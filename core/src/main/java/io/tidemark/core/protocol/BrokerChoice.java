@@ -9,7 +9,9 @@ final class BrokerChoice {
     static void requireOne(String brokerName, boolean allBrokers) {
         if (allBrokers && !brokerName.isEmpty()) {
             throw InvalidFieldException.bad(
-                    FieldName.BROKER_NAME, brokerName, "no broker name together with " + FieldName.ALL_BROKERS + "=true");
+                    FieldName.BROKER_NAME,
+                    brokerName,
+                    "no broker name together with " + FieldName.ALL_BROKERS + "=true");
         }
     }
 }

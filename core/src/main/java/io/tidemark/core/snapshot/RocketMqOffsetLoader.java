@@ -16,8 +16,7 @@ import java.nio.file.Path;
 public final class RocketMqOffsetLoader {
 
     private static final String ADVICE =
-            "nothing was loaded from it; use the broker's consumerOffset.json.bak, or the file of "
-                    + "its slave";
+            "nothing was loaded from it; use the broker's consumerOffset.json.bak, or the file of " + "its slave";
 
     /**
      * Loads a broker's file.

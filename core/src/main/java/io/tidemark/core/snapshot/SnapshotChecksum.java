@@ -36,7 +36,7 @@ final class SnapshotChecksum {
                         file,
                         "bytes=" + bytes
                                 + " and no crc32c trailer; the file is truncated, was modified, or "
-                                        + "was not written by Tidemark",
+                                + "was not written by Tidemark",
                         advice);
             }
             int actual = crc32c(channel, bytes - SnapshotTrailer.BYTES);
@@ -44,8 +44,9 @@ final class SnapshotChecksum {
                 HexFormat hex = HexFormat.of();
                 throw new SnapshotFormatException(
                         file,
-                        "crc32c=" + hex.toHexDigits(expected.getAsInt()) + " is in the trailer, but the file's bytes=" + bytes
-                                + " have crc32c=" + hex.toHexDigits(actual) + "; the file is corrupt or was modified",
+                        "crc32c=" + hex.toHexDigits(expected.getAsInt()) + " is in the trailer, but the file's bytes="
+                                + bytes + " have crc32c=" + hex.toHexDigits(actual)
+                                + "; the file is corrupt or was modified",
                         advice);
             }
         }

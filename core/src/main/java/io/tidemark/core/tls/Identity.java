@@ -37,8 +37,8 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
         if (now.isBefore(end.minus(RENEWAL))) {
             return Optional.empty();
         }
-        return Optional.of("the certificate of " + this + (now.isBefore(end) ? " expires" : " expired") + " on "
-                + end + ", renew it");
+        return Optional.of("the certificate of " + this + (now.isBefore(end) ? " expires" : " expired") + " on " + end
+                + ", renew it");
     }
 
     /**

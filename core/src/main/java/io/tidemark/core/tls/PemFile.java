@@ -112,8 +112,9 @@ public final class PemFile {
             case "ENCRYPTED PRIVATE KEY" -> key(decrypted(bytes(block), password));
             default ->
                 throw problem(
-                        "unsupported key format " + block.label() + ", expected PKCS #8; convert it with: openssl pkcs8 -topk8 -in "
-                                + file + " -out NEW-FILE",
+                        "unsupported key format " + block.label()
+                                + ", expected PKCS #8; convert it with: openssl pkcs8 -topk8 -in " + file
+                                + " -out NEW-FILE",
                         null);
         };
     }
@@ -153,7 +154,9 @@ public final class PemFile {
                 throw new IllegalStateException("this JVM does not support " + algorithm, e);
             }
         }
-        throw problem("the private key is corrupt, or its algorithm is not one of " + String.join(", ", KEY_ALGORITHMS), null);
+        throw problem(
+                "the private key is corrupt, or its algorithm is not one of " + String.join(", ", KEY_ALGORITHMS),
+                null);
     }
 
     private byte[] bytes(Block block) throws PemException {

@@ -56,7 +56,8 @@ class PemFileTest {
                 .isEqualTo(PemFile.read(file("node.key")).privateKey(""));
         assertThatThrownBy(() -> encrypted.privateKey(""))
                 .hasMessage(file("encrypted.key") + ": the private key is encrypted, but no password was given");
-        assertThatThrownBy(() -> encrypted.privateKey("other")).hasMessageEndingWith("wrong password for the private key");
+        assertThatThrownBy(() -> encrypted.privateKey("other"))
+                .hasMessageEndingWith("wrong password for the private key");
     }
 
     @Test
@@ -76,8 +77,8 @@ class PemFileTest {
         certify("other", "ed25519");
 
         assertThatThrownBy(() -> new IdentityFiles(file("node.crt"), file("other.key"), "").read())
-                .hasMessage(
-                        file("other.key") + ": the private key does not match the first certificate in " + file("node.crt"));
+                .hasMessage(file("other.key") + ": the private key does not match the first certificate in "
+                        + file("node.crt"));
     }
 
     @Test

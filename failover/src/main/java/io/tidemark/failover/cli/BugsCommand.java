@@ -43,7 +43,10 @@ final class BugsCommand implements Callable<Integer> {
     @Parameters(paramLabel = "BUG", arity = "0..*", description = "Bug numbers (default: all).")
     private List<Integer> numbers = new ArrayList<>();
 
-    @Option(names = "--fault", paramLabel = "FAULT", description = "Run this fault instead of the one expected to catch the bug.")
+    @Option(
+            names = "--fault",
+            paramLabel = "FAULT",
+            description = "Run this fault instead of the one expected to catch the bug.")
     private Optional<String> faultId = Optional.empty();
 
     @Option(

@@ -84,23 +84,24 @@ final class RunCommand implements Callable<Integer> {
             description = "Rounds of each fault (default: 20; quick: 1 to 6, by fault).")
     private Optional<Integer> rounds = Optional.empty();
 
-    @Option(names = "--seconds", paramLabel = "T", description = "Minimum round length, in seconds (default: 20; quick: 4).")
+    @Option(
+            names = "--seconds",
+            paramLabel = "T",
+            description = "Minimum round length, in seconds (default: 20; quick: 4).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
             defaultValue = "1",
-            description =
-                    "Number of faults to run in parallel, each on its own cluster. Above 1, time "
-                            + "limits are not checked (default: ${DEFAULT-VALUE}).")
+            description = "Number of faults to run in parallel, each on its own cluster. Above 1, time "
+                    + "limits are not checked (default: ${DEFAULT-VALUE}).")
     private int jobs;
 
     @Option(
             names = "--crowded",
-            description =
-                    "Use 180 clients in lockstep, for more operations in the same CPU time. Time "
-                            + "limits are not checked.")
+            description = "Use 180 clients in lockstep, for more operations in the same CPU time. Time "
+                    + "limits are not checked.")
     private boolean crowded;
 
     @Mixin

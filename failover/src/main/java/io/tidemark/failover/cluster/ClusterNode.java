@@ -442,8 +442,8 @@ public final class ClusterNode {
     Process running() {
         Process present = process;
         if (present == null || !present.isAlive()) {
-            throw new IllegalStateException(name + " is not running"
-                    + (present == null ? "" : ", it exited with code " + present.exitValue()));
+            throw new IllegalStateException(
+                    name + " is not running" + (present == null ? "" : ", it exited with code " + present.exitValue()));
         }
         return present;
     }

@@ -84,7 +84,8 @@ public final class MemberChanges {
             listener.told(told);
             LockSupport.parkNanos(PAUSE_NANOS);
         }
-        throw new IllegalStateException(name + " was not done within " + ClusterNode.PATIENCE + "; last response: " + told);
+        throw new IllegalStateException(
+                name + " was not done within " + ClusterNode.PATIENCE + "; last response: " + told);
     }
 
     private StepAnswer once(Step step) throws TidemarkException {

@@ -38,8 +38,7 @@ final class HttpRouter {
             if (request.decoderResult().isSuccess()) {
                 answerWellFormed(request, reply);
             } else {
-                reply.header(
-                        HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE); // the next request cannot be located
+                reply.header(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE); // the next request cannot be located
                 reply.error(400, "the request is not valid HTTP/1.1, or it is too long");
             }
         } catch (IOException e) {

@@ -116,7 +116,11 @@ final class NodeGauges {
                 "queued.positions",
                 "Positions in commits waiting to be proposed",
                 moment -> moment.figures().queuedPositions());
-        gauge("queued", BYTES, "Size of the commits waiting to be proposed", moment -> moment.figures().queuedBytes());
+        gauge(
+                "queued",
+                BYTES,
+                "Size of the commits waiting to be proposed",
+                moment -> moment.figures().queuedBytes());
         gauge(
                 "queued.read.positions",
                 "Positions requested by waiting reads",

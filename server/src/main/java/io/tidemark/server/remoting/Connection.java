@@ -160,7 +160,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             try {
                 channel.eventLoop().execute(this::drain);
             } catch (RejectedExecutionException e) {
-                LOG.debug("dropping a response to remote={} because the listener is closed", channel.remoteAddress(), e);
+                LOG.debug(
+                        "dropping a response to remote={} because the listener is closed", channel.remoteAddress(), e);
             }
         }
     }
@@ -259,7 +260,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             if (target != null) {
                 target.release();
             }
-            faultLog.warn("closing connection remote=" + channel.remoteAddress() + ": out of memory for its responses: " + e);
+            faultLog.warn(
+                    "closing connection remote=" + channel.remoteAddress() + ": out of memory for its responses: " + e);
             ChannelFuture unused = channel.close();
             return null;
         }
@@ -279,7 +281,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             }
         });
         if (afterwards != null) {
-            Future<?> end = channel.eventLoop().schedule(this::closeOnWriteTimeout, WRITE_SECONDS_MAX, TimeUnit.SECONDS);
+            Future<?> end =
+                    channel.eventLoop().schedule(this::closeOnWriteTimeout, WRITE_SECONDS_MAX, TimeUnit.SECONDS);
             written.addListener(done -> end.cancel(false));
         }
     }

@@ -36,7 +36,8 @@ final class ConnectionBound extends ChannelInboundHandlerAdapter {
         // Only this thread increments the count, so checking first and incrementing later is safe.
         if (open.get() >= connectionsMax) {
             observer.limited(ClientLimit.CONNECTIONS);
-            surplusLog.warn("closing connection remote=" + connection.remoteAddress() + ": the node has reached connectionsMax=" + connectionsMax);
+            surplusLog.warn("closing connection remote=" + connection.remoteAddress()
+                    + ": the node has reached connectionsMax=" + connectionsMax);
             connection.unsafe().closeForcibly();
             return;
         }

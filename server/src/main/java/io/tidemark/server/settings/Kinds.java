@@ -30,8 +30,8 @@ final class Kinds {
 
     static final Kind<String> HOST_KIND = new Kind<>("a host name or an IP address", Kinds::host);
 
-    static final Kind<HostPort> HOST_PORT_KIND = new Kind<>(
-            "host:port with a reachable host (not 0.0.0.0) and a port of 1 to 65535", Kinds::hostPort);
+    static final Kind<HostPort> HOST_PORT_KIND =
+            new Kind<>("host:port with a reachable host (not 0.0.0.0) and a port of 1 to 65535", Kinds::hostPort);
 
     static final Kind<Path> PATH_KIND = new Kind<>("a directory", Kinds::path);
 
@@ -41,8 +41,7 @@ final class Kinds {
 
     static final Kind<Boolean> BOOLEAN_KIND = new Kind<>("true or false", Kinds::bool);
 
-    static final Kind<String> BROKER_KIND =
-            new Kind<>("a valid RocketMQ broker name or an empty value", Kinds::broker);
+    static final Kind<String> BROKER_KIND = new Kind<>("a valid RocketMQ broker name or an empty value", Kinds::broker);
 
     static final Kind<List<MemberAddress>> MEMBERS_KIND = new Kind<>(
             "1 to " + MEMBERS_MAX

@@ -95,7 +95,8 @@ class HttpListenerTest {
         assertThat(client.get("/nothing").statusCode()).isEqualTo(404);
         assertThat(client.get("/").body()).isEqualTo("root");
         assertThat(client.get("/strict?mox=1").statusCode()).isEqualTo(400);
-        assertThat(client.get("/strict?mox=1").body()).isEqualTo("{\"error\":\"mox is an unknown parameter, expected max\"}");
+        assertThat(client.get("/strict?mox=1").body())
+                .isEqualTo("{\"error\":\"mox is an unknown parameter, expected max\"}");
         assertThat(client.get("/echo?max=1&max=2").body()).isEqualTo("{\"error\":\"max is given twice\"}");
         assertThat(client.get("/broken").body()).isEqualTo("{\"error\":\"internal error, see the node's log\"}");
         assertThat(client.get("/silent").statusCode()).isEqualTo(500);

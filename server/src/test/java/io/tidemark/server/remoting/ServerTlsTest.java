@@ -66,7 +66,10 @@ class ServerTlsTest {
             await().untilAsserted(() -> assertThat(log.lines())
                     .last()
                     .asString()
-                    .contains(files.own().certificate().toString(), "no -----BEGIN CERTIFICATE-----", "previously loaded"));
+                    .contains(
+                            files.own().certificate().toString(),
+                            "no -----BEGIN CERTIFICATE-----",
+                            "previously loaded"));
             assertThat(shownCertificate(served)).isEqualTo(first);
 
             authority.issue("node", "IP:127.0.0.1");

@@ -129,7 +129,8 @@ class ServerSettingsTest {
 
         assertThat(problemsOfFile(Map.of("shape", "round")))
                 .containsExactly(
-                        file + ":2: listenprot=10911, expected a key listed in conf/tidemark.conf; the closest is listenPort",
+                        file
+                                + ":2: listenprot=10911, expected a key listed in conf/tidemark.conf; the closest is listenPort",
                         file + ":3: listenPort=70000, expected a port, 0 to 65535",
                         file + ":5: members=n1, expected 1 to 9 distinct members as name=host:port, separated by"
                                 + " commas, with hosts that the others can reach",
@@ -229,7 +230,8 @@ class ServerSettingsTest {
     @Test
     void aKeyMayStandOnlyOnce() {
         assertThat(problems(LEAST + "nodeId=n1\n"))
-                .containsExactly(file + ":4: nodeId=n1, expected the key only once, but it is also set at " + file + ":1");
+                .containsExactly(
+                        file + ":4: nodeId=n1, expected the key only once, but it is also set at " + file + ":1");
     }
 
     @Test

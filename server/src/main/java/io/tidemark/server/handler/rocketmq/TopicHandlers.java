@@ -86,7 +86,8 @@ public final class TopicHandlers {
         } catch (InvalidFieldException e) {
             // Tools pass on whatever their user typed, so report an invalid name as an unknown topic.
             exchange.fail(
-                    ErrorKind.NO_TOPIC, "No topic route info in name server, the topic name is invalid: " + e.getMessage());
+                    ErrorKind.NO_TOPIC,
+                    "No topic route info in name server, the topic name is invalid: " + e.getMessage());
             return;
         }
         scans.submit(
