@@ -259,7 +259,7 @@ class RealConsumersTest {
 
     /** As a reader takes it from the page: Java runs a single file without more ado. */
     private static Path documentedProgram() throws IOException {
-        String page = Files.readString(Path.of("../docs/rocketmq.md"));
+        String page = Files.readString(Path.of("../docs/using/rocketmq-consumers.md"));
         String fence = "```";
         int begin = page.indexOf("import ", page.indexOf(fence + "java\nimport "));
         return Files.writeString(directory.resolve("Billing.java"), page.substring(begin, page.indexOf(fence, begin)));

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * An audited request and its outcome.
  *
- * @param request its name, as in docs/protocol.md
+ * @param request its name, as in docs/reference/protocol.md
  * @param about the fields that identify its target, and the positions of a batch; never secrets
  * @param outcome {@code SUCCESS}, or the response's {@code errorKind}
  * @param answer the response's remark and fields, except the revision
