@@ -8,10 +8,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code tidemark completion}: made of the commands as they are when it is run, so that it cannot be out of date. */
+/** {@code tidemark completion}. Generates the script from the command definitions, so it cannot be out of date. */
 @Command(
         name = "completion",
-        description = "Prints what makes bash complete commands and options with the tab key.",
+        description = "Prints a bash completion script for the commands and options.",
         footerHeading = "%nExample:%n",
         footer = "  source <(tidemark completion)")
 final class CompletionCommand implements Callable<Integer> {

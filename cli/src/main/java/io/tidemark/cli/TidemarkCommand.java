@@ -18,25 +18,25 @@ import io.tidemark.cli.output.Terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** {@code tidemark}: all commands, and what they have in common. */
+/** {@code tidemark}: the root command, with the options and exit codes that all commands share. */
 @Command(
         name = "tidemark",
-        description = "Shows and changes the consumer offsets in a Tidemark cluster, its groups and its nodes.",
+        description = "Shows and changes the consumer offsets, groups and nodes of a Tidemark cluster.",
         mixinStandardHelpOptions = true,
         scope = CommandLine.ScopeType.INHERIT,
         version = "tidemark 0.1.0",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done",
-            "1:refused, or it failed; nothing was changed, unless it says how far it came",
-            "2:the command line is wrong",
+            "0:success",
+            "1:rejected or failed; nothing was changed, unless the message reports partial progress",
+            "2:invalid command line",
             "3:unavailable: no node, no leader, or busy; nothing was changed",
             "4:outcome unknown: it may or may not have happened",
             "5:no such position or group"
         })
 final class TidemarkCommand {
 
-    /** The command line, ready to carry out one command. */
+    /** Creates the command line, ready to execute one command. */
     static CommandLine commandLine(Terminal terminal) {
         FailureReport failures = new FailureReport();
         return new CommandLine(new TidemarkCommand())

@@ -8,7 +8,7 @@ import java.io.FileOutputStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
-/** Where the process of {@code scripts/tidemark} begins. */
+/** The entry point of {@code scripts/tidemark}. */
 public final class TidemarkMain {
 
     /** The script knows whether the error stream is a terminal; Java has no way to find out. */
@@ -16,7 +16,7 @@ public final class TidemarkMain {
 
     private TidemarkMain() {}
 
-    /** Carries out one command and ends the process with its exit code. */
+    /** Runs one command and exits the process with its exit code. */
     public static void main(String[] arguments) {
         PrintWriter out =
                 new PrintWriter(new PipeOutput(new FileOutputStream(FileDescriptor.out)), true, StandardCharsets.UTF_8);
@@ -30,7 +30,7 @@ public final class TidemarkMain {
         System.exit(exitCode);
     }
 
-    /** Carries out one command and returns its exit code. */
+    /** Runs one command and returns its exit code. */
     public static int run(Terminal terminal, String... arguments) {
         return TidemarkCommand.commandLine(terminal).execute(arguments);
     }

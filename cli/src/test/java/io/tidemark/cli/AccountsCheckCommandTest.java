@@ -36,10 +36,10 @@ class AccountsCheckCommandTest {
                 .containsExactly("ACCOUNT TOPIC GROUP PERMISSION", "ops * * ADMIN", "anonymous orders* billing GET");
         assertThat(result.err())
                 .contains(
-                        "idle may see no offsets",
-                        "ops has a limit of its own: connectionsMax=0, which is none",
-                        "idle has a limit of its own: commitsPerSecondMax=50",
-                        "idle has a limit of its own: positionsMax=20000")
+                        "idle cannot read any offsets",
+                        "ops has its own limit: connectionsMax=0 (unlimited)",
+                        "idle has its own limit: commitsPerSecondMax=50",
+                        "idle has its own limit: positionsMax=20000")
                 .doesNotContain(SECRET);
     }
 

@@ -88,7 +88,7 @@ class BackupCommandTest {
 
         assertThat(result.exitCode()).as(result.err()).isZero();
         assertThat(backup).hasBinaryContent(table);
-        assertThat(result.err()).contains("n2 gave no backup").contains("Wrote 40 positions");
+        assertThat(result.err()).contains("n2 could not supply a backup").contains("Wrote 40 positions");
     }
 
     @Test
@@ -98,7 +98,7 @@ class BackupCommandTest {
         follower.file = damaged;
 
         assertThat(backUp("").err())
-                .contains("what n2 gave is damaged: crc32c=")
+                .contains("the backup from n2 is corrupt: crc32c=")
                 .contains("Wrote 40 positions");
         assertThat(backup).hasBinaryContent(table);
 
@@ -107,7 +107,7 @@ class BackupCommandTest {
         CommandRun result = backUp("");
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.out()).isEmpty();
-        assertThat(result.err()).contains("what n1 gave is damaged").contains("nothing was written");
+        assertThat(result.err()).contains("the backup from n1 is corrupt").contains("nothing was written");
         assertThat(backup).doesNotExist();
         assertThat(directory).isDirectoryNotContaining("glob:**.part");
     }

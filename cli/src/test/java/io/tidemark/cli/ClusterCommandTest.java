@@ -64,7 +64,7 @@ class ClusterCommandTest {
         CommandRun result = run("cluster status --answer-timeout 1 --server " + NOBODY);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
-        assertThat(result.err()).contains("no node tells how it is", "TIDEMARK_SERVERS");
+        assertThat(result.err()).contains("no node reported its status", "TIDEMARK_SERVERS");
     }
 
     /** The delay is above the client's default limits for a status (1 s) and for silence (2 s). */

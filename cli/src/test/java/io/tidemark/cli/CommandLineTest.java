@@ -27,9 +27,9 @@ class CommandLineTest {
         "BUSY, 3, try again",
         "UNAVAILABLE, 3, cluster status",
         "OUTCOME_UNKNOWN, 4, may or may not have happened",
-        "NO_SPACE, 1, Make room",
+        "NO_SPACE, 1, Free disk space",
         "INVALID_FIELD, 1, Correct",
-        "HELD, 1, Reset it again",
+        "HELD, 1, reset it again",
         "NO_PERMISSION, 1, --secret-key-file",
         "REFUSED, 1, Nothing was changed"
     })

@@ -22,33 +22,33 @@ class FoundingCommandsTest {
                 .containsExactly(
                         "NODE DIRECTORY CLUSTER ID INDEX TERM TIME POSITIONS TABLE HASH",
                         "n1 /data old 4711 3 2023-11-14T22:13:20Z 5 00000000000000ff");
-        assertThat(planned.err()).contains("Add --execute").doesNotContain("Founded");
+        assertThat(planned.err()).contains("Add --execute").doesNotContain("Bootstrapped");
 
         CommandRun done = run(command + " --execute --output csv");
         assertThat(done.exitCode()).isZero();
         assertThat(done.out()).startsWith("node,directory,clusterId,index,term,time,positions,tableHash\n");
         assertThat(done.err())
-                .contains("Founded cluster of-" + (command.startsWith("restore") ? "b.json" : "remains"))
+                .contains("Bootstrapped cluster of-" + (command.startsWith("restore") ? "b.json" : "remains"))
                 .contains("5 positions", "00000000000000ff", "Start n1", "member add");
     }
 
     @Test
     void aDirectoryInUseIsReplacedOnlyWhenToldTo() {
         assertThat(run("restore b.json --config used").err())
-                .contains("will be refused")
+                .contains("will be rejected")
                 .contains("--replace");
         CommandRun refused = run("restore b.json --config used --execute");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(refused.err()).contains("Nothing was changed").contains("--replace");
         assertThat(run("restore b.json --config used --replace --execute").err())
-                .contains("Founded cluster");
+                .contains("Bootstrapped cluster");
     }
 
     @Test
     void theLossOfCommitsIsToldAndHasToBeAgreedTo() {
         assertThat(run("recover --config used").err())
                 .contains("h2:1, h3:1", "index 4711 of term 3", "2023-11-14T22:13:20Z", "will be lost")
-                .contains("will be refused", AGREED.strip());
+                .contains("will be rejected", AGREED.strip());
         CommandRun refused = run("recover --config used --execute");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(refused.err()).contains("Nothing was changed").contains(AGREED.strip());
@@ -60,13 +60,13 @@ class FoundingCommandsTest {
         CommandRun result = run(command + " --execute");
 
         assertThat(result.exitCode()).isZero();
-        assertThat(result.err()).contains("already").doesNotContain("Founded");
+        assertThat(result.err()).contains("already").doesNotContain("Bootstrapped");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"restore b.json --replace", "recover" + AGREED})
     void whatSpeaksAgainstItIsSaidAndIsTheEndOfIt(String command) {
-        assertThat(run(command + " --config opposed").err()).contains("will be refused: n2 runs.");
+        assertThat(run(command + " --config opposed").err()).contains("will be rejected: n2 runs.");
         CommandRun refused = run(command + " --config opposed --execute");
         assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(refused.err()).endsWith("Nothing was changed: n2 runs.\n");
@@ -75,7 +75,7 @@ class FoundingCommandsTest {
     @Test
     void anEarlierFoundingThatWasFinishedIsTold() {
         assertThat(run("restore b.json --config finished --execute").err())
-                .contains("An earlier founding had been interrupted in /data. It is finished now.")
+                .contains("An earlier bootstrap was interrupted in /data. It is finished now.")
                 .contains("Nothing else was changed: ");
     }
 

@@ -88,7 +88,7 @@ class MemberCommandTest {
                 .containsExactly(
                         "tidemark: n2 is a learner now. Start the node now.",
                         "tidemark: " + leader.address()
-                                + ": no leader. Nothing was changed. See which nodes run and who leads with "
+                                + ": no leader. Nothing was changed. Check the nodes and the leader with "
                                 + "'tidemark cluster status', then try again.",
                         "tidemark: " + leader.address() + ": leader lost",
                         "tidemark: n2 is a voter again.");
@@ -102,7 +102,7 @@ class MemberCommandTest {
         CommandRun result = run("member replace n2 --timeout 1 --execute --server " + leader.address());
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.err()).contains("catching up").contains("again to go on");
+        assertThat(result.err()).contains("catching up").contains("again to resume");
     }
 
     @Test

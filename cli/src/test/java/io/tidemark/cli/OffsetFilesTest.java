@@ -176,7 +176,7 @@ class OffsetFilesTest {
                         "BROKER TOPIC GROUP QUEUE ID FROM TO DIFFERENCE BACKWARDS",
                         "- orders billing 0 100 90 -10 yes");
         assertThat(plan.err())
-                .contains("4 positions: 1 new, 1 forwards, 1 backwards, 1 as it is")
+                .contains("4 positions: 1 new, 1 forwards, 1 backwards, 1 unchanged")
                 .contains("--execute");
         assertThat(command("import " + file + " --allow-backwards --output csv")
                         .out()
@@ -192,7 +192,7 @@ class OffsetFilesTest {
         Path file = csv(",orders,billing,0,90", ",orders,billing,1,300");
         CommandRun plan = command("import " + file);
         assertThat(plan.exitCode()).isZero();
-        assertThat(plan.err()).contains("With --execute it will be refused").contains("--allow-backwards");
+        assertThat(plan.err()).contains("With --execute it will be rejected").contains("--allow-backwards");
         CommandRun refused = command("import " + file + " --execute");
 
         assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -216,7 +216,7 @@ class OffsetFilesTest {
         CommandRun result = command("import " + csv(lines) + " --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.err()).contains("Committed 1,499 positions").contains("Left 1 position alone");
+        assertThat(result.err()).contains("Committed 1,499 positions").contains("Skipped 1 position: consumers advanced");
         assertThat(node.offset("", "orders", "billing", 1_200)).isEqualTo(150);
         assertThat(node.offset("", "orders", "billing", 1_499)).isEqualTo(100);
     }
@@ -232,7 +232,7 @@ class OffsetFilesTest {
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.err())
                 .contains("Committed 1,498 positions")
-                .contains("Left 2 positions alone")
+                .contains("Skipped 2 positions held by a reset")
                 .contains("orders@billing queue 700, orders@billing queue 701");
         assertThat(node.offset("", "orders", "billing", 700)).isEqualTo(5);
         assertThat(node.offset("", "orders", "billing", 1_499)).isEqualTo(100);
@@ -273,14 +273,14 @@ class OffsetFilesTest {
         assertThat(failed.exitCode()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
         assertThat(failed.err())
                 .contains("2,000 of 2,500 positions were committed")
-                .contains("goes on with the rest");
+                .contains("again to commit the rest");
         assertThat(node.table()).hasSize(2_000);
 
         node.recover();
         CommandRun again = command("import " + file + " --execute");
         assertThat(again.exitCode()).isZero();
         assertThat(again.err())
-                .contains("2,500 positions: 500 new, 2,000 as it is")
+                .contains("2,500 positions: 500 new, 2,000 unchanged")
                 .contains("Committed 500 positions");
         assertThat(node.table()).hasSize(2_500);
         assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isEqualTo(4);
@@ -331,7 +331,7 @@ class OffsetFilesTest {
         CommandRun result = command("import " + file + " --broker broker-c --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
-        assertThat(result.err()).contains("Leave --broker out");
+        assertThat(result.err()).contains("Remove --broker");
         assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isZero();
     }
 
@@ -371,7 +371,7 @@ class OffsetFilesTest {
         CommandRun result = command("import " + file + " --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.err()).contains("corrupt or was modified").contains("Nothing was taken");
+        assertThat(result.err()).contains("corrupt or was modified").contains("The file was not used");
         assertThat(node.table()).isEmpty();
     }
 

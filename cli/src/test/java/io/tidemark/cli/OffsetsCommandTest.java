@@ -145,7 +145,7 @@ class OffsetsCommandTest {
         CommandRun result = command("set --group billing --topic orders --queue 0 --offset 100 --execute");
 
         assertThat(result.exitCode()).isZero();
-        assertThat(result.err()).contains("1 position: 1 as it is").contains("nothing to change");
+        assertThat(result.err()).contains("1 position: 1 unchanged").contains("nothing to change");
         assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isZero();
     }
 
@@ -182,7 +182,7 @@ class OffsetsCommandTest {
     void resetToAnOffsetHoldsAlsoQueuesThatAreThereAlready() {
         CommandRun result = command("reset --group billing --topic orders --queue 0,7 --to-offset 100 --execute");
 
-        assertThat(result.err()).contains("2 positions: 1 new, 1 as it is");
+        assertThat(result.err()).contains("2 positions: 1 new, 1 unchanged");
         assertThat(node.holds("", "orders", "billing", 0)).isTrue();
         assertThat(node.offset("", "orders", "billing", 7)).isEqualTo(100);
         assertThat(node.offset("", "orders", "billing", 1)).isEqualTo(200);

@@ -20,8 +20,8 @@ class TlsArgumentsTest {
     @ParameterizedTest
     @CsvSource({
         "--tls-ca none, none: no such file",
-        "--tls-cert one, one: there is no key for it; name it with --tls-key",
-        "--tls-key one, one: there is no certificate for it; name it with --tls-cert",
+        "--tls-cert one, one: no private key was given for this certificate; pass it with --tls-key",
+        "--tls-key one, one: no certificate was given for this key; pass it with --tls-cert",
         "--tls --tls-cert one --tls-key two, one: no such file"
     })
     void aFileThatCannotBeUsedIsAMistakeOfTheCommandLine(String options, String problem) {

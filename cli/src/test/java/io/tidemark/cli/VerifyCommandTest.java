@@ -39,7 +39,7 @@ class VerifyCommandTest {
                                 .contains(",n2,1234,5,")
                                 .endsWith(","),
                         second -> assertThat(second).contains("cut.json").contains("line="),
-                        third -> assertThat(third).contains(",RocketMQ,").endsWith("1 entries that no table can hold"),
+                        third -> assertThat(third).contains(",RocketMQ,").endsWith("1 invalid entries"),
                         fourth -> assertThat(fourth).contains("there is no file"));
         assertThat(result.err()).contains("has no checksum").contains("a@b@c@d: ");
     }

@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 /**
- * Lets requests in, each within its deadline and only while there is room, and hands their answers out: to threads that
- * wait, or as futures. Any thread.
+ * Admits requests while the client has capacity, starts their deadlines, and delivers their results to blocked threads
+ * or futures. Thread-safe.
  */
 final class AdmissionControl {
 
@@ -17,7 +17,7 @@ final class AdmissionControl {
         this.answers = answers;
     }
 
-    /** Starts a request without waiting for anything; one that no node would take has failed at once. */
+    /** Starts a request without blocking. The future fails at once if the request is invalid or the client is full. */
     <T> CompletableFuture<T> start(Call.Maker<T> maker) {
         try {
             Call<T> call = maker.make();
@@ -31,7 +31,7 @@ final class AdmissionControl {
         }
     }
 
-    /** Starts a request, when there is room for it, and waits for its answer. */
+    /** Waits for capacity, starts the request and waits for its result. */
     <T> T await(Call<T> call) throws TidemarkException {
         long deadlineNanos = System.nanoTime() + call.deadline().toNanos();
         waiting.await(call.positions(), deadlineNanos);
@@ -45,12 +45,12 @@ final class AdmissionControl {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw call.changes()
-                    ? new OutcomeUnknownException("interrupted while waiting for the answer", e)
-                    : new UnavailableException("interrupted while waiting for the answer", e);
+                    ? new OutcomeUnknownException("interrupted while waiting for the response", e)
+                    : new UnavailableException("interrupted while waiting for the response", e);
         }
     }
 
-    /** The answer comes once its room is given back, so that whoever has it may ask again at once. */
+    /** Runs a call. Releases its capacity before completing the future, so the caller can send again at once. */
     private <T> CompletableFuture<T> run(Call<T> call, long deadlineNanos) {
         CompletableFuture<T> begun;
         try {

@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a request, read as what was asked for. A method throws the exception that an error answer stands for,
- * and {@link InvalidFieldException} when the answer cannot be read.
+ * A response, with one decoding method per kind of request. Each method throws the {@link TidemarkException} that
+ * matches an error response, or {@link InvalidFieldException} if the response is malformed.
  */
 final class Answer {
 
@@ -42,21 +42,21 @@ final class Answer {
         this.from = from;
     }
 
-    /** Takes what was asked for out of an answer. */
+    /** Decodes the result of a request from its response. */
     interface Reader<T> {
         T read(Answer answer) throws TidemarkException;
     }
 
-    /** What the reader takes out of it; an answer that cannot be read is none. */
+    /** Decodes this response with the reader. A malformed response counts as no response. */
     <T> T readBy(Reader<T> reader) throws TidemarkException {
         try {
             return reader.read(this);
         } catch (InvalidFieldException e) {
-            throw request.unanswered("the answer from " + from + " cannot be read: " + e.getMessage(), e);
+            throw request.unanswered("the response from " + from + " cannot be read: " + e.getMessage(), e);
         }
     }
 
-    /** Of a commit, or of a snapshot that was written. */
+    /** Returns the revision of a commit or of a written snapshot. */
     long revision() throws TidemarkException {
         requireSuccess();
         return command.extFields().requireLong(FieldName.REVISION);
@@ -80,7 +80,7 @@ final class Answer {
         QueryOffsetsResponseBody body = QueryOffsetsResponseBody.decode(command.body());
         if (body.size() != expected) {
             throw new InvalidFieldException(
-                    FieldName.POSITIONS, "positions: " + body.size() + " of them, expected " + expected);
+                    FieldName.POSITIONS, "positions: " + body.size() + " entries, expected " + expected);
         }
         List<Optional<Long>> offsets = IntStream.range(0, expected)
                 .mapToObj(i -> body.found(i) ? Optional.of(body.offset(i)) : Optional.<Long>empty())
@@ -89,7 +89,7 @@ final class Answer {
         return new OffsetsAnswer(offsets, revision, command.extFields().flag(FieldName.STALE));
     }
 
-    /** Empty if the node runs the first release, which does not know the request. */
+    /** Returns the format levels, or empty if the node runs the first release, which does not know the request. */
     Optional<FormatLevelsBody> formatLevels() throws TidemarkException {
         if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
             return Optional.empty();
@@ -122,7 +122,7 @@ final class Answer {
         return millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
     }
 
-    /** A page without positions when there is no such group. */
+    /** Returns a page of positions, which is empty if the group does not exist. */
     GroupPage<GroupPosition> groupPositions() throws TidemarkException {
         if (command.code() == ResponseCode.QUERY_NOT_FOUND || command.code() == ResponseCode.STALE_NOT_FOUND) {
             AnswerHeader header = AnswerHeader.from(command.extFields());
@@ -153,7 +153,7 @@ final class Answer {
         }
     }
 
-    /** @param from where it was asked to begin */
+    /** Returns the snapshot part that was requested from byte offset {@code from}. */
     SnapshotPart snapshotPart(long from) throws TidemarkException {
         requireSuccess();
         SnapshotPartHeader header = SnapshotPartHeader.from(command.extFields());
@@ -161,7 +161,7 @@ final class Answer {
         if (part.content().length == 0 || part.end() > part.fileBytes()) {
             throw new InvalidFieldException(
                     FieldName.BODY,
-                    "body: " + part.content().length + " bytes from " + from + " on, of a file of " + part.fileBytes());
+                    "body: " + part.content().length + " bytes at offset " + from + ", file size " + part.fileBytes());
         }
         return part;
     }
@@ -177,7 +177,10 @@ final class Answer {
         return new StepAnswer(done, Objects.requireNonNullElse(command.remark(), ""));
     }
 
-    /** Code 0 is no success beside an error kind: request 15 is answered so when the position is held. */
+    /**
+     * Throws unless the request succeeded. Code 0 with an error kind is a failure: request 15 (commit one offset) gets
+     * that response when the position is held.
+     */
     private void requireSuccess() throws TidemarkException {
         if (command.code() != ResponseCode.SUCCESS || command.extFields().get(FieldName.ERROR_KIND) != null) {
             throw error();
@@ -189,7 +192,7 @@ final class Answer {
         String message = remark == null ? "code=" + command.code() : remark;
         ErrorKind kind = errorKind();
         if (kind == null) {
-            return request.oddlyAnswered(from + " answered with code=" + command.code() + ": " + message);
+            return request.oddlyAnswered(from + " responded with code=" + command.code() + ": " + message);
         }
         String told = from + ": " + message;
         return switch (kind) {
@@ -199,13 +202,13 @@ final class Answer {
             case NO_SPACE -> new NoSpaceException(told);
             case TOO_LARGE, INVALID_FIELD -> new InvalidRequestException(told);
             case NO_PERMISSION -> new NoPermissionException(told);
-            case HELD -> new HeldException(told + " (fetch it with ReadOptions.takingOver to do so)");
+            case HELD -> new HeldException(told + " (to release it, fetch it with ReadOptions.takingOver)");
             case NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, UNSUPPORTED, REFUSED, INTERNAL ->
                 new RefusedException(told);
         };
     }
 
-    /** The kind that the answer names, else the one that its code alone stands for; null when neither is known. */
+    /** Returns the error kind in the response, else the kind that its code implies, else null. */
     private @Nullable ErrorKind errorKind() {
         ErrorKind named = AnswerHeader.from(command.extFields()).errorKind();
         if (named != null) {

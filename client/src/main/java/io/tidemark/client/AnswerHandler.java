@@ -10,7 +10,10 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import java.io.IOException;
 
-/** Gives each frame that arrives to whom waits for it, on the connection's thread. Anything else ends the connection. */
+/**
+ * Completes the pending request for each response frame. Any other input closes the connection. Runs on the network
+ * thread.
+ */
 final class AnswerHandler extends ChannelInboundHandlerAdapter {
 
     private final PendingAnswers pending;
@@ -19,7 +22,7 @@ final class AnswerHandler extends ChannelInboundHandlerAdapter {
         this.pending = pending;
     }
 
-    /** Cuts the stream into frames without their length words. */
+    /** Creates a decoder that splits the stream into frames and strips their length prefix. */
     static LengthFieldBasedFrameDecoder frameDecoder() {
         return new LengthFieldBasedFrameDecoder(RemotingFrameCodec.FRAME_BYTES_MAX, 0, Integer.BYTES, 0, Integer.BYTES);
     }
@@ -30,7 +33,7 @@ final class AnswerHandler extends ChannelInboundHandlerAdapter {
         try {
             RemotingCommand answer = RemotingFrameCodec.decode(frame.nioBuffer());
             if (!answer.isResponse()) {
-                throw new IOException("expected an answer, got " + answer);
+                throw new IOException("expected a response, got " + answer);
             }
             pending.complete(answer);
         } finally {
@@ -41,7 +44,7 @@ final class AnswerHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         pending.endsBy(cause);
-        // What it leads to is seen in channelInactive.
+        // channelInactive fails the pending requests.
         ChannelFuture unused = context.close();
     }
 

@@ -15,13 +15,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The daemon thread that completes the futures of a client's callers, in the order of the answers; the first one starts
- * it. What callers make depend on a future runs here, not on the network thread: if it blocks, other futures come late,
- * but every connection, deadline and waiting thread goes on.
+ * The daemon thread that completes the application's futures, in response order. It starts with the first response.
+ * Application callbacks run here and not on the network thread, so a callback that blocks delays other futures but not
+ * connections, deadlines or blocking calls.
  */
 final class AnswerThread implements AutoCloseable {
 
-    /** How long the end waits for what callers still do with their answers. */
+    /** How long {@link #close} waits for callbacks that are still running. */
     private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
 
     private final EventExecutor executor =
@@ -29,32 +29,32 @@ final class AnswerThread implements AutoCloseable {
 
     private final int positionsMax;
 
-    /** Of the answers that wait here. */
+    /** Number of positions in the results that are queued for this thread. */
     private final AtomicInteger positionsWaiting = new AtomicInteger();
 
     /**
-     * Nothing is started yet.
+     * Creates the executor without starting its thread.
      *
-     * @param positionsMax of how many positions answers may wait here before {@link #requireRoom} fails
+     * @param positionsMax the number of queued positions at which {@link #requireRoom} fails
      */
     AnswerThread(int positionsMax) {
         this.positionsMax = positionsMax;
     }
 
     /**
-     * Has to be asked before each request whose answer is to be handed out.
+     * Checks that the queue of results has capacity. Must be called before each asynchronous request.
      *
-     * @throws BusyException when callers do not take their answers as fast as they ask
+     * @throws BusyException if callbacks consume results more slowly than the application sends requests
      */
     void requireRoom() throws BusyException {
         int waiting = positionsWaiting.get();
         if (waiting >= positionsMax) {
-            throw new BusyException("too many answers wait behind a stage of an earlier future, nothing was sent: "
-                    + "answeredPositions=" + waiting + " of " + positionsMax);
+            throw new BusyException("too many results are queued behind a slow callback of an earlier future, nothing was sent:"
+                    + " answeredPositions=" + waiting + " of " + positionsMax);
         }
     }
 
-    /** The same answer for a caller, who may do with its future what he likes: cancelling it takes nothing back. */
+    /** Returns a future for the application, completed on this thread. Cancelling it does not cancel the request. */
     <T> CompletableFuture<T> handOut(int positions, CompletableFuture<T> answer) {
         HandedOut<T> seen = new HandedOut<>(executor);
         CompletableFuture<T> unused = answer.whenComplete((value, failure) -> {
@@ -71,12 +71,12 @@ final class AnswerThread implements AutoCloseable {
         try {
             executor.execute(task);
         } catch (RejectedExecutionException e) {
-            // The client was closed at the same time; nobody may be left without an answer.
+            // The client was closed concurrently. Run the task here, so that every future completes.
             task.run();
         }
     }
 
-    /** Lets the last answers out. */
+    /** Delivers the queued results and stops the thread. */
     @Override
     public void close() {
         Future<?> ended = executor.shutdownGracefully(0, LAST_ANSWERS.toMillis(), TimeUnit.MILLISECONDS);
@@ -85,7 +85,10 @@ final class AnswerThread implements AutoCloseable {
         }
     }
 
-    /** A future that refuses to be waited for on the thread that would have to complete it; so do those made from it. */
+    /**
+     * A future that throws if it is awaited on the thread that must complete it, which would deadlock. Its dependent
+     * futures do the same.
+     */
     private static final class HandedOut<T> extends CompletableFuture<T> {
 
         private final EventExecutor executor;
@@ -129,8 +132,9 @@ final class AnswerThread implements AutoCloseable {
         private void requireMayWait() {
             if (!isDone() && executor.inEventLoop()) {
                 throw new IllegalStateException(
-                        "a stage of one future may not wait for another one, which is completed "
-                                + "on the same thread; use thenCompose, the method without Async, or an executor of your own");
+                        "a callback must not wait for another future of this client, because the same "
+                                + "thread completes both; use thenCompose, the blocking method (without Async), "
+                                + "or your own executor");
             }
         }
     }

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before the next try: twice as long each time, up to a bound, and each time a random half less, so
- * that clients which failed together do not come back together. Belongs to one thread.
+ * Exponential backoff with jitter. The delay doubles up to a limit, and each wait is randomly shortened by up to half,
+ * so that clients that failed together do not retry together. Not thread-safe.
  */
 final class Backoff {
 
@@ -24,19 +24,19 @@ final class Backoff {
         this.random = random;
     }
 
-    /** Between the tries of a request that was refused for a passing reason. */
+    /** Creates the backoff for retrying a request after a transient rejection. */
     static Backoff ofRequest(RandomGenerator random) {
         return new Backoff(REQUEST_FIRST, REQUEST_MAX, random);
     }
 
-    /** The wait before the next try, from half of the full one to all of it. */
+    /** Returns the next delay: a random 50 to 100 % of the full delay. */
     long nextNanos() {
         long full = nextNanos;
         nextNanos = Math.min(maxNanos, 2 * full);
         return full / 2 + random.nextLong(full / 2 + 1);
     }
 
-    /** It went well: the next wait is the shortest again. */
+    /** Returns to the shortest delay after a success. */
     void reset() {
         nextNanos = firstNanos;
     }

@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** The node has more work queued than it takes on. Nothing was proposed; ask again a little later. */
+/** The node or this client is overloaded. Nothing was proposed; retry after a short delay. */
 public final class BusyException extends TidemarkException {
 
     private static final long serialVersionUID = 1L;

@@ -6,22 +6,22 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * What a method of the client asks for, before the {@link AdmissionControl} has let it in.
+ * A request prepared by a client method, before {@link AdmissionControl} admits it.
  *
- * @param positions how much room it takes while it waits
- * @param deadline how long it may take, from when it comes to the door
- * @param changes whether something may have been changed when nobody waits for the answer any longer
- * @param work sends it; is given its deadline by {@link System#nanoTime}
+ * @param positions the capacity that it occupies until it completes
+ * @param deadline its total time limit, including the wait for admission
+ * @param changes whether it may change state, so that abandoning it leaves the outcome unknown
+ * @param work sends the request; receives the deadline as a {@link System#nanoTime} value
  */
 record Call<T>(int positions, Duration deadline, boolean changes, LongFunction<CompletableFuture<T>> work) {
 
-    /** The same call, whose answer is made of this one's. */
+    /** Returns this call with its result transformed. */
     <U> Call<U> map(Function<T, U> answer) {
         return new Call<>(
                 positions, deadline, changes, until -> work.apply(until).thenApply(answer));
     }
 
-    /** Makes one, or finds that no node would take it. */
+    /** Creates a call, or throws if the request is invalid. */
     @FunctionalInterface
     interface Maker<T> {
 

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
-/** Makes the calls behind the methods of {@link TidemarkClient}, which have the same names. Any thread. */
+/** Creates the {@link Call} for each {@link TidemarkClient} method of the same name. Thread-safe. */
 final class Calls {
 
     private final ClientOptions options;
@@ -97,7 +97,7 @@ final class Calls {
                                 pages.stream().anyMatch(page -> page.header().stale()))));
     }
 
-    /** The positions behind those of a row, or the first ones after "". */
+    /** Reads the page of positions after a row, or the first page for "". */
     Call<GroupPage<GroupPosition>> positionsAfter(String row) {
         Request request = Request.listOffsets(row);
         return read(1, ReadOptions.linearizable(), until -> requests.ask(request, Answer::groupPositions, until));
@@ -107,7 +107,7 @@ final class Calls {
         return new Call<>(positions, deadlineOf(how), how.takeOver(), work);
     }
 
-    /** Each page has a deadline of its own: a long listing must not fail because it is long. */
+    /** Requests one page with its own deadline, so that a listing cannot time out only because it is long. */
     private <T> CompletableFuture<T> askForPage(Request request, Answer.Reader<T> reader, ReadOptions how) {
         return requests.ask(request, reader, System.nanoTime() + deadlineOf(how).toNanos());
     }
@@ -135,12 +135,12 @@ final class Calls {
                 1, deadline, false, until -> requests.askAt(node, Request.readSnapshot(header), reader, until));
     }
 
-    /** A copy of what is to be sent; what a node would refuse for its form is refused here, and harms no other commit. */
+    /** Validates and copies the positions. Rejecting them here keeps an invalid commit from failing a shared frame. */
     private static List<Position> checked(List<Position> positions) throws InvalidRequestException {
         List<Position> copy = List.copyOf(positions);
         if (copy.isEmpty() || copy.size() > CommitOffsetsBody.POSITIONS_MAX) {
             throw new InvalidRequestException(
-                    "positions: " + copy.size() + " of them, expected 1 to " + CommitOffsetsBody.POSITIONS_MAX);
+                    "positions: " + copy.size() + " entries, expected 1 to " + CommitOffsetsBody.POSITIONS_MAX);
         }
         for (Position position : copy) {
             requireValid(position.key());

@@ -1,9 +1,9 @@
 package io.tidemark.client;
 
 /**
- * How a change of many positions went.
+ * The result of a reset, deletion or clone.
  *
- * @param revision the change's place in the history
+ * @param revision the revision at which the change was applied
  * @param changed how many positions were removed or written
  */
 public record ChangeAnswer(long revision, long changed) {}

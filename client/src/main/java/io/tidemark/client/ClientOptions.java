@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link TidemarkClientBuilder} was told, checked. */
+/** The validated settings of a {@link TidemarkClientBuilder}. */
 record ClientOptions(
         List<ServerAddress> servers,
         String brokerName,

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A client's side of TLS, made of {@link TlsOptions}. Any thread. */
+/** The client's TLS context, built from {@link TlsOptions}. Thread-safe. */
 final class ClientTls {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientTls.class);
@@ -25,8 +25,8 @@ final class ClientTls {
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
     /**
-     * How long the end of a connection waits for the network to take the notice of it. A node that takes nothing must not
-     * hold up those who wait for its answers.
+     * Timeout for flushing the TLS close_notify. It is short, so that a node that has stopped reading does not delay
+     * the failure of pending requests.
      */
     private static final long CLOSE_NOTICE_MILLIS_MAX = 100;
 
@@ -36,7 +36,7 @@ final class ClientTls {
         this.context = context;
     }
 
-    /** @throws IllegalArgumentException names the file that cannot be used, and what is wrong with it */
+    /** @throws IllegalArgumentException if a file is unusable; the message names the file and the problem */
     static ClientTls load(TlsOptions options) {
         List<Path> files = new ArrayList<>();
         options.authorities().ifPresent(files::add);
@@ -51,7 +51,7 @@ final class ClientTls {
     private static SslContext context(TlsOptions options) throws PemException {
         SslContextBuilder builder =
                 SslContextBuilder.forClient().sslProvider(SslProvider.JDK).protocols(PROTOCOLS);
-        // Netty's 4.1 verifies no host names unless it is told to.
+        // Netty 4.1 does not verify host names by default.
         builder.endpointIdentificationAlgorithm(options.hostNameVerification() ? "HTTPS" : null);
         if (options.authorities().isPresent()) {
             builder.trustManager(PemFile.read(options.authorities().get()).certificates());
@@ -63,19 +63,19 @@ final class ClientTls {
         try {
             return builder.build();
         } catch (SSLException e) {
-            throw new IllegalStateException("this JVM cannot speak TLS", e);
+            throw new IllegalStateException("this JVM does not support TLS", e);
         }
     }
 
-    /** The handler of one connection, which has to come before all that read and write. */
+    /** Creates the TLS handler for one connection. It must precede the handlers that read and write frames. */
     SslHandler newHandler(ByteBufAllocator allocator, ServerAddress server) {
         try {
             context.refresh();
         } catch (PemException e) {
-            LOG.warn("{}. What was read before is used on", e.getMessage());
+            LOG.warn("{}. Continuing with the previously loaded TLS files", e.getMessage());
         }
         SslHandler handler = context.current().newHandler(allocator, server.host(), server.port());
-        handler.setHandshakeTimeoutMillis(0); // Connector has a limit for all of it
+        handler.setHandshakeTimeoutMillis(0); // Connector's timeout covers the handshake
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         return handler;
     }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the servers of a cluster say of themselves, all asked at once.
+ * The status of a cluster's nodes, queried concurrently.
  *
- * @param nodes one for each server that was given to the client, and for each other leader that they name
- * @param unheard members of which no answer came: servers that did not answer, which {@link Member#client} tells if the
- *     others know it, or servers that were not given
+ * @param nodes one report for each configured server, and for each other leader that they name
+ * @param unheard the members without a response: they did not respond, or were not queried. {@link Member#client} has
+ *     their address if the other nodes know it
  */
 public record ClusterStatus(List<NodeReport> nodes, List<Member> unheard) {
 
@@ -20,7 +20,7 @@ public record ClusterStatus(List<NodeReport> nodes, List<Member> unheard) {
         unheard = List.copyOf(unheard);
     }
 
-    /** The node that says it leads, in the highest term if several do. */
+    /** Returns the node that reports itself as leader; if several do, the one with the highest term. */
     public Optional<NodeStatusBody> leader() {
         return nodes.stream()
                 .flatMap(node -> node.status().stream())

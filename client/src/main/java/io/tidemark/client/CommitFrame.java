@@ -3,7 +3,7 @@ package io.tidemark.client;
 import io.tidemark.core.offset.Position;
 import java.util.List;
 
-/** Commits that go in one frame, and so in one log entry: of each position at most one. */
+/** Commits that are sent in one frame, and so applied in one log entry. No two of them share a position. */
 record CommitFrame(List<QueuedCommit> commits) {
 
     List<Position> positions() {

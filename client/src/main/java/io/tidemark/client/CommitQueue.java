@@ -9,12 +9,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which commits may be sent next. It knows no clock, timer or network; it belongs to the network thread.
+ * Decides which commits may be sent next. Uses no clock, timer or network. Accessed only by the network thread.
  *
- * <p>Each position has a line of the commits that were asked for, and a commit is ready once it is the first in the lines
- * of all its positions. So of each position one commit is under way at most, and the order in which the table moves is
- * that of the calls, whatever is refused and sent again meanwhile. A commit that still waits is overtaken by the next one
- * of exactly the same positions: the newer values are sent in its place, and all who waited are answered together.
+ * <p>Each position has a FIFO queue of commits, its {@link PositionLine}. A commit is ready when it is at the head of
+ * the queue of each of its positions. So each position has at most one commit in flight, and commits are applied in
+ * call order even when some are rejected and retried.
+ *
+ * <p>A commit that has not been sent is coalesced with ("overtaken by") the next commit of exactly the same positions.
+ * Only the newer offsets are sent, and the callers of both get the same result.
  */
 final class CommitQueue {
 
@@ -24,13 +26,13 @@ final class CommitQueue {
 
     private final Map<PositionKey, PositionLine> lines = new HashMap<>();
 
-    /** First in all their lines and not under way, oldest first. */
+    /** Commits that are at the head of all their queues and not in flight, oldest first. */
     private LinkedHashSet<QueuedCommit> ready = new LinkedHashSet<>();
 
     /**
-     * A queue.
+     * Creates an empty queue.
      *
-     * @param settleNanos how long after a commit with an unknown outcome it may still be applied
+     * @param settleNanos how long a commit with an unknown outcome may still be applied
      */
     CommitQueue(int framePositionsMax, long frameBytesMax, long settleNanos) {
         this.framePositionsMax = framePositionsMax;
@@ -38,17 +40,17 @@ final class CommitQueue {
         this.settleNanos = settleNanos;
     }
 
-    /** Whether nothing waits, is under way or is unsettled. */
+    /** Returns whether no commit is queued, in flight or unsettled. */
     boolean isEmpty() {
         return lines.isEmpty();
     }
 
-    /** Whether something might go. */
+    /** Returns whether a commit is ready. An {@link UnsettledOffset} may still keep {@link #next} from taking it. */
     boolean hasReady() {
         return !ready.isEmpty();
     }
 
-    /** Everything that is not finished. */
+    /** Returns all commits that are queued or in flight. */
     List<QueuedCommit> commits() {
         LinkedHashSet<QueuedCommit> all = new LinkedHashSet<>();
         lines.values().forEach(line -> all.addAll(line.commits()));
@@ -73,7 +75,7 @@ final class CommitQueue {
         }
     }
 
-    /** The last in the lines of all these positions, when it has no others. */
+    /** Returns the commit that is last in the queues of these positions and has no other positions, or null. */
     private @Nullable QueuedCommit lastOfSamePositions(QueuedCommit commit) {
         QueuedCommit same = null;
         for (PositionKey key : commit.offsets().keySet()) {
@@ -87,7 +89,9 @@ final class CommitQueue {
         return same;
     }
 
-    /** What may go over this connection now, as much as fits a frame; null when nothing may. */
+    /**
+     * Takes as many commits as fit one frame and may be sent on this connection now. Returns null if there are none.
+     */
     @Nullable
     CommitFrame next(RemotingChannel connection, long nowNanos) {
         List<QueuedCommit> taken = new ArrayList<>();
@@ -101,7 +105,7 @@ final class CommitQueue {
             positions += commit.size();
             bytes += commit.bytes();
             companyMax = Math.min(companyMax, commit.companyMax());
-            // One that is too large by itself goes alone.
+            // The first commit is always taken, so an oversized commit is sent alone.
             if (!taken.isEmpty()
                     && (positions > framePositionsMax || bytes > frameBytesMax || taken.size() >= companyMax)) {
                 break;
@@ -128,7 +132,10 @@ final class CommitQueue {
         return true;
     }
 
-    /** The frame was committed. What was sent over the same connection before it can no longer come behind it. */
+    /**
+     * Finishes a committed frame. A node applies a connection's commits in order, so an unsettled offset that was sent
+     * earlier on the same connection can no longer overwrite this one.
+     */
     void committed(CommitFrame frame, RemotingChannel connection) {
         for (QueuedCommit commit : frame.commits()) {
             for (PositionKey key : commit.offsets().keySet()) {
@@ -142,7 +149,7 @@ final class CommitQueue {
         }
     }
 
-    /** The frame was certainly not committed, and never will be; its commits wait again, before all others. */
+    /** Requeues a frame's commits for a retry, ahead of all others. Drops those that have no waiters left. */
     void returned(CommitFrame frame) {
         LinkedHashSet<QueuedCommit> rest = ready;
         ready = new LinkedHashSet<>();
@@ -157,22 +164,24 @@ final class CommitQueue {
         ready.addAll(rest);
     }
 
-    /** As {@link #returned}, but because of what is in it: each will have less company. */
+    /**
+     * Requeues a frame that was rejected for its content, so that its commits are retried in frames of half the size.
+     */
     void split(CommitFrame frame) {
         int size = frame.commits().size();
         frame.commits().forEach(commit -> commit.halveCompany(size));
         returned(frame);
     }
 
-    /** A commit that is over, and was not committed. */
+    /** Removes a frame's commits after a failure that is not retried. */
     void failed(CommitFrame frame) {
         frame.commits().forEach(this::finish);
     }
 
     /**
-     * Nobody knows what became of the frame.
+     * Records a frame's offsets as unsettled, because its outcome is unknown.
      *
-     * @param again whether its commits are to be sent again; else they are over
+     * @param again whether to retry its commits; otherwise they are removed
      */
     void unknown(CommitFrame frame, RemotingChannel connection, long nowNanos, boolean again) {
         for (QueuedCommit commit : frame.commits()) {
@@ -190,7 +199,7 @@ final class CommitQueue {
         }
     }
 
-    /** Forgets what is settled by now. */
+    /** Clears the unsettled offsets of a frame's positions whose settle time has passed. */
     void settle(CommitFrame frame, long nowNanos) {
         for (QueuedCommit commit : frame.commits()) {
             for (PositionKey key : commit.offsets().keySet()) {
@@ -204,7 +213,7 @@ final class CommitQueue {
         }
     }
 
-    /** One caller's time is over. A commit that nobody else waits for is over too, unless it is under way. */
+    /** Fails a waiter at its deadline. Drops its commit if that has no other waiters and is not in flight. */
     void expired(CommitWaiter waiter) {
         QueuedCommit commit = waiter.commit();
         waiter.expire();
@@ -214,7 +223,9 @@ final class CommitQueue {
         }
     }
 
-    /** What was sent before goes first, unless the next commit of just these positions overtakes it. */
+    /**
+     * Makes a returned commit ready again, coalescing it with the next commit of the same positions if there is one.
+     */
     private void waitAgain(QueuedCommit commit) {
         QueuedCommit newer = nextOfSamePositions(commit);
         if (newer != null) {
@@ -224,7 +235,7 @@ final class CommitQueue {
         ready.add(commit);
     }
 
-    /** The second in the lines of all positions of one that is the first, when it has no others. */
+    /** Returns the commit that directly follows this one in all its queues and has no other positions, or null. */
     private @Nullable QueuedCommit nextOfSamePositions(QueuedCommit commit) {
         QueuedCommit same = null;
         for (PositionKey key : commit.offsets().keySet()) {
@@ -237,7 +248,7 @@ final class CommitQueue {
         return same;
     }
 
-    /** Takes a commit out of all its lines; those behind it move up. */
+    /** Removes a commit from all its queues, and marks the commits that it unblocks as ready. */
     private void finish(QueuedCommit commit) {
         ready.remove(commit);
         for (PositionKey key : commit.offsets().keySet()) {
@@ -255,7 +266,7 @@ final class CommitQueue {
     private PositionLine line(PositionKey key) {
         PositionLine line = lines.get(key);
         if (line == null) {
-            throw new IllegalStateException("no line for " + key);
+            throw new IllegalStateException("no commit queue for " + key);
         }
         return line;
     }

@@ -14,13 +14,15 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Sends what the {@link CommitQueue} lets go, in frames, and tells those who wait what became of it. While as many frames
- * are under way as may be, the next one collects; nothing ever waits for company. Any thread submits; all else belongs to
- * the network thread.
+ * Sends the ready commits of the {@link CommitQueue} in frames, and completes their waiters. Commits accumulate into a
+ * batch only while the maximum number of frames is in flight; there is no linger time. Any thread may call
+ * {@link #submit}; everything else runs on the network thread.
  */
 final class CommitSender {
 
-    /** Of commits that share a frame; far less than a log entry of 1 MiB takes, so that the next one soon follows. */
+    /**
+     * Maximum positions in a shared frame. Far below the 1 MiB log entry limit, so that the next frame follows soon.
+     */
     private static final int FRAME_POSITIONS_MAX = 4_096;
 
     private static final long FRAME_BYTES_MAX = 256L << 10;
@@ -35,13 +37,13 @@ final class CommitSender {
     private final CommitQueue queue;
     private final Backoff backoff;
 
-    /** What other threads have submitted since the last look; {@link #looking} is set while one is due. */
+    /** Submissions that the network thread has not drained yet. {@link #looking} is set while a drain is scheduled. */
     private final Queue<Submission> submitted = new ConcurrentLinkedQueue<>();
 
     private final AtomicBoolean looking = new AtomicBoolean();
     private final Runnable send = this::send;
 
-    /** Set once nothing more is sent; what comes after that is failed at once. */
+    /** Set when the client is closed. Later submissions fail at once. */
     private boolean closed;
 
     private int framesUnderWay;
@@ -56,7 +58,7 @@ final class CommitSender {
         this.backoff = Backoff.ofRequest(random);
     }
 
-    /** Commits all of them or none; any thread. */
+    /** Submits an atomic commit and returns a future of its revision. Thread-safe. */
     CompletableFuture<Long> submit(List<Position> positions, long deadlineNanos) {
         CompletableFuture<Long> answer = new CompletableFuture<>();
         submitted.add(new Submission(positions, answer, deadlineNanos));
@@ -70,7 +72,9 @@ final class CommitSender {
         return answer;
     }
 
-    /** No look will come: neither for this thread nor for those that have left it to this one. */
+    /**
+     * Fails all submissions, including other threads', because the event loop has shut down and will not drain them.
+     */
     private void failSubmitted(RejectedExecutionException closing) {
         looking.set(false);
         for (Submission next = submitted.poll(); next != null; next = submitted.poll()) {
@@ -78,20 +82,20 @@ final class CommitSender {
         }
     }
 
-    /** The end: nobody is left waiting. */
+    /** Fails every queued and in-flight commit when the client is closed. */
     void failAll(String why) {
         look();
         closed = true;
         for (QueuedCommit commit : queue.commits()) {
             TidemarkException failure = commit.isUnderWay()
-                    ? new OutcomeUnknownException(why + " before the answer")
+                    ? new OutcomeUnknownException(why + " before the response")
                     : new UnavailableException(why + ", the commit was not sent");
             commit.waiters().forEach(waiter -> waiter.fail(failure));
         }
     }
 
     private void look() {
-        // Cleared first: who submits from here on makes another look due.
+        // Clear the flag before draining, so that a concurrent submission schedules another drain.
         looking.set(false);
         for (Submission next = submitted.poll(); next != null; next = submitted.poll()) {
             enqueue(next);
@@ -111,7 +115,7 @@ final class CommitSender {
                         route.whyUnreachable().ifPresent(waiter::refused);
                     }
                     queue.expired(waiter);
-                    // What stood behind it may go now.
+                    // Commits that were queued behind the expired one may be ready now.
                     send();
                 },
                 submission.deadlineNanos() - System.nanoTime(),
@@ -172,13 +176,13 @@ final class CommitSender {
             queue.returned(frame);
             pause();
         } else if (frame.commits().size() > 1) {
-            // Something in it is refused; the others must not suffer for it.
+            // One of the commits was rejected. Retry in smaller frames, so that the others still succeed.
             queue.split(frame);
         } else {
             queue.failed(frame);
             TidemarkException refusal = failure instanceof TidemarkException known
                     ? known
-                    : new OutcomeUnknownException("the answer could not be dealt with: " + failure, failure);
+                    : new OutcomeUnknownException("cannot process the response: " + failure, failure);
             tell(frame, waiter -> waiter.fail(refusal));
         }
     }
@@ -205,7 +209,7 @@ final class CommitSender {
     }
 
     private static void tell(CommitFrame frame, Consumer<CommitWaiter> word) {
-        // A copy: who is told may commit again at once, and so join a commit that waits.
+        // Iterate over a copy: a callback may commit again at once, which can add a waiter to a queued commit.
         frame.commits().forEach(commit -> List.copyOf(commit.waiters()).forEach(word));
     }
 

@@ -8,21 +8,22 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One caller of a commit, until it is answered. Belongs to the network thread; the caller sees the future alone.
- */
+/** One caller that waits for a commit. Accessed only by the network thread; the caller sees only the future. */
 final class CommitWaiter {
 
-    /** What it wants committed, in its order, each position once; of equal ones the last counts. */
+    /** The caller's offsets in the given order. For a duplicate position, the last offset wins. */
     private final Map<PositionKey, Long> offsets;
 
     private final CompletableFuture<Long> answer;
     private @Nullable QueuedCommit commit;
 
-    /** Why its value may have been committed although nobody has said so. */
+    /**
+     * Set if an attempt ended with an unknown outcome. It replaces any later failure, because that attempt may have
+     * been applied.
+     */
     private @Nullable OutcomeUnknownException unknown;
 
-    /** What was last said instead of committing it. */
+    /** The latest rejection, reported if the deadline passes. */
     private @Nullable TidemarkException refusal;
 
     CommitWaiter(List<Position> positions, CompletableFuture<Long> answer) {
@@ -39,7 +40,7 @@ final class CommitWaiter {
         commit = joined;
     }
 
-    /** What it waits for. */
+    /** Returns the commit that this caller waits for. */
     QueuedCommit commit() {
         QueuedCommit present = commit;
         if (present == null) {
@@ -57,12 +58,12 @@ final class CommitWaiter {
         answer.completeExceptionally(before == null ? failure : before);
     }
 
-    /** It was sent, and nobody knows what became of it. */
+    /** Records that an attempt ended with an unknown outcome. */
     void outcomeUnknown(OutcomeUnknownException why) {
         unknown = why;
     }
 
-    /** It was not committed this time, and will be sent again. */
+    /** Records that an attempt was rejected and will be retried. */
     void refused(TidemarkException why) {
         refusal = why;
     }
@@ -72,11 +73,11 @@ final class CommitWaiter {
         return refusal != null;
     }
 
-    /** Its time is over. */
+    /** Fails the caller at its deadline. The outcome is unknown if its offsets are in flight or may still be sent. */
     void expire() {
         TidemarkException last = refusal;
         if (commit().isUnderWay() || commit().isWantedBesides(this)) {
-            fail(new OutcomeUnknownException("no answer within the deadline, it may still be committed"));
+            fail(new OutcomeUnknownException("no response within the deadline; it may still be committed"));
         } else if (last != null) {
             String message = "not committed within the deadline, and will not be: " + last.getMessage();
             fail(last instanceof BusyException ? new BusyException(message) : new UnavailableException(message, last));

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Words the failure of a connection for people: the address, the cause and, where it is known, the remedy. */
+/** Builds the message for a connection failure: the address, the cause and, if known, the remedy. */
 final class ConnectionFailure {
 
     private static final String CLIENT_PORT = "the node's client port (listenPort)";
@@ -41,10 +41,10 @@ final class ConnectionFailure {
         if (failure instanceof WrongPortException) {
             return wrongPort(address, failure);
         }
-        String what = "cannot agree on TLS with " + address;
+        String what = "TLS handshake failed with " + address;
         if (isClosed(failure)) {
-            return what + " (it closed the connection; perhaps it speaks no TLS): if the node has"
-                    + " tls.server.mode=disabled, turn TLS off in the client (no --tls options)";
+            return what + " (it closed the connection; it may not have TLS enabled): if the node has "
+                    + "tls.server.mode=disabled, turn TLS off in the client (no --tls options)";
         }
         return what + " (" + reason(failure) + ")" + certificateRemedy(failure);
     }
@@ -58,9 +58,9 @@ final class ConnectionFailure {
         if (failure instanceof WrongPortException) {
             return wrongPort(address, failure);
         }
-        String what = "the connection to " + address + " broke before the answer (";
+        String what = "the connection to " + address + " broke before the response (";
         if (has(failure, SSLHandshakeException.class)) {
-            return what + "no TLS was agreed on: " + reason(failure) + ")" + certificateRemedy(failure);
+            return what + "TLS handshake failed: " + reason(failure) + ")" + certificateRemedy(failure);
         }
         what += Objects.toString(failure.getMessage(), "it was closed") + ")";
         return mayNeedTls && isClosed(failure)
@@ -88,7 +88,7 @@ final class ConnectionFailure {
             return ": the node's certificate is not from a trusted CA; pass the CA that issued it"
                     + " (--tls-ca, TlsOptions.trusting in Java)";
         } else if (has(failure, CertificateException.class)) {
-            return ": the node's certificate does not fit this address; use a host that its subjectAltName lists";
+            return ": the node's certificate does not match this address; use a host that its subjectAltName lists";
         } else if (CERTIFICATE_ALERTS.stream().anyMatch(reason(failure)::contains)) {
             return ": the node requires a client certificate from a CA that it trusts"
                     + " (--tls-cert and --tls-key, TlsOptions.withCertificate in Java)";

@@ -18,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Opens connections, all on one network thread. Any thread; nothing waits. */
+/** Opens connections, all on one network thread. Thread-safe and non-blocking. */
 final class Connector {
 
     private static final Duration STATUS_WAIT_MIN = Duration.ofSeconds(1);
@@ -27,13 +27,15 @@ final class Connector {
     private final AddressResolverGroup<InetSocketAddress> names;
     private final Duration timeout;
 
-    /** After which a node that owes an answer is given up; null: never, who asks has a deadline. */
+    /**
+     * How long a node may stay silent while requests are pending. Null for no limit: the caller has its own timeout.
+     */
     private final @Nullable Duration silenceMax;
 
-    /** Null: the nodes are spoken to without TLS. */
+    /** Null if TLS is off. */
     private final @Nullable ClientTls tls;
 
-    /** Null: requests are not signed. */
+    /** Null if requests are not signed. */
     private final @Nullable Credentials credentials;
 
     private Connector(
@@ -51,7 +53,7 @@ final class Connector {
         this.credentials = credentials;
     }
 
-    /** For a single connection, whose opener waits for it. */
+    /** Creates a connector for a single connection whose caller enforces its own timeouts. */
     static Connector plain(
             EventLoop loop,
             AddressResolverGroup<InetSocketAddress> names,
@@ -61,7 +63,7 @@ final class Connector {
         return new Connector(loop, names, timeout, null, tls, credentials);
     }
 
-    /** For connections that share the network thread and end by themselves when their node falls silent. */
+    /** Creates a connector whose connections close themselves when their node stops responding. */
     static Connector watched(
             EventLoop loop,
             HostNames names,
@@ -72,7 +74,7 @@ final class Connector {
         return new Connector(loop, names, timeout, silenceMax, tls, credentials);
     }
 
-    /** Returns how long a node may take to report its status, which it does at once whatever else it waits for. */
+    /** Returns the timeout for a status request, to which a live node responds at once even if other requests wait. */
     long statusWaitNanos() {
         return Math.max(STATUS_WAIT_MIN.toNanos(), silenceMax == null ? 0 : silenceMax.toNanos() / 2);
     }
@@ -86,7 +88,7 @@ final class Connector {
                 .channel(NioSocketChannel.class)
                 .resolver(names)
                 .option(ChannelOption.TCP_NODELAY, true)
-                // Netty's own limits are of one part each; the one below is for name, connection and TLS together.
+                // Netty's timeouts cover one phase each. The timer below covers DNS, TCP and TLS together.
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
                 .handler(new ChannelInitializer<>() {
                     @Override
@@ -110,7 +112,7 @@ final class Connector {
                 .connect(address.host(), address.port());
         ScheduledFuture<?> limit = loop.schedule(
                 () -> {
-                    Throwable late = new ConnectTimeoutException("not within " + timeout.toMillis() + " ms");
+                    Throwable late = new ConnectTimeoutException("timed out after " + timeout.toMillis() + " ms");
                     opened.completeExceptionally(
                             connecting.isSuccess() ? notAgreed(address, late) : notConnected(address, late));
                     ChannelFuture unusedClosing = connecting.channel().close();
@@ -143,7 +145,7 @@ final class Connector {
         return new UnavailableException(ConnectionFailure.noHandshake(address, why), why);
     }
 
-    /** Done when the node may be sent requests. */
+    /** Returns a future that completes after the TLS handshake, or at once without TLS. */
     private static Future<Channel> agreed(Channel channel) {
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         return handler == null ? channel.eventLoop().newSucceededFuture(channel) : handler.handshakeFuture();

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * An account, with which a client signs its requests as RocketMQ's {@code AclClientRPCHook} does.
+ * An account's name and secret, with which a client signs its requests like RocketMQ's {@code AclClientRPCHook}.
  *
  * <pre>{@code
  * Credentials.read("billing", Path.of("/etc/billing/tidemark.secret"));
@@ -19,7 +19,7 @@ public final class Credentials {
     private final RequestSigner signer;
 
     /**
-     * An account with its secret.
+     * Creates credentials from an account's name and secret.
      *
      * @param accessKey the account's name
      */
@@ -32,7 +32,7 @@ public final class Credentials {
         this.signer = new RequestSigner(secretKey);
     }
 
-    /** An account whose secret is all that a file holds, but for blanks and ends of lines around it. */
+    /** Reads the secret from a file that contains nothing else. Surrounding white space is ignored. */
     public static Credentials read(String accessKey, Path secretKeyFile) throws IOException {
         return new Credentials(
                 accessKey, String.join("\n", TextFile.lines(secretKeyFile)).strip());
@@ -42,7 +42,7 @@ public final class Credentials {
         return signer.sign(request, accessKey);
     }
 
-    /** Without the secret. */
+    /** Returns the account's name, never the secret. */
     @Override
     public String toString() {
         return accessKey;

@@ -5,10 +5,9 @@ import java.util.List;
 /**
  * All positions of a group.
  *
- * @param positions of all brokers, in the order of topic, broker and queue; empty when the group has none, or, in a
- *     stale answer, when this node has not heard of any
- * @param revision the revision at which the first of them were read; of a large group, which is read in pages, the others
- *     may have been read later
+ * @param positions the positions on all brokers, ordered by topic, broker and queue. Empty if the group has none or, in
+ *     a stale read, if the node has not applied any yet
+ * @param revision the revision of the first page; later pages of a large group may be newer
  * @param stale whether newer commits may have been acknowledged before the read, see {@link ReadOptions#stale}
  */
 public record GroupDescription(String group, List<GroupPosition> positions, long revision, boolean stale) {

@@ -3,5 +3,5 @@ package io.tidemark.client;
 import io.tidemark.core.protocol.PageResponseHeader;
 import java.util.List;
 
-/** One page of an answer that comes in pages. */
+/** One page of a paginated response. */
 record GroupPage<T>(PageResponseHeader header, List<T> items) {}

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Asks for one page after the other until there is no more. The pages come one at a time, so no lock is needed. */
+/** Fetches all pages of a listing. Only one page is in flight at a time, so no lock is needed. */
 final class GroupPages<T> {
 
     private final Function<String, CompletableFuture<GroupPage<T>>> question;
@@ -13,17 +13,17 @@ final class GroupPages<T> {
     private final List<GroupPage<T>> pages = new ArrayList<>();
 
     /**
-     * Pages to ask for.
+     * Creates a listing that has not started yet.
      *
-     * @param question asks for what comes behind a place, "" for the first page
-     * @param place where an item stands
+     * @param question requests the page after a cursor, or the first page for ""
+     * @param place returns an item's cursor
      */
     GroupPages(Function<String, CompletableFuture<GroupPage<T>>> question, Function<T, String> place) {
         this.question = question;
         this.place = place;
     }
 
-    /** All of them, at least one. */
+    /** Fetches all pages; there is always at least one. */
     CompletableFuture<List<GroupPage<T>>> all() {
         return behind("");
     }
@@ -39,7 +39,7 @@ final class GroupPages<T> {
         });
     }
 
-    /** What stands on the pages, in their order. */
+    /** Returns the items of all pages in order. */
     static <T> List<T> items(List<GroupPage<T>> pages) {
         return pages.stream().flatMap(page -> page.items().stream()).toList();
     }

@@ -3,9 +3,9 @@ package io.tidemark.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A position was reset by an operator, and nobody has taken it over since, so that no commit of an older reading undoes
- * the reset. Nothing was changed: read the position with {@link ReadOptions#takingOver}, go on from what it answers, and
- * commit then.
+ * The position is held: an operator reset it, and no consumer has read the new offset yet. Commits are rejected so that
+ * a running consumer cannot undo the reset. Nothing was changed. Read the position with {@link ReadOptions#takingOver},
+ * resume from that offset, and then commit.
  */
 public final class HeldException extends TidemarkException {
 

@@ -17,8 +17,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Looks host names up as the system does, on threads of its own: Netty's default resolver would do it on the network
- * thread, where a name server that is silent for seconds would stop every connection and every time limit.
+ * Resolves host names with the system resolver on separate threads. Netty's default resolver blocks the network thread,
+ * so a slow DNS server would stall every connection and timer.
  */
 final class HostNames extends AddressResolverGroup<InetSocketAddress> {
 

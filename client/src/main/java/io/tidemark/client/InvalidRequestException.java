@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** The request breaks a rule; the message names the field. Nothing was proposed, and asking again will not help. */
+/** The request is invalid; the message names the field. Nothing was proposed, and a retry will not help. */
 public final class InvalidRequestException extends TidemarkException {
 
     private static final long serialVersionUID = 1L;

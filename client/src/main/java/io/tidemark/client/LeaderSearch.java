@@ -16,19 +16,20 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of asking servers who leads. One that is dead or silent holds up none of the others: the next one is asked as
- * soon as the one before has failed, or has been asked for a moment. Belongs to the network thread.
+ * One round of asking the servers for the leader. Requests are staggered, so a dead or slow server does not delay the
+ * search: the next server is queried when the previous one has failed or its head start is over. Accessed only by the
+ * network thread.
  */
 final class LeaderSearch {
 
-    /** How long one server is waited for before the next one is asked too. */
+    /** How long to wait for one server before also querying the next. */
     private static final Duration HEAD_START = Duration.ofMillis(150);
 
-    /** What a node says of itself to somebody who may not ask. */
+    /** Placeholder status for a node that denies this client permission to read its status. */
     private static final NodeStatusBody UNTOLD =
             new NodeStatusBody("", "", "", 0, 0, "", "", "", "", "", 0, List.of(), List.of());
 
-    /** A server that answered. */
+    /** A server that responded. */
     record Found(ServerLink link, RemotingChannel channel, NodeStatusBody status) {
 
         boolean knowsLeader() {
@@ -42,7 +43,7 @@ final class LeaderSearch {
 
     private int asked;
 
-    /** How many of those are still waited for, whatever others have said. */
+    /** Number of pending status requests whose head start is not over yet. */
     private int headStarts;
 
     private boolean leaderFound;
@@ -50,10 +51,10 @@ final class LeaderSearch {
     private @Nullable Found leaderless;
 
     /**
-     * A search.
+     * Creates a search; {@link #next} starts it.
      *
-     * @param listener is given the first server that knows a leader; before that perhaps, once all have had their head start,
-     *     one that knows none, but answers; or null when all have failed
+     * @param listener receives the first server that knows a leader. Before that it may be called once with a fallback:
+     *     a responding server that knows no leader, after all head starts are over, or null if all servers failed
      */
     LeaderSearch(Collection<ServerLink> candidates, EventLoop loop, Consumer<@Nullable Found> listener) {
         this.candidates = new ArrayDeque<>(candidates);
@@ -61,7 +62,7 @@ final class LeaderSearch {
         this.listener = listener;
     }
 
-    /** Asks the first, or the next one. */
+    /** Queries the next server. */
     void next() {
         if (leaderFound) {
             return;
@@ -88,7 +89,7 @@ final class LeaderSearch {
         next();
     }
 
-    /** Asks one server for its status; fails as well when its node belongs to another cluster than the one that named it. */
+    /** Requests one server's status. Fails if the server is not in the cluster that advertised its address. */
     static CompletableFuture<Found> ask(ServerLink link, long waitNanos) {
         return ask(link, channel -> askStatus(channel, waitNanos));
     }
@@ -106,8 +107,8 @@ final class LeaderSearch {
     }
 
     /**
-     * Asks for a status by which to find the way. A node that refuses to tell it is one that knows no leader, and not a
-     * broken one: it answers each request with the reason, which whoever sent it has to hear.
+     * Requests a status for routing. A node that denies permission counts as reachable but leaderless. Requests are
+     * then still sent to it, so that callers get the permission error instead of a connection error.
      */
     static CompletableFuture<NodeStatusBody> askTheWay(RemotingChannel channel, long waitNanos) {
         return askStatus(channel, waitNanos).exceptionally(failure -> {
@@ -145,7 +146,7 @@ final class LeaderSearch {
         }
     }
 
-    /** Tells what there is without a leader, when nobody is left to wait for. Who answers later may still know one. */
+    /** Reports the fallback when no server is worth waiting for. A later response may still name a leader. */
     private void settleForLess() {
         if (!settledForLess && (asked == 0 || (headStarts == 0 && leaderless != null))) {
             settledForLess = true;

@@ -7,7 +7,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-/** The one daemon thread that serves all connections of a client; whoever starts it ends it. */
+/** The single daemon thread that serves all connections of a client. Its creator must close it. */
 final class NetworkThread implements AutoCloseable {
 
     private final EventLoopGroup group = new NioEventLoopGroup(1, new DefaultThreadFactory("tidemark-client", true));
@@ -16,7 +16,7 @@ final class NetworkThread implements AutoCloseable {
         return group.next();
     }
 
-    /** Ends the thread once it has nothing left to do; nobody has to wait for that. */
+    /** Stops the thread after its queued tasks, without waiting for that. */
     @Override
     public void close() {
         Future<?> unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -3,8 +3,8 @@ package io.tidemark.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node refuses the request because of who sent it: it is not signed, or with a wrong secret, or its account lacks
- * the permission that the message names. Nothing was or will be changed.
+ * The node rejected the request because it is unsigned, is signed with a wrong secret, or comes from an account that
+ * lacks the permission named in the message. Nothing was or will be changed.
  */
 public final class NoPermissionException extends TidemarkException {
 

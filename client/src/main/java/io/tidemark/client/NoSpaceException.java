@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** The log's disk or the table is full. Nothing was proposed; somebody has to make room. */
+/** The log's disk or the table is full. Nothing was proposed; an operator must free space. */
 public final class NoSpaceException extends TidemarkException {
 
     private static final long serialVersionUID = 1L;

@@ -4,10 +4,10 @@ import io.tidemark.core.protocol.NodeStatusBody;
 import java.util.Optional;
 
 /**
- * What one server answered, or why it did not.
+ * One server's status, or the reason why it is missing.
  *
- * @param address where it was asked
- * @param status what it said; empty when it did not answer
- * @param failure why it did not answer; empty when it did
+ * @param address the address that was queried
+ * @param status the server's status; empty if the request failed
+ * @param failure why the request failed; "" if it succeeded
  */
 public record NodeReport(ServerAddress address, Optional<NodeStatusBody> status, String failure) {}

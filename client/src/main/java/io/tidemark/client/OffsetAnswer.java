@@ -3,10 +3,10 @@ package io.tidemark.client;
 import java.util.Optional;
 
 /**
- * What a node knows of one position.
+ * The result of reading one position.
  *
- * @param offset the next message to read; empty when nobody has committed the position, or, in a stale answer, when
- *     this node has not heard of it
+ * @param offset the next message to read; empty if the position does not exist or, in a stale read, if the node has not
+ *     applied it yet
  * @param revision the revision at which the table was read
  * @param stale whether newer commits may have been acknowledged before the read, see {@link ReadOptions#stale}
  */

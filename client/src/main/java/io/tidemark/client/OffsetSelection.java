@@ -5,30 +5,34 @@ import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
 import java.util.Optional;
 
 /**
- * Positions by group, topic or both.
+ * Selects positions by group, topic or both.
  *
  * <pre>{@code
  * client.delete(OffsetSelection.ofGroup("billing").onAllBrokers());
  * }</pre>
  *
  * @param group the group, or empty for every group
- * @param topic the topic, or empty for every topic; one of the two is named
- * @param broker the broker's name, or "" for the default one; empty for the client's own
- * @param allBrokers whether the positions of all brokers are meant
+ * @param topic the topic, or empty for every topic; at least one of group and topic is required
+ * @param broker the broker's name, "" for the default broker, or empty for the client's {@code brokerName}
+ * @param allBrokers whether the positions of all brokers are selected
  */
 public record OffsetSelection(
         Optional<String> group, Optional<String> topic, Optional<String> broker, boolean allBrokers) {
 
-    /** @throws IllegalArgumentException a name breaks RocketMQ's rules, or none is given */
+    /**
+     * Validates the selection.
+     *
+     * @throws IllegalArgumentException if a name breaks RocketMQ's rules, or neither group nor topic is given
+     */
     public OffsetSelection {
         if (group.isEmpty() && topic.isEmpty()) {
             throw new IllegalArgumentException("neither group nor topic is named, expected one of them");
         }
-        // To a node an empty name means every one.
+        // These checks also reject "", which a node would treat as a wildcard.
         group.ifPresent(RowKey::requireGroup);
         topic.ifPresent(RowKey::requireTopic);
         if (allBrokers && broker.isPresent()) {
-            throw new IllegalArgumentException("broker=" + broker.get() + " beside all brokers, expected one of them");
+            throw new IllegalArgumentException("broker=" + broker.get() + " together with allBrokers, expected only one of them");
         }
     }
 
@@ -44,12 +48,12 @@ public record OffsetSelection(
         return new OffsetSelection(Optional.of(group), Optional.of(topic), Optional.empty(), false);
     }
 
-    /** The same of this broker; "" is the default one. */
+    /** Returns a copy restricted to one broker; "" is the default broker. */
     public OffsetSelection onBroker(String name) {
         return new OffsetSelection(group, topic, Optional.of(name), false);
     }
 
-    /** The same of every broker. */
+    /** Returns a copy that covers every broker. */
     public OffsetSelection onAllBrokers() {
         return new OffsetSelection(group, topic, Optional.empty(), true);
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node knows of several positions, all at the same revision.
+ * The result of reading several positions at one revision.
  *
- * @param offsets one for each position asked for, in their order; empty where nobody has committed the position,
- *     or, in a stale answer, where this node has not heard of it
+ * @param offsets one entry per requested position, in request order; empty if the position does not exist or, in a
+ *     stale read, if the node has not applied it yet
  * @param revision the revision at which the table was read
  * @param stale whether newer commits may have been acknowledged before the read, see {@link ReadOptions#stale}
  */

@@ -3,10 +3,10 @@ package io.tidemark.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change was asked for, and it is not known whether it happened or will: the connection broke, the deadline passed,
- * or the leader was lost after proposing. A commit may be sent again, unless a later one has been made meanwhile.
+ * A change may or may not have been applied, and may still be applied later: the connection broke, the deadline passed,
+ * or the leader was lost after proposing. A commit is safe to retry unless a newer one was made meanwhile.
  *
- * <p>The cause, where there is one, tells why no answer came.
+ * <p>The cause, if present, is the reason why no response arrived.
  */
 public final class OutcomeUnknownException extends TidemarkException {
 

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The requests of one connection that wait for their answers, by opaque. Any thread. */
+/** The in-flight requests of one connection, keyed by opaque. Thread-safe. */
 final class PendingAnswers {
 
     private final Map<Integer, CompletableFuture<RemotingCommand>> byOpaque = new ConcurrentHashMap<>();
@@ -23,7 +23,7 @@ final class PendingAnswers {
         return answer;
     }
 
-    /** An answer that nobody waits for any more came too late, and is dropped. */
+    /** Completes the matching request. A late response, whose request has timed out, is dropped. */
     void complete(RemotingCommand answer) {
         anyAnswer = true;
         CompletableFuture<RemotingCommand> waiting = byOpaque.remove(answer.opaque());
@@ -45,18 +45,18 @@ final class PendingAnswers {
         byOpaque.remove(opaque);
     }
 
-    /** The connection is about to end; the first cause counts, since others follow from it. */
+    /** Records why the connection is closing. Only the first cause is kept, because later ones follow from it. */
     void endsBy(Throwable cause) {
         end.compareAndSet(null, cause);
     }
 
-    /** Why the connection ended, or is about to. */
+    /** Returns why the connection closed or is closing. */
     Throwable end() {
         Throwable known = end.get();
         return known == null ? new ClosedChannelException() : known;
     }
 
-    /** No answer will come any more. */
+    /** Fails all pending requests after the connection has closed. */
     void failAll() {
         Throwable cause = end();
         byOpaque.values().forEach(answer -> answer.completeExceptionally(cause));

@@ -6,15 +6,12 @@ import java.util.Deque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commits of one position in the order in which they were asked for. Only the first may be under way. Belongs to the
- * network thread.
- */
+/** The FIFO queue of one position's commits. Only the first can be in flight. Accessed only by the network thread. */
 final class PositionLine {
 
     private final Deque<QueuedCommit> commits = new ArrayDeque<>(2);
 
-    /** What was sent earlier and may still be applied; null when nothing is left of it. */
+    /** An earlier commit with an unknown outcome that may still be applied, or null. */
     private @Nullable UnsettledOffset unsettled;
 
     @Nullable

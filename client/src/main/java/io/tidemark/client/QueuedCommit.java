@@ -6,24 +6,24 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What one call commits, all of it or nothing, with all who wait for it: the caller, and the callers of older values of
- * the same positions that this one has overtaken. Belongs to the network thread.
+ * An atomic commit in the {@link CommitQueue}, with its waiters. It has several waiters if commits of the same
+ * positions were coalesced into it. Accessed only by the network thread.
  */
 final class QueuedCommit {
 
-    /** Those of the newest caller. */
+    /** The offsets of the newest coalesced call. */
     private Map<PositionKey, Long> offsets;
 
-    /** Without those whose time is over: there may be many, when a position is committed again and again in vain. */
+    /** Expired waiters are removed, because they would pile up while commits of a position keep failing. */
     private final Set<CommitWaiter> waiters = new LinkedHashSet<>();
 
-    /** About as many bytes as it adds to a frame and to a log entry. */
+    /** Estimated size in a frame and in a log entry, in bytes. */
     private long bytes;
 
-    /** How many commits may share its frame: halved whenever such a frame is refused for what is in it. */
+    /** Maximum number of commits in this commit's frame. Halved whenever such a frame is rejected for its content. */
     private int companyMax = Integer.MAX_VALUE;
 
-    /** How many of its positions another commit is to be finished for first. */
+    /** Number of this commit's positions that have another commit queued ahead of it. */
     private int blockedBy;
 
     private boolean underWay;
@@ -35,7 +35,7 @@ final class QueuedCommit {
     }
 
     private static long bytesOf(Map<PositionKey, Long> offsets) {
-        // A row's names, and four numbers of at most ten bytes; rows that are shared take less.
+        // The row's names plus an allowance for the encoded numbers. Positions that share a row take less.
         return offsets.keySet().stream()
                 .mapToLong(key -> key.row().length() + 24L)
                 .sum();
@@ -53,7 +53,7 @@ final class QueuedCommit {
         return bytes;
     }
 
-    /** Takes the newer values of the same positions, and all who wait for them. */
+    /** Coalesces a newer commit of the same positions into this one: takes its offsets and its waiters. */
     void overtakenBy(QueuedCommit newer) {
         offsets = newer.offsets;
         bytes = newer.bytes;
@@ -69,20 +69,20 @@ final class QueuedCommit {
         return waiters;
     }
 
-    /** One has been answered before the commit was. */
+    /** Removes a waiter that has expired before the commit finished. */
     void forget(CommitWaiter waiter) {
         waiters.remove(waiter);
     }
 
     /**
-     * Whether just what this one wants will be committed for the sake of others, though it waits no longer. Callers with
-     * less time left than those they overtake are rare, but they exist: they have waited for room.
+     * Returns whether this waiter's offsets will still be sent for other waiters after it expires. That is rare: a
+     * newer caller expires before an older one only if it spent part of its deadline waiting for admission.
      */
     boolean isWantedBesides(CommitWaiter waiter) {
         return waiters.size() > 1 && offsets.equals(waiter.offsets());
     }
 
-    /** Whether nobody waits any more. */
+    /** Returns whether no waiters are left. */
     boolean isAbandoned() {
         return waiters.isEmpty();
     }
@@ -99,7 +99,7 @@ final class QueuedCommit {
         blockedBy++;
     }
 
-    /** Whether nothing has to be finished before it any more. */
+    /** Records that this commit reached the head of one more queue. Returns whether it is now at the head of all. */
     boolean unblock() {
         blockedBy--;
         return blockedBy == 0;

@@ -5,15 +5,16 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How a read is done.
+ * The options of a read.
  *
  * <pre>{@code
  * client.fetch(key, ReadOptions.stale().within(Duration.ofMillis(200)));
  * }</pre>
  *
- * @param consistency what the read may rely on
- * @param takeOver whether positions that a reset holds are let go: whoever reads them so goes on from what is answered
- * @param deadline how long it may take in all, or each page of what comes in pages; empty for the client's own
+ * @param consistency whether the read is linearizable or may be stale
+ * @param takeOver whether the read releases positions that a reset holds; the caller must then resume from the returned
+ *     offsets
+ * @param deadline the total time limit, or the limit per page for a paginated read; empty for the client's deadline
  */
 public record ReadOptions(Consistency consistency, boolean takeOver, Optional<Duration> deadline) {
 
@@ -27,25 +28,25 @@ public record ReadOptions(Consistency consistency, boolean takeOver, Optional<Du
         deadline.ifPresent(value -> ClientOptions.requirePositive("deadline", value));
     }
 
-    /** Sees every commit that was acknowledged before the read began. What a read without options does. */
+    /** Returns the default options: the read sees every commit that was acknowledged before it began. */
     public static ReadOptions linearizable() {
         return LINEARIZABLE;
     }
 
-    /** Sees what some node has applied; answered without a leader too. */
+    /** Returns options for reading any node's local table, which may be out of date. Works without a leader. */
     public static ReadOptions stale() {
         return STALE;
     }
 
     /**
-     * The same, and lets go what a reset holds. Such a read is asked again like any other, and fails with an {@link
-     * OutcomeUnknownException} when it is not known at the deadline whether the positions were let go.
+     * Returns a copy that also releases positions held by a reset. Such a read is retried like any other. It fails with
+     * an {@link OutcomeUnknownException} if it is unknown at the deadline whether the positions were released.
      */
     public ReadOptions takingOver() {
         return new ReadOptions(consistency, true, deadline);
     }
 
-    /** The same, within this time in all. */
+    /** Returns a copy with this deadline. */
     public ReadOptions within(Duration time) {
         return new ReadOptions(consistency, takeOver, Optional.of(time));
     }

@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** The node does not do this as things stand; the message says why. Nothing was changed. */
+/** The node rejected the request in its current state; the message says why. Nothing was changed. */
 public final class RefusedException extends TidemarkException {
 
     private static final long serialVersionUID = 1L;

@@ -15,8 +15,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One TCP connection on which requests find their answers. Any thread may ask; the network is served by the thread of
- * the {@link Connector} that opened it.
+ * One TCP connection that matches responses to requests. Thread-safe. Its I/O runs on the thread of the
+ * {@link Connector} that opened it.
  */
 final class RemotingChannel implements AutoCloseable {
 
@@ -42,8 +42,8 @@ final class RemotingChannel implements AutoCloseable {
     }
 
     /**
-     * Sends a request. The answer comes on the network thread; whoever stops waiting cancels it. It fails when the
-     * connection ends before it: then the request may have arrived or not.
+     * Sends a request. The future completes on the network thread, and a caller that stops waiting must cancel it. It
+     * fails if the connection closes first; the node may or may not have received the request then.
      *
      * @throws UnavailableException when nothing was sent
      * @throws InvalidRequestException when it does not fit a frame; nothing was sent
@@ -53,7 +53,7 @@ final class RemotingChannel implements AutoCloseable {
         RemotingCommand command = request.toCommand(opaque);
         requireFits(command);
         CompletableFuture<RemotingCommand> answer = pending.expect(opaque);
-        // A connection that ends from here on fails the pending answer, since that was registered before this look.
+        // Check after registering: if the connection closes from here on, it fails the registered future.
         if (!channel.isActive()) {
             pending.forget(opaque);
             Throwable end = pending.end();
@@ -64,7 +64,7 @@ final class RemotingChannel implements AutoCloseable {
         CompletableFuture<RemotingCommand> unused = answer.whenComplete((read, failure) -> pending.forget(opaque));
         channel.writeAndFlush(command).addListener(written -> {
             if (written.cause() instanceof IOException) {
-                // What the node said last tells more, and is told when the connection has ended.
+                // The node's last bytes may explain the failure better. Closing fails the request with that cause.
                 ChannelFuture unusedClosing = channel.close();
             } else if (!written.isSuccess()) {
                 answer.completeExceptionally(written.cause());
@@ -74,10 +74,10 @@ final class RemotingChannel implements AutoCloseable {
     }
 
     /**
-     * Sends a request and reads its answer, both on the network thread.
+     * Sends a request and decodes its response, both on the network thread.
      *
-     * @return fails with the {@link TidemarkException} that the error stands for, or with what {@link Request#unanswered}
-     *     makes of it when no answer came within {@code limitNanos}
+     * @return a future that fails with the {@link TidemarkException} for an error response, or with the result of
+     *     {@link Request#unanswered} if no response arrives within {@code limitNanos}
      */
     <T> CompletableFuture<T> ask(Request request, Answer.Reader<T> reader, long limitNanos) {
         CompletableFuture<RemotingCommand> answer;
@@ -89,7 +89,7 @@ final class RemotingChannel implements AutoCloseable {
         ScheduledFuture<?> limit = channel.eventLoop()
                 .schedule(
                         () -> answer.completeExceptionally(
-                                new TimeoutException("no answer within " + limitNanos / 1_000_000 + " ms")),
+                                new TimeoutException("no response within " + limitNanos / 1_000_000 + " ms")),
                         limitNanos,
                         TimeUnit.NANOSECONDS);
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -114,24 +114,24 @@ final class RemotingChannel implements AutoCloseable {
     }
 
     /**
-     * Sends a request and waits for its answer.
+     * Sends a request and waits for its response.
      *
      * @throws UnavailableException when nothing was sent
      * @throws InvalidRequestException when it does not fit a frame; nothing was sent
-     * @throws TidemarkException what {@link Request#unanswered} makes of it, when it was sent, perhaps in part, and no
-     *     answer came within {@code timeout}
+     * @throws TidemarkException the result of {@link Request#unanswered}, if the request was at least partly sent and
+     *     no response arrived within {@code timeout}
      */
     RemotingCommand exchange(Request request, Duration timeout) throws TidemarkException {
         CompletableFuture<RemotingCommand> answer = send(request);
         try {
             return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw request.unanswered("no answer from " + address + " within " + timeout.toMillis() + " ms", e);
+            throw request.unanswered("no response from " + address + " within " + timeout.toMillis() + " ms", e);
         } catch (ExecutionException e) {
             throw request.unanswered(lost(Objects.requireNonNullElse(e.getCause(), e)), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw request.unanswered("interrupted while waiting for the answer from " + address, e);
+            throw request.unanswered("interrupted while waiting for the response from " + address, e);
         } finally {
             answer.cancel(false);
         }

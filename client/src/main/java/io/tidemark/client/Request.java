@@ -24,7 +24,10 @@ import io.tidemark.core.protocol.UpdateConsumerOffsetRequestHeader;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** What is sent, and whether it may change something: then the lack of an answer leaves the outcome unknown. */
+/**
+ * A request's code, fields and body, and whether it may change state. If it may, a missing response leaves the outcome
+ * unknown.
+ */
 final class Request {
 
     private static final byte[] NO_BODY = new byte[0];
@@ -54,7 +57,7 @@ final class Request {
         return positions(RequestCode.COMMIT_OFFSETS, ExtFields.EMPTY, positions);
     }
 
-    /** A commit that the nodes' audit log tells of. */
+    /** Creates a commit that the node records in its audit log. */
     static Request commitByOperator(List<Position> positions) throws InvalidRequestException {
         return positions(RequestCode.COMMIT_OFFSETS, ExtFields.of(FieldName.BY_OPERATOR, "true"), positions);
     }
@@ -79,7 +82,7 @@ final class Request {
         }
     }
 
-    /** Without taking the position over, as RocketMQ's consumers do by the same request. */
+    /** Creates a query that does not release a held position. The same request from a RocketMQ consumer releases it. */
     static Request query(PositionKey key, Consistency consistency) {
         String row = key.row();
         ExtFields.Builder fields = ExtFields.builder();
@@ -138,7 +141,7 @@ final class Request {
         return new Request(RequestCode.NODE_STATUS, ExtFields.EMPTY, NO_BODY, false);
     }
 
-    /** @param header {@link ReadSnapshotRequestHeader#FIRST}, or where to go on */
+    /** @param header {@link ReadSnapshotRequestHeader#FIRST}, or the offset at which to continue */
     static Request readSnapshot(ReadSnapshotRequestHeader header) {
         return new Request(RequestCode.READ_SNAPSHOT, header.toFields(), NO_BODY, false);
     }
@@ -160,7 +163,7 @@ final class Request {
         return new Request(RequestCode.REPLACE_MEMBER, new MemberRequestHeader(node).toFields(), NO_BODY, true);
     }
 
-    /** @param node the member that is to lead, or "" to let the leader choose */
+    /** @param node the new leader, or "" to let the leader choose */
     static Request transferLeadership(String node) {
         return new Request(RequestCode.TRANSFER_LEADERSHIP, new MemberRequestHeader(node).toFields(), NO_BODY, true);
     }
@@ -173,20 +176,20 @@ final class Request {
         return new Request(RequestCode.UPGRADE_CLUSTER, ExtFields.EMPTY, NO_BODY, true);
     }
 
-    /** Whether it may change something, so that the outcome is not known when no answer comes. */
+    /** Returns whether the request may change state, so that a missing response leaves the outcome unknown. */
     boolean changes() {
         return changes;
     }
 
     /**
-     * Whether it may be sent again though it may have been carried out: a read, also one that takes over, since its next
-     * answer says where to go on from.
+     * Returns whether the request is safe to retry after an unknown outcome. That holds for all reads, even one that
+     * releases held positions, because the caller resumes from the offsets in the retry's response.
      */
     boolean mayBeRepeated() {
         return !changes || code == RequestCode.QUERY_OFFSETS;
     }
 
-    /** Whether a node that serves at all answers it, without a leader: a stale read. */
+    /** Returns whether this is a stale read, which any node can serve without a leader. */
     boolean isAnsweredByAnyNode() {
         return !changes && Consistency.from(fields) == Consistency.STALE;
     }
@@ -195,19 +198,21 @@ final class Request {
         return RemotingCommand.request(code, opaque, fields, body);
     }
 
-    /** What it means that the request was sent and no readable answer came. */
+    /** Returns the exception for a request that was sent but got no readable response. */
     TidemarkException unanswered(String message, Throwable cause) {
         return changes && !ConnectionFailure.precedesRequests(cause)
                 ? new OutcomeUnknownException(message, cause)
                 : new UnavailableException(message, cause);
     }
 
-    /** What it means that nobody waits for the answer any more. */
+    /** Returns the exception for a request that is abandoned before its response. */
     TidemarkException unanswered(String message) {
         return changes ? new OutcomeUnknownException(message) : new UnavailableException(message);
     }
 
-    /** What it means that the answer has a code that is not known: it may come from a newer server, or a stranger. */
+    /**
+     * Returns the exception for an unknown response code, which may come from a newer node or another kind of server.
+     */
     TidemarkException oddlyAnswered(String message) {
         return changes ? new OutcomeUnknownException(message) : new RefusedException(message);
     }

@@ -7,12 +7,12 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import org.jspecify.annotations.Nullable;
 
-/** Signs commands, if they are to be, and turns them into frames, on the connection's thread. */
+/** Encodes requests as frames, and signs them if there are credentials. Runs on the network thread. */
 final class RequestEncoder extends MessageToByteEncoder<RemotingCommand> {
 
     private final @Nullable Credentials credentials;
 
-    /** @param credentials null: nothing is signed */
+    /** @param credentials null to send requests unsigned */
     RequestEncoder(@Nullable Credentials credentials) {
         super(RemotingCommand.class);
         this.credentials = credentials;

@@ -11,20 +11,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Sends reads and administrative requests, each by itself. Any thread asks; all else belongs to the network thread. */
+/**
+ * Sends reads and administrative requests, without batching. Any thread may submit a request; everything else runs on
+ * the network thread.
+ */
 final class RequestSender {
 
-    private static final String CLOSED = "the client was closed, nothing was asked";
+    private static final String CLOSED = "the client was closed, nothing was sent";
 
     private final long answerWaitNanos;
     private final EventLoop loop;
     private final Route route;
     private final RandomGenerator random;
 
-    /** How to end each request that has no answer, and say why. */
+    /** For each unfinished request, a callback that fails it with the given reason. */
     private final Set<Consumer<String>> unanswered = new HashSet<>();
 
-    /** Set once nothing more is sent; what comes after that is failed at once. */
+    /** Set when the client is closed. Later requests fail at once. */
     private boolean closed;
 
     RequestSender(ClientOptions options, EventLoop loop, Route route, RandomGenerator random) {
@@ -53,17 +56,17 @@ final class RequestSender {
         return result;
     }
 
-    /** Asks this node and no other, once. */
+    /** Sends a request to one specific node, without retries. */
     <T> CompletableFuture<T> askAt(ServerAddress node, Request request, Answer.Reader<T> reader, long deadlineNanos) {
         CompletableFuture<T> result = new CompletableFuture<>();
         execute(result, () -> {
-            Consumer<String> end = why -> result.completeExceptionally(request.unanswered(why + " before the answer"));
+            Consumer<String> end = why -> result.completeExceptionally(request.unanswered(why + " before the response"));
             unanswered.add(end);
             CompletableFuture<T> unusedEnd = result.whenComplete((answer, failure) -> unanswered.remove(end));
             ServerLink link = route.linkTo(node);
             if (link == null) {
                 result.completeExceptionally(
-                        new RefusedException("too many servers are known to ask " + node + " too"));
+                        new RefusedException("cannot contact " + node + ": the client tracks too many servers"));
                 return;
             }
             ScheduledFuture<?> deadline = loop.schedule(
@@ -87,7 +90,7 @@ final class RequestSender {
         return result;
     }
 
-    /** Does something on the network thread, unless the client has been closed: then nothing was asked. */
+    /** Runs the work on the network thread, or fails the result if the client is closed. */
     private void execute(CompletableFuture<?> result, Runnable work) {
         try {
             loop.execute(() -> {
@@ -114,7 +117,7 @@ final class RequestSender {
         request.run();
     }
 
-    /** The end: nobody is left waiting. */
+    /** Fails every unfinished request when the client is closed. */
     void failAll(String why) {
         closed = true;
         List.copyOf(unanswered).forEach(end -> end.accept(why));

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that is sent again until it is answered or its deadline passes: after a refusal, and if it is a read also
- * when no answer came. Belongs to the network thread.
+ * A request that is retried until its deadline. Every request is retried after a transient rejection; a read is also
+ * retried after a missing response. Accessed only by the network thread.
  */
 final class RetriedRequest<T> implements Runnable {
 
@@ -43,7 +43,7 @@ final class RetriedRequest<T> implements Runnable {
         this.result = result;
     }
 
-    /** Sends it, now or as soon as there is somebody to send it to. */
+    /** Sends the request now, or as soon as a connection is available. */
     @Override
     public void run() {
         if (result.isDone()) {
@@ -54,7 +54,7 @@ final class RetriedRequest<T> implements Runnable {
             route.whenFound(this);
             return;
         }
-        // A change may take longer than a node needs for an answer about offsets, and cannot be sent twice anyway.
+        // A change cannot be retried and may take longer than a read, so it waits until its deadline.
         long limit = request.mayBeRepeated() ? answerWaitNanos : Math.max(1, deadlineNanos - System.nanoTime());
         underWay = true;
         CompletableFuture<T> unused = connection
@@ -67,13 +67,13 @@ final class RetriedRequest<T> implements Runnable {
                         again(busy);
                     } else if (failure instanceof UnavailableException unavailable) {
                         if (request.isAnsweredByAnyNode()) {
-                            route.leave(connection); // another one may, though it knows no leader either
+                            route.leave(connection); // another node may serve it, even without a leader
                         } else {
                             route.unavailable(connection, unavailable);
                         }
                         again(unavailable);
                     } else if (failure instanceof OutcomeUnknownException unknown && request.mayBeRepeated()) {
-                        // Without a cause the node has answered, and may be asked again.
+                        // No cause means that the node itself responded, so its connection is still usable.
                         if (unknown.getCause() != null) {
                             route.leave(connection);
                         }
@@ -85,7 +85,7 @@ final class RetriedRequest<T> implements Runnable {
     }
 
     private void again(TidemarkException why) {
-        // Once it may have been carried out, no later refusal says that it was not.
+        // Keep an unknown outcome: a later rejection does not prove that the earlier attempt was not applied.
         if (!(refusal instanceof OutcomeUnknownException)) {
             refusal = why;
         }
@@ -94,13 +94,13 @@ final class RetriedRequest<T> implements Runnable {
         }
     }
 
-    /** Its time is over, or the client's. */
+    /** Fails the request because its deadline has passed or the client is closed. */
     void end(String why) {
         route.forget(this);
         TidemarkException last =
                 refusal != null || underWay ? refusal : route.whyUnreachable().orElse(null);
         if (underWay && request.changes()) {
-            result.completeExceptionally(new OutcomeUnknownException(why + " before the answer"));
+            result.completeExceptionally(new OutcomeUnknownException(why + " before the response"));
         } else if (last instanceof OutcomeUnknownException) {
             result.completeExceptionally(new OutcomeUnknownException(why + ": " + last.getMessage(), last));
         } else if (last instanceof BusyException) {
@@ -109,7 +109,7 @@ final class RetriedRequest<T> implements Runnable {
             result.completeExceptionally(new UnavailableException(why + ": " + last.getMessage(), last));
         } else {
             result.completeExceptionally(
-                    new UnavailableException(why + (underWay ? " before the answer" : " before the request was sent")));
+                    new UnavailableException(why + (underWay ? " before the response" : " before the request was sent")));
         }
     }
 }

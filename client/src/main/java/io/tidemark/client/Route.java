@@ -20,19 +20,19 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way that requests take: over a connection to the leader where it is known, else to any node, which forwards. While
- * requests are sent, the node that is used is asked from time to time who leads; a node that breaks, falls silent or can
- * do nothing is left for another one. Belongs to the network thread.
+ * Chooses the connection for requests: to the leader if it is known, otherwise to any node, which forwards them. While
+ * there is traffic, it periodically asks the current node for the leader. It switches to another node if the current
+ * one disconnects, stops responding or is unavailable. Accessed only by the network thread.
  */
 final class Route {
 
-    /** How often the node that is used is asked who leads. */
+    /** Interval between leader checks on the current node. */
     private static final long CHECK_NANOS = Duration.ofSeconds(1).toNanos();
 
-    /** The same while it knows of no leader. */
+    /** Interval between leader checks while the current node knows no leader. */
     private static final long LEADERLESS_CHECK_NANOS = Duration.ofMillis(150).toNanos();
 
-    /** Leaders that were heard of are remembered beside the given servers, up to so many in all. */
+    /** Maximum number of tracked servers: the configured ones plus discovered leaders. */
     private static final int LINKS_MAX = 64;
 
     private final Connector connector;
@@ -41,8 +41,8 @@ final class Route {
     private final Map<ServerAddress, ServerLink> links = new LinkedHashMap<>();
 
     /**
-     * Nodes that single requests were meant for, at most {@link #LINKS_MAX} too. They may belong to any cluster, so
-     * nothing else goes there.
+     * Nodes that were addressed directly by a request, also at most {@link #LINKS_MAX}. They may belong to another
+     * cluster, so no other requests are routed to them.
      */
     private final Map<ServerAddress, ServerLink> strangers = new HashMap<>();
 
@@ -50,7 +50,7 @@ final class Route {
 
     private @Nullable RemotingChannel current;
 
-    /** What {@link #current} said last. */
+    /** Whether the latest status from {@link #current} named no leader. */
     private boolean leaderless;
 
     private boolean searching;
@@ -64,7 +64,7 @@ final class Route {
         servers.forEach(server -> link(links, server, ""));
     }
 
-    /** The connection to use now; null while there is none, see {@link #whenFound}. */
+    /** Returns the connection to use, or null if there is none; see {@link #whenFound}. */
     @Nullable
     RemotingChannel current() {
         RemotingChannel present = current;
@@ -75,18 +75,18 @@ final class Route {
         return present;
     }
 
-    /** Runs the action, once, when there is a connection to use. */
+    /** Runs the action once, as soon as a connection is available. */
     void whenFound(Runnable action) {
         waiting.add(action);
         search();
     }
 
-    /** The action need not be run any more. */
+    /** Cancels an action that was passed to {@link #whenFound}. */
     void forget(Runnable action) {
         waiting.remove(action);
     }
 
-    /** The connection cannot be used any more. */
+    /** Stops routing requests over this connection. */
     void leave(RemotingChannel channel) {
         if (channel == current) {
             current = null;
@@ -95,8 +95,8 @@ final class Route {
     }
 
     /**
-     * Nothing was done over this connection. A node that said so itself is used until another one knows a leader: without
-     * one it still answers stale reads.
+     * Handles a request that failed as unavailable. A node that reported this itself stays in use until another node
+     * knows a leader, because it can still serve stale reads.
      */
     void unavailable(RemotingChannel channel, UnavailableException why) {
         boolean answered = why.getCause() == null && channel.isOpen();
@@ -115,7 +115,7 @@ final class Route {
         }
     }
 
-    /** All servers that are known: those given first. */
+    /** Returns all tracked servers, the configured ones first. */
     Collection<ServerLink> links() {
         return List.copyOf(links.values());
     }
@@ -136,7 +136,7 @@ final class Route {
                 new UnavailableException("no server could be reached: " + String.join("; ", reasons), first));
     }
 
-    /** The link for a request that is meant for this node alone, known or not; null when there are too many already. */
+    /** Returns the link for a request to this specific node, or null if too many servers are tracked. */
     @Nullable
     ServerLink linkTo(ServerAddress node) {
         ServerLink known = links.get(node);
@@ -169,7 +169,7 @@ final class Route {
         } else if (waiting.isEmpty()) {
             searching = false;
         } else {
-            // Those that failed rest for a while, so that this is no loop.
+            // Wait for the shortest backoff of the failed servers, so that the search does not spin.
             ScheduledFuture<?> unused = loop.schedule(
                     () -> {
                         searching = false;
@@ -213,19 +213,19 @@ final class Route {
                 }));
     }
 
-    /** What the node that is used says of itself and the leader. */
+    /** Handles a status from the current node: searches if it knows no leader, or switches if it is not the leader. */
     private void heard(NodeStatusBody status) {
         checkedNanos = System.nanoTime();
         leaderless = status.leaderClient().isEmpty();
         if (leaderless) {
-            // Perhaps it is only this one that was cut off.
+            // This node may be partitioned from a leader that the others know.
             search();
         } else if (!status.role().equals("LEADER")) {
             moveTo(status);
         }
     }
 
-    /** Goes to the leader that a follower names, once it is connected and says so itself. */
+    /** Switches to the leader that a follower names, once that node confirms that it is the leader. */
     private void moveTo(NodeStatusBody follower) {
         ServerLink link = linkToLeader(follower);
         if (link == null || link.restNanos() > 0) {
@@ -242,7 +242,9 @@ final class Route {
                 }));
     }
 
-    /** The leader that a node names; null when its address cannot be read, or there are too many already. */
+    /**
+     * Returns the link to the leader in a status, or null if its address is invalid or too many servers are tracked.
+     */
     @Nullable
     ServerLink linkToLeader(NodeStatusBody status) {
         try {
@@ -252,7 +254,7 @@ final class Route {
             }
             return leader;
         } catch (IllegalArgumentException e) {
-            // A node whose advertised address is wrong; the one that told it forwards.
+            // The leader advertises an invalid address. Stay with the current node, which forwards requests.
             return null;
         }
     }

@@ -22,14 +22,14 @@ public record ServerAddress(String host, int port) {
     }
 
     /**
-     * Reads {@code host:port}; an IPv6 address stands in brackets.
+     * Parses {@code host:port}. An IPv6 address must be in brackets.
      *
-     * @throws IllegalArgumentException tells what was expected
+     * @throws IllegalArgumentException if the text is not a valid address
      */
     public static ServerAddress parse(String text) {
         HostPort address = HostPort.parse(text)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + text + "' is no address, expected host:port with a port from 1 to " + PORT_MAX));
+                        "'" + text + "' is not a valid address, expected host:port with a port from 1 to " + PORT_MAX));
         return new ServerAddress(address.host(), address.port());
     }
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionException;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** One server, and the connection to it while there is one. Belongs to the network thread. */
+/** One server, with its connection and its backoff. Accessed only by the network thread. */
 final class ServerLink {
 
     private static final Duration PAUSE_FIRST = Duration.ofMillis(50);
@@ -16,7 +16,7 @@ final class ServerLink {
     private final Connector connector;
     private final Backoff backoff;
 
-    /** Of the node that named this address last; "" when the user did, whose word counts. */
+    /** The cluster of the node that last advertised this address, or "" for a configured address, which is trusted. */
     private String clusterId;
 
     private @Nullable CompletableFuture<RemotingChannel> opening;
@@ -25,13 +25,13 @@ final class ServerLink {
     /** Why the last status request failed; null if it succeeded, or if none has ended yet. */
     private @Nullable Throwable failure;
 
-    /** Before it, by {@link System#nanoTime}, others are asked who leads. */
+    /** End of the backoff, as a {@link System#nanoTime} value. Until then, the leader search skips this server. */
     private long restsUntilNanos = System.nanoTime();
 
     /**
-     * A server that is not connected yet.
+     * Creates a link that is not connected yet.
      *
-     * @param clusterId the cluster of the node that named this address; "" when the user did, whose word counts
+     * @param clusterId the cluster of the node that advertised this address, or "" for a configured address
      */
     ServerLink(ServerAddress address, String clusterId, Connector connector, RandomGenerator random) {
         this.address = address;
@@ -44,24 +44,26 @@ final class ServerLink {
         return address;
     }
 
-    /** Whether the user named this address, and not a node. */
+    /** Returns whether the application configured this address, as opposed to a node advertising it. */
     boolean isGiven() {
         return clusterId.isEmpty();
     }
 
-    /** A node of this cluster names the address; of another one than before, when a new cluster took its place. */
+    /** Records which cluster advertised this address. The id changes if a new cluster has replaced the old one. */
     void namedBy(String idOfCluster) {
         if (!isGiven()) {
             clusterId = idOfCluster;
         }
     }
 
-    /** Whether a node of this cluster is the one that was meant: an address may have gone to another one's. */
+    /**
+     * Returns whether the node at this address is in the expected cluster. Another cluster may have reused the address.
+     */
     boolean isMeant(String idOfNode) {
         return isGiven() || clusterId.equals(idOfNode);
     }
 
-    /** The open connection, or the one that is being opened, or a new one. */
+    /** Returns the open connection or the pending attempt, or else starts a new attempt. */
     CompletableFuture<RemotingChannel> open() {
         RemotingChannel present = channel;
         if (present != null && present.isOpen()) {
@@ -95,18 +97,18 @@ final class ServerLink {
         return connector.statusWaitNanos();
     }
 
-    /** It could not be reached, was silent, or could do nothing: others go first for a while. */
+    /** Backs off after the server was unreachable, silent or unavailable, so that other servers are tried first. */
     void rest() {
         restsUntilNanos = System.nanoTime() + backoff.nextNanos();
     }
 
-    /** It answered as it should. */
+    /** Clears the backoff after a good response. */
     void praise() {
         backoff.reset();
         restsUntilNanos = System.nanoTime();
     }
 
-    /** How long others go first, or not at all when it is not positive. */
+    /** Returns the remaining backoff; zero or negative if there is none. */
     long restNanos() {
         return restsUntilNanos - System.nanoTime();
     }

@@ -9,16 +9,16 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends a connection whose node has fallen silent while something waits for its answer: after half of the time without a
- * byte the node is asked for its status, which it answers at once whatever else it waits for, and after as long again
- * without a byte it is given up.
+ * Closes a connection whose node stays silent while requests are pending. After half of {@code silenceMax} without a
+ * byte, it sends a status request, to which a live node responds at once. After another silent half, it closes the
+ * connection.
  *
- * <p>The connection is reset, not closed: the system would go on to deliver what the network has not taken yet, and a
- * commit could arrive long after its client has gone on elsewhere.
+ * <p>It closes with a TCP reset. After a normal close the kernel would keep sending buffered data, and a commit could
+ * arrive long after the client has moved to another node.
  */
 final class SilenceWatch extends IdleStateHandler {
 
-    /** Of no request that waits, so that the answer is dropped. */
+    /** Matches no pending request, so the probe's response is dropped. */
     private static final int PROBE_OPAQUE = -1;
 
     private final Duration silenceMax;

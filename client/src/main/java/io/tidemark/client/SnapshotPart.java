@@ -15,27 +15,27 @@ public final class SnapshotPart {
         this.content = content;
     }
 
-    /** The revision up to which the snapshot has everything. */
+    /** Returns the snapshot's revision. */
     public long revision() {
         return revision;
     }
 
-    /** How long the whole file is. */
+    /** Returns the size of the whole file in bytes. */
     public long fileBytes() {
         return fileBytes;
     }
 
-    /** The part's bytes; its own, not a copy. */
+    /** Returns this part's bytes, without copying them. */
     public byte[] content() {
         return content;
     }
 
-    /** Where in the file the next part begins; the file's length behind the last one. */
+    /** Returns the file offset of the next part; for the last part, the file's size. */
     public long end() {
         return from + content.length;
     }
 
-    /** Takes one part after another, on the thread that copies. */
+    /** Receives the parts in order, on the thread that called {@code copySnapshot}. */
     @FunctionalInterface
     public interface Taker<E extends Exception> {
         void take(SnapshotPart part) throws E;

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Asks all servers at once for their status, and the leaders that they name. Belongs to the network thread. */
+/**
+ * Requests the status of all servers concurrently, and of the leaders that they name. Accessed only by the network
+ * thread.
+ */
 final class StatusSurvey {
 
     private final Route route;
@@ -30,24 +33,24 @@ final class StatusSurvey {
         this.loop = loop;
     }
 
-    /** Ends with what is there when the deadline passes. */
+    /** Starts the survey. At the deadline it completes with the responses received so far. */
     void start(long deadlineNanos) {
         this.deadlineNanos = deadlineNanos;
         ScheduledFuture<?> deadline = loop.schedule(this::end, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         CompletableFuture<ClusterStatus> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
-        // One more, so that an answer that comes at once does not end it.
+        // Start the count at 1, so that an immediate response cannot finish the survey early.
         asked = 1;
         route.links().forEach(this::ask);
         answered();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     CompletableFuture<ClusterStatus> result() {
         return result;
     }
 
     private void ask(ServerLink link) {
-        NodeReport silent = new NodeReport(link.address(), Optional.empty(), "no answer in time");
+        NodeReport silent = new NodeReport(link.address(), Optional.empty(), "no response in time");
         if (reports.putIfAbsent(link, silent) != null) {
             return;
         }
@@ -66,7 +69,7 @@ final class StatusSurvey {
                 }));
     }
 
-    /** Whether a server has called itself so: it may have been asked under another address. */
+    /** Returns whether a server has reported this client address; it may have been queried under another address. */
     private boolean isKnown(String client) {
         return statuses().stream().anyMatch(status -> status.client().equals(client));
     }
@@ -95,7 +98,7 @@ final class StatusSurvey {
         result.complete(new ClusterStatus(nodes, unheard()));
     }
 
-    /** Whether a follower named this address, and the leader has answered under the one that the user gave. */
+    /** Returns whether this discovered address belongs to a server that has responded under a configured address. */
     private boolean isOtherNameOfGiven(ServerLink link) {
         String address = link.address().toString();
         return !link.isGiven()
@@ -111,7 +114,7 @@ final class StatusSurvey {
                 .toList();
     }
 
-    /** By the word of the node that is furthest. */
+    /** Returns the members without a response, using the membership of the most up-to-date node. */
     private List<Member> unheard() {
         List<NodeStatusBody> statuses = statuses();
         Set<String> heard = statuses.stream().map(NodeStatusBody::name).collect(Collectors.toSet());

@@ -1,9 +1,9 @@
 package io.tidemark.client;
 
 /**
- * How far a change of membership or leadership came.
+ * The progress of a membership change or leadership transfer.
  *
- * @param done whether all of it was carried out; if not, a step was, and the same request goes on with the next
- * @param remark for people: what was done, and what has to happen before the next step
+ * @param done whether the change is complete; if not, repeat the same request to run the next step
+ * @param remark a message for the user: what was done, and what must happen before the next step
  */
 public record StepAnswer(boolean done, String remark) {}

@@ -27,20 +27,21 @@ import java.util.random.RandomGenerator;
  * }
  * }</pre>
  *
- * <p>Any number of threads may use one client at once, and should: concurrent commits share frames. It finds the leader
- * and goes on finding it; every request has a deadline, within which it is sent again as long as that is safe.
+ * <p>Thread-safe. Share one client between threads, because concurrent commits are batched into shared frames. The
+ * client finds the leader and follows leader changes. Every request has a deadline, and is retried until then as long
+ * as that is safe.
  *
- * <p>Each method waits, and all but {@link #forEachPosition} and {@link #copySnapshot} have a counterpart in {@code
- * Async} that does not. Those futures fail with the same {@link TidemarkException}s, and are completed one after the
- * other on a thread of the client's own. A stage that takes long there holds up other futures, but nothing else. It may
- * call the methods that wait, but not wait for another future. Cancelling a future takes nothing back.
+ * <p>The plain methods block. All except {@link #forEachPosition} and {@link #copySnapshot} have a non-blocking
+ * {@code Async} variant, whose future fails with the same {@link TidemarkException}s. One client thread completes these
+ * futures in order, so a slow callback delays other futures, but nothing else. A callback may call the blocking
+ * methods, but must not wait for another future. Cancelling a future does not cancel its request.
  *
- * <p>A thread that is interrupted while it waits gets an {@link OutcomeUnknownException} for what may have been changed,
- * else an {@link UnavailableException}, and stays interrupted.
+ * <p>A blocked thread that is interrupted gets an {@link OutcomeUnknownException} if the request may have changed
+ * something, and an {@link UnavailableException} otherwise. Its interrupt flag stays set.
  *
- * <p><b>Order.</b> Commits of one position are applied in the order in which this client was asked for them: at most one
- * is under way at a time. One that still waits is overtaken by the next commit of just the same positions, and answered
- * with that one's revision, or failure.
+ * <p><b>Order.</b> Commits of one position are applied in the order of the calls on this client, and at most one is in
+ * flight at a time. A commit that has not been sent yet is coalesced with the next commit of exactly the same
+ * positions: only the newer offsets are sent, and both calls get the same revision or failure.
  */
 public final class TidemarkClient implements AutoCloseable {
 
@@ -72,7 +73,7 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * Begins to describe a client.
+     * Returns a builder for a client.
      *
      * <pre>{@code
      * TidemarkClient client = TidemarkClient.builder().servers("tm1:10921", "tm2:10931").build();
@@ -83,9 +84,9 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * The key of a queue of this client's broker, see {@link TidemarkClientBuilder#brokerName}.
+     * Returns the key of a queue on this client's broker, see {@link TidemarkClientBuilder#brokerName}.
      *
-     * @throws InvalidPositionException names the first part that breaks RocketMQ's rules
+     * @throws InvalidPositionException if a part breaks RocketMQ's rules; the message names the first such part
      */
     public PositionKey key(String topic, String group, int queueId) {
         return PositionKey.of(options.brokerName(), topic, group, queueId);
@@ -98,24 +99,24 @@ public final class TidemarkClient implements AutoCloseable {
      * long revision = client.commit(new Position(client.key("orders", "billing", 3), 1_000));
      * }</pre>
      *
-     * @return the commit's revision; when a newer commit of the position has overtaken this one, that one's
-     * @throws OutcomeUnknownException when it is not known whether it was or will be committed; after every other
-     *     exception it was not and will not be
-     * @throws HeldException when the position was reset by an operator and nobody has taken it over
-     * @throws BusyException when too many requests waited until the deadline, in this client or in the node
-     * @throws UnavailableException when there was no leader or no node until the deadline
+     * @return the commit's revision, or that of the newer commit with which it was coalesced
+     * @throws OutcomeUnknownException if the commit may have been applied or may still be; after any other exception it
+     *     was not and will not be
+     * @throws HeldException if an operator has reset the position and no consumer has read it since
+     * @throws BusyException if this client or the node stayed overloaded until the deadline
+     * @throws UnavailableException if no leader or no node was reachable before the deadline
      */
     public long commit(Position position) throws TidemarkException {
         return commitAll(List.of(position));
     }
 
-    /** As {@link #commit}, without waiting. */
+    /** As {@link #commit}, without blocking. */
     public CompletableFuture<Long> commitAsync(Position position) {
         return commitAllAsync(List.of(position));
     }
 
     /**
-     * Commits several offsets, of any groups and brokers: all of them in one log entry, or none.
+     * Commits several offsets atomically, in one log entry. They may belong to any groups and brokers.
      *
      * <pre>{@code
      * long revision = client.commitAll(List.of(
@@ -123,8 +124,8 @@ public final class TidemarkClient implements AutoCloseable {
      *         new Position(client.key("orders", "billing", 1), 1_200)));
      * }</pre>
      *
-     * @param positions at least one, at most 65,536; of equal ones the last counts
-     * @return the commit's revision; when a newer commit of just these positions has overtaken this one, that one's
+     * @param positions 1 to 65,536 positions; for a duplicate, the last offset wins
+     * @return the commit's revision, or that of the newer commit with which it was coalesced
      * @throws InvalidRequestException when they do not fit one log entry of 1 MiB, or a name breaks RocketMQ's rules
      * @throws TidemarkException as {@link #commit}
      */
@@ -132,14 +133,14 @@ public final class TidemarkClient implements AutoCloseable {
         return door.await(calls.commitAll(positions));
     }
 
-    /** As {@link #commitAll}, without waiting. */
+    /** As {@link #commitAll}, without blocking. */
     public CompletableFuture<Long> commitAllAsync(List<Position> positions) {
         return door.start(() -> calls.commitAll(positions));
     }
 
     /**
-     * Commits several offsets on behalf of a person, all of them or none: the audit log of the node that takes them
-     * tells of it. They are sent by themselves, in no order with other commits of this client.
+     * Commits several offsets atomically on behalf of an operator. The receiving node records the commit in its audit
+     * log. The commit is not batched, and is not ordered with this client's other commits.
      *
      * <pre>{@code
      * long revision = client.commitByOperator(List.of(new Position(client.key("orders", "billing", 0), 1_000)));
@@ -152,35 +153,35 @@ public final class TidemarkClient implements AutoCloseable {
         return door.await(calls.commitByOperator(positions));
     }
 
-    /** As {@link #commitByOperator}, without waiting. */
+    /** As {@link #commitByOperator}, without blocking. */
     public CompletableFuture<Long> commitByOperatorAsync(List<Position> positions) {
         return door.start(() -> calls.commitByOperator(positions));
     }
 
     /**
-     * Reads one position: sees every commit that was acknowledged before.
+     * Reads one position. The read sees every commit that was acknowledged before it began.
      *
      * <pre>{@code
      * long next = client.fetch(client.key("orders", "billing", 3)).offset().orElse(0L);
      * }</pre>
      *
-     * @return empty when nobody has committed the position
+     * @return a result whose offset is empty if the position does not exist
      */
     public OffsetAnswer fetch(PositionKey key) throws TidemarkException {
         return fetch(key, ReadOptions.linearizable());
     }
 
-    /** As {@link #fetch(PositionKey)}, as the options say. */
+    /** As {@link #fetch(PositionKey)}, with the given options. */
     public OffsetAnswer fetch(PositionKey key, ReadOptions how) throws TidemarkException {
         return door.await(calls.fetch(key, how));
     }
 
-    /** As {@link #fetch(PositionKey)}, without waiting. */
+    /** As {@link #fetch(PositionKey)}, without blocking. */
     public CompletableFuture<OffsetAnswer> fetchAsync(PositionKey key) {
         return fetchAsync(key, ReadOptions.linearizable());
     }
 
-    /** As {@link #fetch(PositionKey, ReadOptions)}, without waiting. */
+    /** As {@link #fetch(PositionKey, ReadOptions)}, without blocking. */
     public CompletableFuture<OffsetAnswer> fetchAsync(PositionKey key, ReadOptions how) {
         return door.start(() -> calls.fetch(key, how));
     }
@@ -199,23 +200,23 @@ public final class TidemarkClient implements AutoCloseable {
         return fetchAll(keys, ReadOptions.linearizable());
     }
 
-    /** As {@link #fetchAll(List)}, as the options say. */
+    /** As {@link #fetchAll(List)}, with the given options. */
     public OffsetsAnswer fetchAll(List<PositionKey> keys, ReadOptions how) throws TidemarkException {
         return door.await(calls.fetchAll(keys, how));
     }
 
-    /** As {@link #fetchAll(List)}, without waiting. */
+    /** As {@link #fetchAll(List)}, without blocking. */
     public CompletableFuture<OffsetsAnswer> fetchAllAsync(List<PositionKey> keys) {
         return fetchAllAsync(keys, ReadOptions.linearizable());
     }
 
-    /** As {@link #fetchAll(List, ReadOptions)}, without waiting. */
+    /** As {@link #fetchAll(List, ReadOptions)}, without blocking. */
     public CompletableFuture<OffsetsAnswer> fetchAllAsync(List<PositionKey> keys, ReadOptions how) {
         return door.start(() -> calls.fetchAll(keys, how));
     }
 
     /**
-     * All groups that have positions, in the order of their names. They are read in pages, each at its own revision.
+     * Lists all groups that have positions, ordered by name. They are read in pages, each at its own revision.
      *
      * <pre>{@code
      * client.listGroups().forEach(group -> print(group.group(), group.positions()));
@@ -225,58 +226,58 @@ public final class TidemarkClient implements AutoCloseable {
         return listGroups(ReadOptions.linearizable());
     }
 
-    /** As {@link #listGroups()}, as the options say. */
+    /** As {@link #listGroups()}, with the given options. */
     public List<GroupSummary> listGroups(ReadOptions how) throws TidemarkException {
         return door.await(calls.listGroups(how));
     }
 
-    /** As {@link #listGroups()}, without waiting. */
+    /** As {@link #listGroups()}, without blocking. */
     public CompletableFuture<List<GroupSummary>> listGroupsAsync() {
         return listGroupsAsync(ReadOptions.linearizable());
     }
 
-    /** As {@link #listGroups(ReadOptions)}, without waiting. */
+    /** As {@link #listGroups(ReadOptions)}, without blocking. */
     public CompletableFuture<List<GroupSummary>> listGroupsAsync(ReadOptions how) {
         return door.start(() -> calls.listGroups(how));
     }
 
     /**
-     * All positions of a group, of every broker.
+     * Reads all positions of a group, on every broker.
      *
      * <pre>{@code
      * client.describeGroup("billing").positions().forEach(at -> print(at.key(), at.offset(), at.held()));
      * }</pre>
      *
-     * @return without positions when the group has none
+     * @return a description without positions if the group has none
      */
     public GroupDescription describeGroup(String group) throws TidemarkException {
         return describeGroup(group, ReadOptions.linearizable());
     }
 
-    /** As {@link #describeGroup(String)}, as the options say. */
+    /** As {@link #describeGroup(String)}, with the given options. */
     public GroupDescription describeGroup(String group, ReadOptions how) throws TidemarkException {
         return door.await(calls.describeGroup(group, how));
     }
 
-    /** As {@link #describeGroup(String)}, without waiting. */
+    /** As {@link #describeGroup(String)}, without blocking. */
     public CompletableFuture<GroupDescription> describeGroupAsync(String group) {
         return describeGroupAsync(group, ReadOptions.linearizable());
     }
 
-    /** As {@link #describeGroup(String, ReadOptions)}, without waiting. */
+    /** As {@link #describeGroup(String, ReadOptions)}, without blocking. */
     public CompletableFuture<GroupDescription> describeGroupAsync(String group, ReadOptions how) {
         return door.start(() -> calls.describeGroup(group, how));
     }
 
     /**
-     * Hands over all positions that the cluster holds, of every group and broker, in no order that means anything. They are
-     * read in pages, each at its own revision, and handed over on the calling thread.
+     * Passes every position in the cluster to a consumer, on the calling thread and in no defined order. The positions
+     * are read in pages, each at its own revision.
      *
      * <pre>{@code
      * client.forEachPosition(at -> print(at.key(), at.offset()));
      * }</pre>
      *
-     * @return the revision of the first page: whatever was acknowledged up to it is in what was handed over
+     * @return the revision of the first page; the positions reflect every commit up to it
      */
     public long forEachPosition(Consumer<GroupPosition> taker) throws TidemarkException {
         GroupPage<GroupPosition> page = door.await(calls.positionsAfter(""));
@@ -291,64 +292,65 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * Sets positions, and holds them: until somebody has read one with {@link ReadOptions#takingOver}, commits to it are
-     * refused, so that a consumer that still runs does not undo the reset.
+     * Sets positions and holds them. Commits to a held position are rejected until a client reads it with
+     * {@link ReadOptions#takingOver}, so that a running consumer cannot undo the reset.
      *
      * <pre>{@code
      * client.reset(List.of(new Position(client.key("orders", "billing", 3), 0)));
      * }</pre>
      *
      * @param positions at least one, at most 65,536; all of them are reset, or none
-     * @throws OutcomeUnknownException when it is not known whether it was or will be done
+     * @throws OutcomeUnknownException if the change may have been applied or may still be
      */
     public ChangeAnswer reset(List<Position> positions) throws TidemarkException {
         return door.await(calls.reset(positions));
     }
 
-    /** As {@link #reset}, without waiting. */
+    /** As {@link #reset}, without blocking. */
     public CompletableFuture<ChangeAnswer> resetAsync(List<Position> positions) {
         return door.start(() -> calls.reset(positions));
     }
 
     /**
-     * Deletes positions by group, topic or both. A consumer that still commits them makes them anew, one
-     * whose queues stand still does not: stop it first.
+     * Deletes positions by group, topic or both. Stop the consumers first: a consumer that still commits re-creates its
+     * positions, but one with idle queues does not.
      *
      * <pre>{@code
      * client.delete(OffsetSelection.ofGroupAndTopic("billing", "orders"));
      * }</pre>
      *
-     * @throws OutcomeUnknownException when it is not known whether it was or will be done
+     * @throws OutcomeUnknownException if the change may have been applied or may still be
      */
     public ChangeAnswer delete(OffsetSelection selection) throws TidemarkException {
         return door.await(calls.delete(selection));
     }
 
-    /** As {@link #delete}, without waiting. */
+    /** As {@link #delete}, without blocking. */
     public CompletableFuture<ChangeAnswer> deleteAsync(OffsetSelection selection) {
         return door.start(() -> calls.delete(selection));
     }
 
     /**
-     * Sets a group's positions to those of another one.
+     * Copies one group's positions to another group.
      *
      * <pre>{@code
      * client.cloneGroup(GroupClone.of("billing", "billing-canary"));
      * }</pre>
      *
-     * @throws OutcomeUnknownException when it is not known whether it was or will be done
+     * @throws OutcomeUnknownException if the change may have been applied or may still be
      */
     public ChangeAnswer cloneGroup(GroupClone clone) throws TidemarkException {
         return door.await(calls.cloneGroup(clone));
     }
 
-    /** As {@link #cloneGroup}, without waiting. */
+    /** As {@link #cloneGroup}, without blocking. */
     public CompletableFuture<ChangeAnswer> cloneGroupAsync(GroupClone clone) {
         return door.start(() -> calls.cloneGroup(clone));
     }
 
     /**
-     * Asks every server, and every leader that one of them names; one that does not answer is shown as such.
+     * Queries the status of every configured server and of any leader that they name. A server that does not respond is
+     * reported with its failure.
      *
      * <pre>{@code
      * String leader = client.clusterStatus().leader().map(NodeStatusBody::name).orElse("none");
@@ -358,44 +360,44 @@ public final class TidemarkClient implements AutoCloseable {
         return door.await(calls.clusterStatus());
     }
 
-    /** As {@link #clusterStatus}, without waiting. */
+    /** As {@link #clusterStatus}, without blocking. */
     public CompletableFuture<ClusterStatus> clusterStatusAsync() {
         return door.start(calls::clusterStatus);
     }
 
     /**
-     * Has one node write its snapshot, and with it {@code consumerOffset.json}, now.
+     * Makes one node write its snapshot, including {@code consumerOffset.json}, now.
      *
      * <pre>{@code
      * long revision = client.writeSnapshot(ServerAddress.parse("tm1:10921"), Duration.ofMinutes(1));
      * }</pre>
      *
-     * @param deadline how long it may take; a large table takes longer than a commit
+     * @param deadline the time limit; writing a large table takes longer than a commit
      * @return the revision at which it was written
      */
     public long writeSnapshot(ServerAddress node, Duration deadline) throws TidemarkException {
         return door.await(calls.writeSnapshot(node, deadline));
     }
 
-    /** As {@link #writeSnapshot}, without waiting. */
+    /** As {@link #writeSnapshot}, without blocking. */
     public CompletableFuture<Long> writeSnapshotAsync(ServerAddress node, Duration deadline) {
         return door.start(() -> calls.writeSnapshot(node, deadline));
     }
 
     /**
-     * Copies the whole table from one node, as a {@code consumerOffset.json} of Tidemark's: all positions at one
-     * revision, among them everything that was acknowledged before, by whichever node. The parts are handed over in
-     * their order, on the calling thread; together they are the file, which has a checksum. After an exception some are
-     * missing, and what was handed over is of no use.
+     * Copies the whole table from one node, as a Tidemark {@code consumerOffset.json}. The copy has all positions at
+     * one revision, including every commit that any node acknowledged before the call. The parts are delivered in order
+     * on the calling thread, and together form the file with its checksum. After an exception the copy is incomplete
+     * and must be discarded.
      *
      * <pre>{@code
      * client.copySnapshot(ServerAddress.parse("tm2:10931"), Duration.ofMinutes(1), part -> file.write(part.content()));
      * }</pre>
      *
-     * @param deadline how long one part may take; the node writes a snapshot before the first
-     * @return the revision up to which the copy has everything
-     * @throws UnavailableException when the node does not answer, or knows of no leader
-     * @throws RefusedException when the node cannot write a snapshot now, or has forgotten the one that is copied
+     * @param deadline the time limit per part; the node writes a snapshot before the first part
+     * @return the revision of the copy
+     * @throws UnavailableException if the node does not respond or knows no leader
+     * @throws RefusedException if the node cannot write a snapshot now, or no longer has the one being copied
      */
     public <E extends Exception> long copySnapshot(ServerAddress node, Duration deadline, SnapshotPart.Taker<E> taker)
             throws TidemarkException, E {
@@ -410,9 +412,8 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
-     * Ends the client; best by try-with-resources. Lets no request in any more, waits until those before are answered, at
-     * most as long as the client's deadline, fails what is left, and disconnects. An interrupt ends the waiting. Closing
-     * again does nothing.
+     * Closes the client. Rejects new requests, waits up to the client's deadline for those in flight, fails the rest,
+     * and disconnects. An interrupt ends the wait. Closing again has no effect.
      */
     @Override
     public void close() {

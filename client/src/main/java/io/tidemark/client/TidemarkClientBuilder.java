@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what a {@link TidemarkClient} is to be like. Only the servers have to be named; every other option has a default
- * that fits a cluster in one data centre. One thread, one use.
+ * Configures a {@link TidemarkClient}. Only the servers are required; the other defaults suit a cluster in one data
+ * centre. Not thread-safe; use a builder once.
  */
 public final class TidemarkClientBuilder {
 
@@ -28,10 +28,10 @@ public final class TidemarkClientBuilder {
     TidemarkClientBuilder() {}
 
     /**
-     * Nodes of the cluster, some or all, as {@code host:port}; an IPv6 address stands in brackets. The leader is found
-     * through any of them. One string may hold several addresses, separated by {@code ,} or {@code ;}.
+     * Adds some or all of the cluster's nodes, as {@code host:port} with IPv6 addresses in brackets. The client finds
+     * the leader through any of them. One string may hold several addresses, separated by {@code ,} or {@code ;}.
      *
-     * @throws IllegalArgumentException names the address that cannot be read
+     * @throws IllegalArgumentException if an address is invalid
      */
     public TidemarkClientBuilder servers(String... addresses) {
         return servers(Stream.of(addresses)
@@ -48,8 +48,8 @@ public final class TidemarkClientBuilder {
     }
 
     /**
-     * The broker whose positions {@link TidemarkClient#key}, {@link TidemarkClient#delete} and {@link
-     * TidemarkClient#cloneGroup} mean when nothing else is said. By default "", which is the default table.
+     * Sets the broker that {@link TidemarkClient#key}, {@link TidemarkClient#delete} and
+     * {@link TidemarkClient#cloneGroup} use unless another is given. Default: "", the cluster's default broker.
      */
     public TidemarkClientBuilder brokerName(String name) {
         brokerName = name;
@@ -57,24 +57,24 @@ public final class TidemarkClientBuilder {
     }
 
     /**
-     * How long a request may take in all, with every retry; what is read in pages has it for each page. By default 5 s. A
-     * node answers within 3 s also when it can do nothing, so with less than that some definite errors become {@link
-     * OutcomeUnknownException}s.
+     * Sets the total time limit of a request, including retries; for a paginated read, the limit per page. Default: 5
+     * s. A node responds within 3 s even when it is unavailable, so a shorter deadline turns some definite errors into
+     * {@link OutcomeUnknownException}s.
      */
     public TidemarkClientBuilder deadline(Duration value) {
         deadline = value;
         return this;
     }
 
-    /** How long connecting to one server may take. By default 2 s; the next server is tried long before. */
+    /** Sets the timeout for connecting to one server. Default: 2 s. The next server is tried long before that. */
     public TidemarkClientBuilder connectTimeout(Duration value) {
         connectTimeout = value;
         return this;
     }
 
     /**
-     * After how long a node that owes an answer is given up, though its connection stands, when it says nothing at all:
-     * half-way it is asked for its status, which a node that lives answers at once. By default 2 s.
+     * Sets how long a node may send nothing while requests are pending, before the client drops its connection. Halfway
+     * through, the client sends a status request, to which a live node responds at once. Default: 2 s.
      */
     public TidemarkClientBuilder silenceMax(Duration value) {
         silenceMax = value;
@@ -82,8 +82,8 @@ public final class TidemarkClientBuilder {
     }
 
     /**
-     * How long a node that lives may take for one answer, before a read is asked elsewhere and the outcome of a commit
-     * counts as unknown. By default 3.5 s, since a node answers within 3 s.
+     * Sets the timeout for one response from a live node. After it, a read is retried and a commit's outcome is
+     * unknown. Default: 3.5 s, because a node responds within 3 s.
      */
     public TidemarkClientBuilder answerWait(Duration value) {
         answerWait = value;
@@ -91,10 +91,12 @@ public final class TidemarkClientBuilder {
     }
 
     /**
-     * How long after a commit whose outcome is not known the next value of its positions waits before it is sent over
-     * another connection, so that the old one cannot come behind it and move the position back. By default 3 s: in that
-     * time every node that runs has dealt with what it got. A node that was frozen for longer can still apply an old
-     * value late; a longer time covers longer pauses, and 0 accepts them all for the sake of shorter gaps.
+     * Sets how long a position's next offset is kept off other connections after a commit with an unknown outcome. The
+     * wait keeps the old commit from being applied after the new one and moving the position back. Default: 3 s, within
+     * which every running node has processed what it received.
+     *
+     * <p>A node that was paused for longer can still apply an old offset late. A longer time covers longer pauses; 0
+     * accepts that risk in exchange for shorter gaps between commits.
      */
     public TidemarkClientBuilder settleTime(Duration value) {
         settleTime = value;
@@ -102,9 +104,10 @@ public final class TidemarkClientBuilder {
     }
 
     /**
-     * Sends a commit again when its outcome is not known, as long as the deadline allows, instead of failing with an
-     * {@link OutcomeUnknownException}; the newest value of the positions is sent then. Right for whoever alone commits
-     * to its positions, as a consumer does: somebody else's commit in between would be overwritten. By default off.
+     * Sets whether a commit with an unknown outcome is retried until its deadline, with the newest offsets of its
+     * positions, instead of failing with an {@link OutcomeUnknownException}. Use it only if this client is the sole
+     * writer of its positions, as a consumer is: a retry overwrites any commit that another client made meanwhile.
+     * Default: off.
      */
     public TidemarkClientBuilder resendUnknown(boolean value) {
         resendUnknown = value;
@@ -112,40 +115,40 @@ public final class TidemarkClientBuilder {
     }
 
     /**
-     * How many positions may wait for their answers in all requests together. Past it, blocking methods wait within their
-     * deadline, and the others fail with a {@link BusyException}. By default 262,144.
+     * Sets the maximum number of positions in all unfinished requests. At the limit, blocking methods wait up to their
+     * deadline, and asynchronous methods fail with a {@link BusyException}. Default: 262,144.
      */
     public TidemarkClientBuilder waitingPositionsMax(int value) {
         waitingPositionsMax = value;
         return this;
     }
 
-    /** How many frames of commits may be under way; meanwhile the next one collects. By default 4. */
+    /** Sets the maximum number of commit frames in flight. At the limit, new commits are batched. Default: 4. */
     public TidemarkClientBuilder batchesUnderWayMax(int value) {
         batchesUnderWayMax = value;
         return this;
     }
 
     /**
-     * Speaks TLS with the nodes. By default off.
+     * Enables TLS. Default: off.
      *
-     * @throws IllegalArgumentException names the file that cannot be used, and what is wrong with it
+     * @throws IllegalArgumentException if a file is unusable; the message names the file and the problem
      */
     public TidemarkClientBuilder tls(TlsOptions options) {
         tls = ClientTls.load(options);
         return this;
     }
 
-    /** Signs each request with an account. By default off; nodes that have accounts then refuse them. */
+    /** Signs each request with an account. By default requests are unsigned, and nodes with accounts reject them. */
     public TidemarkClientBuilder credentials(Credentials account) {
         credentials = account;
         return this;
     }
 
     /**
-     * The client. Nothing is connected before the first request.
+     * Creates the client, which connects on its first request.
      *
-     * @throws IllegalArgumentException names the option that is wrong
+     * @throws IllegalArgumentException if an option is invalid; the message names it
      */
     public TidemarkClient build() {
         return new TidemarkClient(new ClientOptions(

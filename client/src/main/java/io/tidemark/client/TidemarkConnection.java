@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /**
- * One connection to one node; every method waits for its answer, at most as long as the connection's timeout. Any
- * number of threads may use it at once. A connection that broke stays broken: open another one.
+ * A blocking connection to one node. Each method waits for its response up to the connection's timeout. Thread-safe. A
+ * broken connection does not reconnect: open a new one.
  *
- * <p>{@link TidemarkClient} is the door for applications: it finds the leader, connects anew and batches. This one is for
- * who has to know which node answers.
+ * <p>Applications should use {@link TidemarkClient}, which finds the leader, reconnects and batches. This class is for
+ * tools that must know which node responds.
  *
- * <p>Every node takes every request about offsets. Only the leader changes members or hands leadership over, see {@link
- * NodeStatusBody#leaderClient}.
+ * <p>Every node accepts all offset requests. Only the leader accepts membership changes and leadership transfers, see
+ * {@link NodeStatusBody#leaderClient}.
  */
 public final class TidemarkConnection implements AutoCloseable {
 
@@ -37,9 +37,9 @@ public final class TidemarkConnection implements AutoCloseable {
     /**
      * Connects to a node.
      *
-     * @param timeout how long to wait for the connection, and later for each answer. A node answers within 3 s also when
-     *     it can do nothing, so less than that turns definite errors into {@link OutcomeUnknownException}
-     * @throws UnavailableException when nobody listens there
+     * @param timeout the timeout for connecting, and later for each response. A node responds within 3 s even when it
+     *     is unavailable, so a shorter timeout turns definite errors into {@link OutcomeUnknownException}
+     * @throws UnavailableException if the connection cannot be opened
      */
     public static TidemarkConnection open(ServerAddress address, Duration timeout) throws UnavailableException {
         return open(address, timeout, Optional.empty(), Optional.empty());
@@ -48,7 +48,7 @@ public final class TidemarkConnection implements AutoCloseable {
     /**
      * Connects to a node with TLS; otherwise as {@link #open(ServerAddress, Duration)}.
      *
-     * @throws IllegalArgumentException names the file that cannot be used, and what is wrong with it
+     * @throws IllegalArgumentException if a TLS file is unusable; the message names the file and the problem
      */
     public static TidemarkConnection open(ServerAddress address, Duration timeout, TlsOptions tls)
             throws UnavailableException {
@@ -56,10 +56,10 @@ public final class TidemarkConnection implements AutoCloseable {
     }
 
     /**
-     * Connects to a node, with TLS or not, and signs requests with an account or not; otherwise as {@link
-     * #open(ServerAddress, Duration)}.
+     * Connects to a node with optional TLS and optional request signing; otherwise as
+     * {@link #open(ServerAddress, Duration)}.
      *
-     * @throws IllegalArgumentException names the file of TLS that cannot be used, and what is wrong with it
+     * @throws IllegalArgumentException if a TLS file is unusable; the message names the file and the problem
      */
     public static TidemarkConnection open(
             ServerAddress address, Duration timeout, Optional<TlsOptions> tls, Optional<Credentials> credentials)
@@ -87,15 +87,15 @@ public final class TidemarkConnection implements AutoCloseable {
      * Commits one offset.
      *
      * @return the commit's revision
-     * @throws OutcomeUnknownException when it is not known whether it was or will be committed; after every other
-     *     exception it was not and will not be
+     * @throws OutcomeUnknownException if the commit may have been applied or may still be; after any other exception it
+     *     was not and will not be
      */
     public long commit(Position position) throws TidemarkException {
         return ask(Request.commit(position), Answer::revision);
     }
 
     /**
-     * Commits several offsets, of any groups and brokers: all of them or none. Of equal positions the last counts.
+     * Commits several offsets of any groups and brokers atomically. For a duplicate position, the last offset wins.
      *
      * @param positions at least one
      * @return the commit's revision
@@ -119,17 +119,17 @@ public final class TidemarkConnection implements AutoCloseable {
         return ask(Request.query(keys, consistency, false), answer -> answer.offsets(keys.size()));
     }
 
-    /** What the node knows of itself and its cluster. Answered without a leader too. */
+    /** Returns the node's view of itself and its cluster. Works without a leader. */
     public NodeStatusBody status() throws TidemarkException {
         return ask(Request.status(), Answer::status);
     }
 
     /**
-     * Takes in a node that runs and waits to be added, as a learner.
+     * Adds a running node that is waiting to join, as a learner.
      *
      * @param node its name, as in its own settings
-     * @param raft where its Raft is reached, as in its own settings
-     * @throws RefusedException when the name or the address is taken, or the node there is another one
+     * @param raft its Raft address, as in its own settings
+     * @throws RefusedException if the name or address is in use, or a different node runs at the address
      * @throws UnavailableException when this node is not the leader
      */
     public StepAnswer addMember(String node, ServerAddress raft) throws TidemarkException {
@@ -137,10 +137,10 @@ public final class TidemarkConnection implements AutoCloseable {
     }
 
     /**
-     * Takes the next step in making a learner a voter. Asked again, it goes on where it stands.
+     * Runs the next step of promoting a learner to voter. Repeat the call until the result is done.
      *
-     * @param node its name, or its raft address
-     * @throws RefusedException when it is no member, or has not caught up
+     * @param node its name or Raft address
+     * @throws RefusedException if the node is not a member or has not caught up
      * @throws UnavailableException when this node is not the leader
      */
     public StepAnswer promoteMember(String node) throws TidemarkException {
@@ -148,10 +148,10 @@ public final class TidemarkConnection implements AutoCloseable {
     }
 
     /**
-     * Takes the next step in taking a voter or a learner out. Asked again, it goes on where it stands.
+     * Runs the next step of removing a voter or learner. Repeat the call until the result is done.
      *
-     * @param node its name, or its raft address
-     * @throws RefusedException when it is not known, or the voters that remain would be no quorum
+     * @param node its name or Raft address
+     * @throws RefusedException if the node is unknown, or the remaining voters would not form a quorum
      * @throws UnavailableException when this node is not the leader
      */
     public StepAnswer removeMember(String node) throws TidemarkException {
@@ -159,9 +159,9 @@ public final class TidemarkConnection implements AutoCloseable {
     }
 
     /**
-     * Takes the next step in putting a member back that lost its disk. Asked again, it goes on where it stands.
+     * Runs the next step of restoring a member that lost its disk. Repeat the call until the result is done.
      *
-     * @throws RefusedException when it cannot be done as things stand
+     * @throws RefusedException if the cluster's current state does not allow it
      * @throws UnavailableException when this node is not the leader
      */
     public StepAnswer replaceMember(String node) throws TidemarkException {
@@ -169,10 +169,10 @@ public final class TidemarkConnection implements AutoCloseable {
     }
 
     /**
-     * Hands leadership over.
+     * Transfers leadership.
      *
-     * @param node the member that is to lead; empty lets the leader choose
-     * @throws RefusedException when it cannot be done as things stand
+     * @param node the new leader, or empty to let the leader choose
+     * @throws RefusedException if the cluster's current state does not allow it
      * @throws UnavailableException when this node is not the leader
      */
     public StepAnswer transferLeadership(Optional<String> node) throws TidemarkException {

@@ -3,8 +3,8 @@ package io.tidemark.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that was not answered with what it asked for. Each kind tells whether something may have been changed: only
- * after {@link OutcomeUnknownException} it may. The message is for people and says what to do.
+ * A failed request. Only an {@link OutcomeUnknownException} means that something may have been changed. The message is
+ * meant for users and says what to do.
  */
 public abstract sealed class TidemarkException extends Exception
         permits BusyException,
@@ -22,7 +22,7 @@ public abstract sealed class TidemarkException extends Exception
         super(message, cause);
     }
 
-    /** The same for a thread that has waited for it: its stack trace shows who asked, not the network thread. */
+    /** Returns a copy whose stack trace shows the calling thread instead of the network thread. */
     final TidemarkException thrownHere() {
         return copy(String.valueOf(getMessage()), getCause());
     }

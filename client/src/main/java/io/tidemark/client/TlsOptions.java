@@ -5,32 +5,31 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * How a client speaks TLS with the nodes. Its files are in PEM, and are read anew when they have changed and a connection
- * is opened.
+ * A client's TLS settings. The files are in PEM format. Changed files are reloaded when a connection is opened.
  *
  * <pre>{@code
  * TlsOptions.trusting(Path.of("ca.crt")).withCertificate(Path.of("billing.crt"), Path.of("billing.key"));
  * }</pre>
  *
- * @param authorities whom the certificates of the nodes must come from; empty for those that this JVM trusts
- * @param own the certificate that the client shows; empty for none
+ * @param authorities the CA certificates to trust for the nodes; empty for the JVM's trust store
+ * @param own the client's certificate and key; empty for none
  * @param hostNameVerification whether a node's certificate must be for the host that the client connects to
  */
 public record TlsOptions(Optional<Path> authorities, Optional<IdentityFiles> own, boolean hostNameVerification) {
 
     private static final TlsOptions SYSTEM = new TlsOptions(Optional.empty(), Optional.empty(), true);
 
-    /** Trusts the authorities that this JVM trusts. */
+    /** Returns options that trust the JVM's default certificate authorities (CAs). */
     public static TlsOptions trustingSystem() {
         return SYSTEM;
     }
 
-    /** Trusts the authorities in this file, and no others. */
+    /** Returns options that trust only the CAs in this file. */
     public static TlsOptions trusting(Path authorities) {
         return new TlsOptions(Optional.of(authorities), Optional.empty(), true);
     }
 
-    /** The same, and shows this certificate to nodes that ask for one. */
+    /** Returns a copy that presents this client certificate to nodes that request one. */
     public TlsOptions withCertificate(Path certificate, Path key) {
         return withCertificate(certificate, key, "");
     }
@@ -42,8 +41,8 @@ public record TlsOptions(Optional<Path> authorities, Optional<IdentityFiles> own
     }
 
     /**
-     * The same, and takes a certificate for any host. Whoever has one of a trusted authority can then pose as a node; right
-     * where that authority issues certificates to the nodes alone.
+     * Returns a copy that accepts a certificate for any host. Any holder of a certificate from a trusted CA can then
+     * impersonate a node, so use this only if that CA issues certificates to the nodes alone.
      */
     public TlsOptions withoutHostNameVerification() {
         return new TlsOptions(authorities, own, false);

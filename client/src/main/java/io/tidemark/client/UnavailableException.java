@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import org.jspecify.annotations.Nullable;
 
-/** No leader, no quorum or no node at the address. Nothing was changed; ask again, or ask another node. */
+/** There is no leader, no quorum or no node at the address. Nothing was changed; retry, or try another node. */
 public final class UnavailableException extends TidemarkException {
 
     private static final long serialVersionUID = 1L;

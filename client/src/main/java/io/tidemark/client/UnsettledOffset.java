@@ -3,16 +3,16 @@ package io.tidemark.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is left of a commit whose outcome is not known: the node that got it may still have it applied. Another offset
- * that was sent over another connection meanwhile could be applied before it, and the position would move back.
+ * An offset that was sent with an unknown outcome, and that the receiving node may still apply. If a newer offset were
+ * sent over another connection meanwhile, the old one could be applied last and move the position back.
  *
- * <p>So until it is settled, another offset goes over the same connection only, whose commits of a position a node
- * applies in their order. The same offset may go anywhere: whichever of the two comes last, it is the same. It counts as
- * settled when a node that runs must have dealt with it.
+ * <p>So until this offset is settled, a different offset may be sent only over the same connection, because a node
+ * applies one connection's commits of a position in order. The same offset may be sent anywhere, because the order then
+ * does not matter. The offset is settled once any running node must have processed it.
  *
- * @param connection what it was sent over; null when that was more than one connection
- * @param offset what was sent; null when that was more than one offset
- * @param untilNanos when it counts as settled, by {@link System#nanoTime}
+ * @param connection the connection that it was sent over; null if there were several
+ * @param offset the offset that was sent; null if there were several
+ * @param untilNanos when it is settled, as a {@link System#nanoTime} value
  */
 record UnsettledOffset(
         @Nullable RemotingChannel connection, @Nullable Long offset, long untilNanos) {
@@ -26,7 +26,7 @@ record UnsettledOffset(
         return nowNanos - untilNanos >= 0;
     }
 
-    /** Both this and what was sent later. */
+    /** Merges this with a later unsettled offset of the same position. */
     UnsettledOffset and(UnsettledOffset later) {
         return new UnsettledOffset(
                 connection == later.connection ? connection : null,

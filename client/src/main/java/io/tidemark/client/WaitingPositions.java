@@ -3,10 +3,7 @@ package io.tidemark.client;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/**
- * Counts the positions of all requests that are not answered yet, and bounds them. Any thread; those that may block wait
- * here for their turn.
- */
+/** Limits the number of positions in all unfinished requests. Blocking calls wait here for capacity. Thread-safe. */
 final class WaitingPositions {
 
     private final ReentrantLock lock = new ReentrantLock(true);
@@ -24,9 +21,9 @@ final class WaitingPositions {
     }
 
     /**
-     * Takes room for so many.
+     * Acquires capacity for this many positions without waiting.
      *
-     * @throws BusyException when there is not enough
+     * @throws BusyException if there is not enough capacity
      * @throws UnavailableException when the client is closed
      */
     void take(int positions) throws BusyException, UnavailableException {
@@ -43,10 +40,10 @@ final class WaitingPositions {
     }
 
     /**
-     * Waits until there is room for so many, and takes it.
+     * Waits for capacity for this many positions, and acquires it.
      *
-     * @throws BusyException when there was not enough until the deadline
-     * @throws UnavailableException when the client is closed, or the thread is interrupted, which it then stays
+     * @throws BusyException if there is not enough capacity before the deadline
+     * @throws UnavailableException if the client is closed or the thread is interrupted; the interrupt flag stays set
      */
     void await(int positions, long deadlineNanos) throws BusyException, UnavailableException {
         try {
@@ -81,7 +78,7 @@ final class WaitingPositions {
         }
     }
 
-    /** Lets nobody in any more; who waits for room is refused. */
+    /** Rejects new requests, including those that are waiting for capacity. */
     void close() {
         lock.lock();
         try {
@@ -92,7 +89,7 @@ final class WaitingPositions {
         }
     }
 
-    /** Waits until all room is given back, at most until the deadline; an interrupt ends the waiting. */
+    /** Waits until all capacity is released, the deadline passes or the thread is interrupted. */
     void awaitNone(long deadlineNanos) {
         lock.lock();
         try {
@@ -107,7 +104,7 @@ final class WaitingPositions {
         }
     }
 
-    /** A request of more than all room takes all of it. */
+    /** Caps a request at the total capacity, so that an oversized request can still run alone. */
     private int counted(int positions) {
         return Math.min(positions, max);
     }
@@ -123,6 +120,6 @@ final class WaitingPositions {
     }
 
     private static BusyException full(String what) {
-        return new BusyException("too many requests of this client wait, nothing was sent: " + what);
+        return new BusyException("too many requests are pending in this client, nothing was sent: " + what);
     }
 }

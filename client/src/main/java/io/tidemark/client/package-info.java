@@ -1,10 +1,14 @@
 /**
- * The client; applications begin with {@link io.tidemark.client.TidemarkClient}. A commit's way: {@link
- * io.tidemark.client.AdmissionControl} lets it in while there is room, {@link io.tidemark.client.CommitSender} puts it into the
- * {@link io.tidemark.client.CommitQueue} and sends what that lets go, in frames, over the connection that {@link
- * io.tidemark.client.Route} has found. The answer goes to the thread that waits for it, or through {@link
- * io.tidemark.client.AnswerThread} to a future. Reads and administrative requests have no queue: {@link
- * io.tidemark.client.RequestSender} sends each by itself.
+ * The Java client. Applications start with {@link io.tidemark.client.TidemarkClient}. The package uses the {@code core}
+ * module and Netty, and no server code.
+ *
+ * <p>The commit path: {@link io.tidemark.client.AdmissionControl} admits the commit if the client has capacity.
+ * {@link io.tidemark.client.CommitSender} adds it to the {@link io.tidemark.client.CommitQueue}, batches the ready
+ * commits into frames, and sends them over the connection that {@link io.tidemark.client.Route} has chosen. The result
+ * goes to the blocked caller, or through {@link io.tidemark.client.AnswerThread} to a future.
+ *
+ * <p>Reads and administrative requests are not queued or batched: {@link io.tidemark.client.RequestSender} sends each
+ * one separately.
  */
 @NullMarked
 package io.tidemark.client;

@@ -104,7 +104,7 @@ class ClientFailuresTest {
         try (TidemarkClient client = cluster.client().build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
                     .isInstanceOf(OutcomeUnknownException.class)
-                    .hasMessageContaining("broke before the answer (it was closed)");
+                    .hasMessageContaining("broke before the response (it was closed)");
             // Another position is not held up.
             assertThat(client.commit(at(1, 1))).isEqualTo(1);
         }
@@ -188,7 +188,7 @@ class ClientFailuresTest {
         try (TidemarkClient client = cluster.client().answerWait(SHORT).build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
                     .isInstanceOf(OutcomeUnknownException.class)
-                    .hasMessageContaining("no answer within 2000 ms");
+                    .hasMessageContaining("no response within 2000 ms");
         }
     }
 

@@ -27,7 +27,7 @@ class ConnectorTest {
             CompletableFuture<RemotingChannel> opened = connector.connect(new ServerAddress("tm1", 10_921));
             assertThatThrownBy(opened::get)
                     .hasCauseInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("cannot connect to tm1:10921 (not within 50 ms)");
+                    .hasMessageContaining("cannot connect to tm1:10921 (timed out after 50 ms)");
         }
     }
 

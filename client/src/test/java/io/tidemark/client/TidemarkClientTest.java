@@ -122,7 +122,7 @@ class TidemarkClientTest {
         assertThatThrownBy(copy::get)
                 .as("a copy changes nothing")
                 .hasCauseInstanceOf(UnavailableException.class)
-                .hasMessageContaining("closed before the answer");
+                .hasMessageContaining("closed before the response");
     }
 
     @Test
@@ -162,7 +162,7 @@ class TidemarkClientTest {
             await().until(() -> client.commitAsync(at(0, 2))
                     .handle((revision, failure) -> String.valueOf(failure))
                     .getNow("")
-                    .contains("answers wait"));
+                    .contains("results are queued"));
             assertThat(client.commit(at(0, 3))).as("who waits is not held up").isPositive();
             goOn.countDown();
             assertThat(stage.get()).isTrue();

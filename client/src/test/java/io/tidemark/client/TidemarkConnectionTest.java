@@ -145,7 +145,7 @@ class TidemarkConnectionTest {
                 TidemarkConnection connection = connect(node)) {
             assertThatThrownBy(() -> connection.query(List.of(KEY), Consistency.LINEARIZABLE))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("2 of them, expected 1");
+                    .hasMessageContaining("2 entries, expected 1");
         }
     }
 

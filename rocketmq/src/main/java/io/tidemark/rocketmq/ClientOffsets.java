@@ -9,7 +9,7 @@ import io.tidemark.core.offset.PositionKey;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The cluster's offsets as a client reaches them. */
+/** Implements {@link ClusterOffsets} with a {@link TidemarkClient}. */
 record ClientOffsets(TidemarkClient client) implements ClusterOffsets {
 
     private static final ReadOptions TO_GO_ON = ReadOptions.linearizable().takingOver();
@@ -23,7 +23,7 @@ record ClientOffsets(TidemarkClient client) implements ClusterOffsets {
     public Optional<Long> takeOver(PositionKey key) throws TidemarkException {
         OffsetAnswer answer = client.fetch(key, TO_GO_ON);
         if (answer.stale()) {
-            throw new IllegalStateException("a stale answer to a linearizable read of " + key + ": " + answer);
+            throw new IllegalStateException("a stale response to a linearizable read of " + key + ": " + answer);
         }
         return answer.offset();
     }

@@ -6,20 +6,20 @@ import io.tidemark.core.offset.PositionKey;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The offsets that the cluster keeps. Any thread. */
+/** The offsets stored in the Tidemark cluster. Thread-safe. */
 interface ClusterOffsets {
 
     /**
-     * Commits one offset without waiting for anything.
+     * Commits one offset without blocking.
      *
-     * @return fails with a {@link TidemarkException}; is completed on a thread that must not be blocked
+     * @return a future that fails with a {@link TidemarkException}. Its callbacks must not block
      */
     CompletableFuture<Long> commit(Position position);
 
     /**
-     * Reads a position to go on from there, which lets go what a reset holds. Waits for the answer.
+     * Reads the offset to resume from, and releases the position if a reset holds it. Blocks until the response.
      *
-     * @return empty when the cluster has no such position, for certain
+     * @return empty only if the cluster definitely has no such position
      */
     Optional<Long> takeOver(PositionKey key) throws TidemarkException;
 }

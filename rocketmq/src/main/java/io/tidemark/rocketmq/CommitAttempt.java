@@ -1,16 +1,19 @@
 package io.tidemark.rocketmq;
 
-/** One commit of a queue's offset. No record: another one of the same offset is not the same, and may end otherwise. */
+/**
+ * One commit of a queue's offset. Not a record, because attempts are compared by identity: two commits of the same
+ * offset may have different outcomes.
+ */
 final class CommitAttempt {
 
     private final long offset;
     private final long memory;
 
     /**
-     * One that is about to be sent.
+     * Creates an attempt that is about to be sent.
      *
-     * @param offset what the cluster is to have
-     * @param memory what the consumer has in memory now: the same, unless the application commits past that
+     * @param offset the offset to commit
+     * @param memory the consumer's in-memory offset; it differs only if the application commits an offset directly
      */
     CommitAttempt(long offset, long memory) {
         this.offset = offset;

@@ -12,8 +12,8 @@ import java.util.concurrent.TimeoutException;
 import org.apache.rocketmq.common.message.MessageQueue;
 
 /**
- * The commits that are not answered yet, also of queues that the consumer has given away. Of each queue it knows the
- * latest: the client applies commits of one position in their order. Any thread.
+ * The in-flight commits, including those of queues that the consumer has released. Tracks only the latest commit of
+ * each queue, because the client applies a position's commits in order. Thread-safe.
  */
 final class CommitsUnderWay {
 
@@ -26,17 +26,17 @@ final class CommitsUnderWay {
         this.waitMax = waitMax;
     }
 
-    /** @param end never fails */
+    /** Tracks a commit. Its future {@code end} must never complete exceptionally. */
     void add(MessageQueue mq, CompletableFuture<?> end) {
         if (end.isDone()) {
-            // Refused before it was sent, perhaps: the one before may still be under way.
+            // It may have been rejected before it was sent, so keep tracking the previous commit.
             return;
         }
         latest.put(mq, end);
         CompletableFuture<?> unused = end.whenComplete((result, failure) -> latest.remove(mq, end));
     }
 
-    /** Whether one of this queue's has no answer yet. */
+    /** Returns whether the queue has a commit in flight. */
     boolean contains(MessageQueue mq) {
         return latest.containsKey(mq);
     }
@@ -44,26 +44,26 @@ final class CommitsUnderWay {
     /**
      * Waits for this queue's commit, for a bounded time.
      *
-     * @return whether none is under way any more
+     * @return whether the queue has no commit in flight any more
      */
     boolean await(MessageQueue mq) throws InterruptedException {
         CompletableFuture<?> end = latest.get(mq);
         return end == null || endsWithin(end, waitMax.toNanos());
     }
 
-    /** Waits for one of these ends, which never fail. */
+    /** Waits for a commit's future, which never completes exceptionally. */
     static <T> T await(CompletableFuture<T> end) throws InterruptedException {
         try {
             return end.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a commit's end failed", e);
+            throw new IllegalStateException("a commit's future failed unexpectedly", e);
         }
     }
 
     /**
-     * Waits for all of them, at most until the deadline by {@link System#nanoTime}.
+     * Waits for all in-flight commits, at most until the deadline, a {@link System#nanoTime} value.
      *
-     * @return whether all have ended
+     * @return whether all have completed
      */
     boolean awaitAll(long deadlineNanos) throws InterruptedException {
         CompletableFuture<?>[] ends = latest.values().toArray(CompletableFuture<?>[]::new);
@@ -77,11 +77,11 @@ final class CommitsUnderWay {
         } catch (TimeoutException e) {
             return false;
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a commit's end failed", e);
+            throw new IllegalStateException("a commit's future failed unexpectedly", e);
         }
     }
 
-    /** The queues whose commits have no answer. */
+    /** Returns the queues that have a commit in flight. */
     List<MessageQueue> unanswered() {
         return latest.entrySet().stream()
                 .filter(entry -> !entry.getValue().isDone())

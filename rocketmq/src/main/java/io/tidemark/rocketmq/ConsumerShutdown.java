@@ -4,9 +4,9 @@ import java.lang.StackWalker.Option;
 import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
 
 /**
- * Tells whether a consumer's shutdown is what calls. RocketMQ's consumers do not close their offset store: their shutdown
- * persists for the last time, by the same method that their scheduler calls every five seconds, on a thread of the
- * application. The scheduler must not wait; a shutdown must, or the last offsets would end with the process.
+ * Detects whether the caller is a consumer's shutdown. RocketMQ's consumers never close their offset store. Their
+ * shutdown persists one last time on an application thread, through the same method that the scheduler calls every 5 s.
+ * The scheduler must not block, but a shutdown must, or the last offsets would be lost when the process exits.
  */
 final class ConsumerShutdown {
 

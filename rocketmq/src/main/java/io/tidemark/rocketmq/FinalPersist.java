@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A consumer's last persist, at its shutdown: sends what is left, waits for the answers, and tries again where the client
- * itself does not, because it is full or the outcome is not known. It waits for a bounded time, and names what is not
- * committed then. On the thread that shuts the consumer down.
+ * A consumer's last persist, during its shutdown. Sends the remaining offsets and waits a bounded time for the
+ * responses. Retries the failures that the client does not retry itself: a full client and an unknown outcome. Logs
+ * every offset that stays uncommitted. Runs on the thread that shuts the consumer down.
  */
 final class FinalPersist {
 
@@ -49,7 +49,7 @@ final class FinalPersist {
             } while (again);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            LOG.warn("group={}: interrupted while the last offsets were committed", group);
+            LOG.warn("group={}: interrupted while committing the last offsets", group);
         }
         tellOfRest();
     }
@@ -61,7 +61,7 @@ final class FinalPersist {
     private void tellOfRest() {
         for (MessageQueue mq : underWay.unanswered()) {
             LOG.warn(
-                    "group={} {}: the last offset={} has no answer within {}, it may be committed or not",
+                    "group={} {}: the last offset={} got no response within {}; it may or may not be committed",
                     group,
                     mq,
                     offsets.offset(mq),
@@ -70,8 +70,8 @@ final class FinalPersist {
         offsets.forEach((mq, queue) -> {
             if (queue.isHeld()) {
                 LOG.warn(
-                        "group={} {}: the last offset={} was not committed, since an operator has reset the queue;"
-                                + " who has it next goes on from there",
+                        "group={} {}: the last offset={} was not committed, since an operator has reset"
+                                + " the queue; the next owner resumes at the reset offset",
                         group,
                         mq,
                         queue.offset());
@@ -81,7 +81,7 @@ final class FinalPersist {
                         group,
                         mq,
                         queue.offset(),
-                        queue.failure().map(Throwable::toString).orElse("nobody asked for it"));
+                        queue.failure().map(Throwable::toString).orElse("no persist was requested"));
             }
         });
     }

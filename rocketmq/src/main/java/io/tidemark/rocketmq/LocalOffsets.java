@@ -10,10 +10,13 @@ import java.util.function.Consumer;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.jspecify.annotations.Nullable;
 
-/** The queues that a consumer has, each with its offset, and those that it had until the cluster has their last one. Any thread. */
+/**
+ * The in-memory offsets of a consumer's queues, including former queues whose last offset is not committed yet.
+ * Thread-safe.
+ */
 final class LocalOffsets {
 
-    /** Changes that may make or forget an entry are made in {@code compute}, so that none of them is lost. */
+    /** Any change that may add or remove an entry runs inside {@code compute}, so that no concurrent update is lost. */
     private final ConcurrentMap<MessageQueue, QueueOffset> queues = new ConcurrentHashMap<>();
 
     void update(MessageQueue mq, long offset, boolean increaseOnly) {
@@ -24,7 +27,7 @@ final class LocalOffsets {
         change(mq, queue -> queue.freeze(offset));
     }
 
-    /** The queue's offset, or {@link QueueOffset#NONE}. */
+    /** Returns the queue's offset, or {@link QueueOffset#NONE}. */
     long offset(MessageQueue mq) {
         QueueOffset queue = queues.get(mq);
         return queue == null ? QueueOffset.NONE : queue.offset();
@@ -35,12 +38,12 @@ final class LocalOffsets {
         return queues.get(mq);
     }
 
-    /** Somebody begins to ask the cluster; has to end with {@link #endRead} of what is returned. */
+    /** Records that a read from the cluster begins. The caller must pass the result to {@link #endRead}. */
     QueueOffset beginRead(MessageQueue mq) {
         return change(mq, QueueOffset::beginRead);
     }
 
-    /** Changes a queue's entry, which is made when there is none. */
+    /** Changes a queue's entry, creating it if necessary. */
     private QueueOffset change(MessageQueue mq, Consumer<QueueOffset> change) {
         return queues.compute(mq, (key, present) -> {
             QueueOffset queue = present == null ? new QueueOffset() : present;
@@ -50,10 +53,10 @@ final class LocalOffsets {
     }
 
     /**
-     * The cluster has answered, or not. Of a queue that was given away meanwhile the answer counts as well, as in
-     * RocketMQ's own store.
+     * Records the end of a read, successful or not. The result is stored even if the queue was released meanwhile, as
+     * in RocketMQ's own store.
      *
-     * @param found {@link ResumePoint#NONE} when there is nothing to go on from
+     * @param found {@link ResumePoint#NONE} if there is no offset to resume from
      */
     void endRead(MessageQueue mq, QueueOffset reading, ResumePoint found) {
         queues.compute(mq, (key, present) -> {
@@ -89,7 +92,7 @@ final class LocalOffsets {
         return persisted;
     }
 
-    /** Whether it is still this one that the consumer has. */
+    /** Returns whether this is still the queue's current entry. */
     boolean has(MessageQueue mq, QueueOffset queue) {
         return queues.get(mq) == queue;
     }
@@ -106,7 +109,7 @@ final class LocalOffsets {
         queues.clear();
     }
 
-    /** Of the queues of this topic, or of all when it is blank. */
+    /** Returns a copy of the offsets of this topic's queues, or of all queues if the topic is null or blank. */
     Map<MessageQueue, Long> copy(@Nullable String topic) {
         Map<MessageQueue, Long> copy = new HashMap<>();
         queues.forEach((mq, queue) -> {

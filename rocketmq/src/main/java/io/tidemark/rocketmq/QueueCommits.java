@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the offsets of a consumer's queues to the cluster, and tells what is not committed. Nothing here waits; any thread
- * sends, and answers come on the client's.
+ * Sends the offsets of a consumer's queues to the cluster, and logs failed commits. Thread-safe. Only
+ * {@link #awaitLast} blocks; results arrive on the client's callback thread.
  */
 final class QueueCommits {
 
     private static final Logger LOG = LoggerFactory.getLogger(TidemarkOffsetStore.class);
 
-    /** Who has waited longer than this for a last commit, in vain, waits for no other one for as long. */
+    /** After a wait of more than this for a last commit that failed, {@link #awaitLast} skips waiting for this long. */
     private static final Duration AWAY = Duration.ofSeconds(1);
 
     private record Sent(MessageQueue mq, QueueOffset queue, CompletableFuture<Optional<Throwable>> end) {}
@@ -31,10 +31,10 @@ final class QueueCommits {
     private final LocalOffsets offsets;
     private final CommitsUnderWay underWay;
 
-    /** For how long after the consumer got a queue its former owner may still commit. */
+    /** How long after this consumer acquires a queue its former owner may still commit. */
     private final Duration lateness;
 
-    /** Until then, by {@link System#nanoTime}, the cluster counts as away. */
+    /** The cluster counts as unreachable until this {@link System#nanoTime} value. */
     private volatile long awayUntilNanos = System.nanoTime();
 
     QueueCommits(
@@ -46,7 +46,7 @@ final class QueueCommits {
         this.lateness = lateness;
     }
 
-    /** The position that a queue is for this group. */
+    /** Returns the key of this group's position in a queue. */
     PositionKey key(MessageQueue mq) {
         return PositionKey.of(mq.getBrokerName(), mq.getTopic(), group, mq.getQueueId());
     }
@@ -62,13 +62,13 @@ final class QueueCommits {
     }
 
     /**
-     * Sends the offsets that the cluster does not have, or may not have for long. A queue that is not named is
-     * forgotten, after its offset is sent if {@link QueueOffset#isDueUnnamed} requires that.
-     * The last commit of a queue's former owner may come after this consumer's, and would stay there
-     * as long as the queue stands still; so what was committed is sent again with every persist, until no such commit can
-     * come.
+     * Sends the offsets that the cluster lacks. A queue that is not in {@code mqs} is forgotten, after its offset is
+     * sent if {@link QueueOffset#isDueUnnamed} requires that.
      *
-     * @param again whether to send what was committed again too
+     * <p>A late commit by a queue's former owner can overwrite this consumer's offset, and would remain as long as the
+     * queue is idle. So every persist resends the committed offset until no such commit can arrive.
+     *
+     * @param again whether to resend committed offsets of recently acquired queues
      */
     void persistAll(Set<MessageQueue> mqs, boolean again) {
         List<Sent> sent = new ArrayList<>();
@@ -86,8 +86,8 @@ final class QueueCommits {
     /**
      * Sends one offset.
      *
-     * @param queue what the consumer has of the queue; null when it has nothing
-     * @return never fails: why the offset was not committed, or empty
+     * @param queue the queue's in-memory state, or null if there is none
+     * @return a future of the failure, or of empty on success; it never completes exceptionally
      */
     CompletableFuture<Optional<Throwable>> send(MessageQueue mq, @Nullable QueueOffset queue, long offset) {
         if (queue == null) {
@@ -99,9 +99,9 @@ final class QueueCommits {
     }
 
     /**
-     * Waits until the last commit of a queue that is given away is answered, for a bounded time: an orderly
-     * consumer lets go the broker's lock on it after that, and the next owner reads where to go on. While the cluster is
-     * away only the first of many queues is waited for.
+     * Waits a bounded time for the last commit of a released queue. An orderly consumer releases the broker's lock
+     * afterwards, and the next owner then reads the offset. While the cluster is unreachable, only the first of many
+     * queues waits.
      */
     void awaitLast(MessageQueue mq, QueueOffset queue) {
         if (awayUntilNanos - System.nanoTime() > 0) {
@@ -111,7 +111,7 @@ final class QueueCommits {
         try {
             boolean answered = underWay.await(mq);
             if (!answered) {
-                LOG.warn("group={} {}: the queue was given away before its last commit was answered", group, mq);
+                LOG.warn("group={} {}: the queue was released before its last commit completed", group, mq);
             }
             long endedNanos = System.nanoTime();
             if (!answered || (queue.failure().isPresent() && endedNanos - begunNanos > AWAY.toNanos())) {
@@ -122,7 +122,10 @@ final class QueueCommits {
         }
     }
 
-    /** Under the queue's lock: of two threads that take and send, the one with the older offset must not send last. */
+    /**
+     * Sends the queue's offset if it is due. Holds the queue's lock, so that an older offset is never sent after a
+     * newer one.
+     */
     private void sendDue(MessageQueue mq, QueueOffset queue, boolean again, List<Sent> sent) {
         synchronized (queue) {
             CommitAttempt attempt = queue.take(again);
@@ -144,7 +147,7 @@ final class QueueCommits {
         try {
             return cluster.commit(new Position(key(mq), offset));
         } catch (RuntimeException e) {
-            // A name that breaks the rules, or a client that has been closed: told as every other failure.
+            // An invalid name or a closed client. Report it like any other failure.
             return CompletableFuture.failedFuture(e);
         }
     }
@@ -161,15 +164,16 @@ final class QueueCommits {
         boolean firstOfReset = queue.failed(attempt, failure);
         if (firstOfReset) {
             LOG.warn(
-                    "group={} {}: an operator has reset this queue; restart the consumer to take it. Until then what"
-                            + " it consumes is not committed, beginning with offset={}",
+                    "group={} {}: an operator has reset this queue; restart the consumer to resume at "
+                            + "the reset offset. Until then its progress is not committed, beginning with "
+                            + "offset={}",
                     group,
                     mq,
                     attempt.offset());
         } else if (queue.isUnsent() && !offsets.has(mq, queue)) {
             LOG.warn(
-                    "group={} {}: the last offset={} before the queue was given away was not committed, who has the"
-                            + " queue now goes on from an older one: {}",
+                    "group={} {}: the last offset={} of a released queue was not committed, so the new "
+                            + "owner resumes at an older offset: {}",
                     group,
                     mq,
                     queue.offset(),
@@ -178,7 +182,7 @@ final class QueueCommits {
         return Optional.of(failure);
     }
 
-    /** In one line, once all are answered: when the cluster is away, every queue fails. */
+    /** Logs all failures in one line after the last response, because every queue fails when the cluster is down. */
     private void tellOfFailures(List<Sent> sent) {
         CompletableFuture<?>[] ends = sent.stream().map(Sent::end).toArray(CompletableFuture<?>[]::new);
         CompletableFuture<Void> unused = CompletableFuture.allOf(ends).thenRun(() -> {

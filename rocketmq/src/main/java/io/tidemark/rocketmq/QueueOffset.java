@@ -8,15 +8,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a consumer has come in one queue, and how much of that the cluster has. From the time when the consumer gets
- * the queue until it gives it away; one that comes back later is another one. Any thread.
+ * A consumer's offset in one queue, and how much of it is committed. Lives from when the consumer acquires the queue
+ * until it releases it; a queue that is acquired again gets a new instance. Thread-safe.
  */
 final class QueueOffset {
 
     /** No offset. */
     static final long NONE = -1;
 
-    /** The next message to consume, or {@link #NONE} while nobody has said. */
+    /** The next message to consume, or {@link #NONE} until it is set. */
     private long offset = NONE;
 
     private final SentCommits commits = new SentCommits();
@@ -32,16 +32,16 @@ final class QueueOffset {
      */
     private boolean explicit;
 
-    /** The cluster refuses commits because of a reset. */
+    /** Whether the cluster rejects commits because a reset holds the position. */
     private boolean held;
 
-    /** How many threads ask the cluster for the position at the moment. */
+    /** Number of threads that are reading the position from the cluster. */
     private int readers;
 
-    /** Why the offset was not committed; null when nothing was tried, or something was sent since. */
+    /** Why the last commit failed; null if none has failed, or another was sent since. */
     private @Nullable Throwable failure;
 
-    /** The consumer has come this far; counts unless the offset is frozen. */
+    /** Records the consumer's progress, unless the offset is frozen. */
     synchronized void update(long value, boolean increaseOnly) {
         if (!frozen) {
             offset = increaseOnly ? Math.max(offset, value) : value;
@@ -74,7 +74,7 @@ final class QueueOffset {
         return commits.cover(offset) && commits.lastOffset() != NONE ? commits.lastOffset() : offset;
     }
 
-    /** Sets the offset for good. */
+    /** Sets the offset and ignores all later updates. */
     synchronized void freeze(long value) {
         frozen = true;
         offset = value;
@@ -84,21 +84,21 @@ final class QueueOffset {
         return offset;
     }
 
-    /** Whether there is something that the cluster neither has nor refuses for good. */
+    /** Returns whether the offset still has to be sent: it is not committed, in flight or blocked by a reset. */
     synchronized boolean isUnsent() {
         return offset != NONE && !held && !commits.cover(offset);
     }
 
-    /** Whether a reset keeps it from being committed. */
+    /** Returns whether a reset keeps the offset from being committed. */
     synchronized boolean isHeld() {
         return held && offset != NONE;
     }
 
     /**
-     * What has to be sent now, which then counts as sent; null when there is nothing. Nothing is sent while somebody
-     * takes the position over: an old offset would otherwise undo a reset that has just been let go.
+     * Returns the commit to send now and records it as sent, or returns null if none is due. Nothing is sent during a
+     * read of the position: the read releases a reset's hold, and an old offset would then undo the reset.
      *
-     * @param again whether to send once more what was committed last, when there is nothing new
+     * @param again whether to resend the last committed offset if there is no new one
      */
     synchronized @Nullable CommitAttempt take(boolean again) {
         if (readers > 0 || held) {
@@ -111,7 +111,7 @@ final class QueueOffset {
         return again && last != NONE ? sending(last) : null;
     }
 
-    /** An offset is sent: the one in memory, or one that stands in its place until memory changes. */
+    /** Records that an offset is being sent: the in-memory offset, or one that replaces it until the memory changes. */
     synchronized CommitAttempt sending(long value) {
         CommitAttempt attempt = new CommitAttempt(value, offset);
         commits.add(attempt);
@@ -119,7 +119,7 @@ final class QueueOffset {
         return attempt;
     }
 
-    /** Whether the consumer has had the queue for less than this. */
+    /** Returns whether the consumer acquired the queue less than this long ago. */
     boolean isYoungerThan(Duration age) {
         return System.nanoTime() - sinceNanos < age.toNanos();
     }
@@ -129,10 +129,10 @@ final class QueueOffset {
     }
 
     /**
-     * A commit has failed; the offset has to be sent again, unless another commit stands for it or a reset holds the
+     * Records a failed commit. The offset must be sent again, unless another commit covers it or a reset holds the
      * position.
      *
-     * @return whether this is the first to tell of a reset
+     * @return whether this is the first failure caused by a reset
      */
     synchronized boolean failed(CommitAttempt attempt, Throwable why) {
         commits.failed(attempt);
@@ -144,13 +144,13 @@ final class QueueOffset {
         return first;
     }
 
-    /** Whether sending again soon may help where the client itself has not. */
+    /** Returns whether an immediate retry may succeed where the client itself does not retry. */
     synchronized boolean isWorthAnotherTry() {
         return isUnsent()
                 && (readers > 0 || failure instanceof BusyException || failure instanceof OutcomeUnknownException);
     }
 
-    /** Why the offset was not committed, if that was tried. */
+    /** Returns why the last commit failed, if it did. */
     synchronized Optional<Throwable> failure() {
         return Optional.ofNullable(failure);
     }
@@ -176,7 +176,7 @@ final class QueueOffset {
         failure = null;
     }
 
-    /** Whether nothing is lost when it is forgotten. */
+    /** Returns whether the entry has no offset and no read in progress. */
     synchronized boolean isEmpty() {
         return offset == NONE && readers == 0;
     }

@@ -34,7 +34,7 @@ final class ResumePolicy {
     }
 
     /**
-     * Takes the position over and chooses the offset.
+     * Reads the position, which releases a reset's hold, and chooses the offset.
      *
      * @throws TidemarkException if Tidemark's offset cannot be read and the broker's cannot stand in for it
      * @throws MQClientException if the broker cannot be reached
@@ -44,7 +44,7 @@ final class ResumePolicy {
         if (broker == null) {
             return new ResumePoint(cluster.takeOver(key).orElse(NONE), Origin.STORED);
         }
-        // The broker is first: a take-over releases a reset's hold, which must stay if the consumer cannot start
+        // Read the broker first: reading Tidemark releases a reset's hold, which must stay if the consumer cannot start
         // anyway.
         long copy = broker.offset(mq);
         Optional<Long> stored;

@@ -3,21 +3,18 @@ package io.tidemark.rocketmq;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What the cluster has of one queue's offset, or is about to have: the last commit that it has acknowledged, and those
- * that were sent since. Belongs to a {@link QueueOffset}, which guards it.
- */
+/** One queue's last acknowledged commit and the commits sent since. Guarded by the owning {@link QueueOffset}. */
 final class SentCommits {
 
     /** Oldest first. None has failed, and none but the first is acknowledged. */
     private final List<CommitAttempt> standing = new ArrayList<>();
 
-    /** Whether nothing has to be sent for this offset in memory. */
+    /** Returns whether the newest commit covers this in-memory offset, so that nothing has to be sent. */
     boolean cover(long memory) {
         return !standing.isEmpty() && newest().memory() == memory;
     }
 
-    /** What was committed last; {@link QueueOffset#NONE} when nothing was, or the cluster has been asked since. */
+    /** Returns the last offset sent, or {@link QueueOffset#NONE} if none was sent since the position was last read. */
     long lastOffset() {
         return standing.isEmpty() ? QueueOffset.NONE : newest().offset();
     }
@@ -30,7 +27,7 @@ final class SentCommits {
         standing.add(attempt);
     }
 
-    /** What was sent before it no longer matters. */
+    /** Records a success and drops the earlier commits. */
     void succeeded(CommitAttempt attempt) {
         int at = standing.indexOf(attempt);
         if (at > 0) {
@@ -38,11 +35,12 @@ final class SentCommits {
         }
     }
 
-    /** What was sent before it counts again. */
+    /** Removes a failed commit. Earlier commits of the same in-memory offset still cover that offset. */
     void failed(CommitAttempt attempt) {
         int at = standing.indexOf(attempt);
         if (at >= 0) {
-            // The cluster may have it all the same: an older offset has to be sent anew should memory go back to that.
+            // The failed commit may still have been applied. Forget older offsets, so that they are sent again if the
+            // in-memory offset returns to one of them.
             int same = at;
             while (same > 0 && standing.get(same - 1).memory() == attempt.memory()) {
                 same--;
@@ -57,7 +55,9 @@ final class SentCommits {
         standing.clear();
     }
 
-    /** The consumer goes on from what the cluster has; answers to earlier commits no longer matter. */
+    /**
+     * Records that the consumer resumes at the cluster's offset. Results of earlier commits are ignored from now on.
+     */
     void goOnFrom(long found) {
         standing.clear();
         standing.add(new CommitAttempt(QueueOffset.NONE, found));

@@ -23,26 +23,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the offsets of a RocketMQ consumer in Tidemark instead of in its brokers: of a clustering {@code
- * DefaultMQPushConsumer}, {@code DefaultLitePullConsumer} or {@code DefaultMQPullConsumer}. Each consumer has a store of its
- * own, which is set before the consumer is started; the client may be shared by all of them, and is closed by whoever made
- * it, after the consumers.
+ * An {@link OffsetStore} that keeps a RocketMQ consumer's offsets in Tidemark instead of in its brokers. It supports
+ * {@code DefaultMQPushConsumer}, {@code DefaultLitePullConsumer} and {@code DefaultMQPullConsumer} in clustering mode.
+ * Give each consumer its own store before starting it. The stores may share one client, which the application closes
+ * after the consumers.
  *
  * <pre>{@code
  * try (TidemarkClient client = TidemarkClient.builder().servers("tm1:10921", "tm2:10931", "tm3:10941")
- *         .resendUnknown(true) // nobody else commits to the queues that a consumer has
+ *         .resendUnknown(true) // a consumer is the only writer of its queues' offsets
  *         .build()) {
  *     DefaultMQPushConsumer consumer = new DefaultMQPushConsumer("billing");
  *     consumer.setNamesrvAddr("ns1:9876");
  *     consumer.setOffsetStore(new TidemarkOffsetStore(client, "billing"));
- *     consumer.setAwaitTerminationMillisWhenShutdown(10_000); // what is being consumed is committed too
+ *     consumer.setAwaitTerminationMillisWhenShutdown(10_000); // also commits the messages in progress
  *     consumer.subscribe("orders", "*");
  *     consumer.registerMessageListener((MessageListenerConcurrently) (messages, context) -> {
  *         messages.forEach(this::bill);
  *         return ConsumeConcurrentlyStatus.CONSUME_SUCCESS;
  *     });
  *     consumer.start();
- *     untilTold.await();
+ *     stopSignal.await();
  *     consumer.shutdown();
  * }
  * }</pre>
@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * consumer.setAutoCommit(false);
  * consumer.subscribe("orders", "*");
  * consumer.start();
- * while (!told) {
+ * while (!stopped) {
  *     consumer.poll().forEach(this::bill);
  *     consumer.commit(); // sent within 5 s, or at the shutdown
  * }
@@ -69,7 +69,7 @@ import org.slf4j.LoggerFactory;
  * for (MessageQueue queue : consumer.fetchSubscribeMessageQueues("orders")) {
  *     long offset = consumer.fetchConsumeOffset(queue, true);
  *     if (offset < -1) {
- *         continue; // not known at the moment; -1 is a queue that the group has never read
+ *         continue; // the read failed; -1 means that the group has never read this queue
  *     }
  *     PullResult result = consumer.pull(queue, "*", Math.max(0, offset), 32);
  *     if (result.getPullStatus() == PullStatus.FOUND) {
@@ -82,38 +82,38 @@ import org.slf4j.LoggerFactory;
  * consumer.shutdown();
  * }</pre>
  *
- * <p>A consumer with a namespace has it before its group and topics. RocketMQ's clients name topics so themselves, but
- * not in the queues that they return: {@code queueWithNamespace} does it for those that are given to the store directly.
- * The group is given here as {@code NamespaceUtil.wrapNamespace("namespace", "billing")}.
+ * <p>A namespace is a prefix of the consumer's group and topics. RocketMQ's clients add it to topics themselves, but
+ * omit it from the queues that they return, so call {@code queueWithNamespace} on a queue before passing it to the
+ * store directly. Pass the group as {@code NamespaceUtil.wrapNamespace("namespace", "billing")}.
  *
- * <p>It differs from RocketMQ's own store, {@code RemoteBrokerOffsetStore}, in this: an offset that the cluster has is not
- * sent again, but for the first minute of a queue; one that is not acknowledged is sent again at the next persist.
- * Persisting never waits for Tidemark. A queue that is given away waits for its last commit, for the client's deadline at most; the
- * consumer's shutdown waits for those of all queues, at most as long as the constructor was told. What is not committed
- * then is logged as a warning.
+ * <p>It differs from RocketMQ's own {@code RemoteBrokerOffsetStore} as follows. An acknowledged offset is not sent
+ * again, except during the first minute after a queue is acquired. An unacknowledged offset is sent again at the next
+ * persist. A periodic persist never waits for Tidemark. Releasing a queue waits for its last commit, up to the client's
+ * deadline. The consumer's shutdown waits for the last commits of all queues, up to the constructor's
+ * {@code shutdownWait}. Offsets that are still uncommitted then are logged as warnings.
  *
- * <p>The store also reaches the brokers, through its consumer's connections. It writes every persisted offset to the broker
- * oneway, so that RocketMQ's tools report the right lag. It resumes at the broker's offset if Tidemark has none or is
- * unreachable, and never resumes beyond a queue's end.
+ * <p>The store also reaches the brokers, through its consumer's connections. It writes every persisted offset to the
+ * broker oneway, so that RocketMQ's tools report the right lag. It resumes at the broker's offset if Tidemark has none
+ * or is unreachable, and never resumes beyond a queue's end.
  *
- * <p>Any thread. The offsets of the consumer's queues are in memory, and no thread is started.
+ * <p>Thread-safe. The store keeps its queues' offsets in memory and starts no threads.
  */
 public final class TidemarkOffsetStore implements OffsetStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(TidemarkOffsetStore.class);
 
-    /** Twice as long as the client's deadline by default, so that what is not known is tried once more. */
+    /** Twice the client's default deadline, so that a commit with an unknown outcome can be retried once. */
     private static final Duration SHUTDOWN_WAIT = Duration.ofSeconds(10);
 
     /**
-     * How long a queue that changes hands waits for its last commit. The client ends that at its deadline, unless the
-     * application blocks the thread of its answers, and RocketMQ's rebalancing must not wait for that.
+     * Maximum wait for the last commit of a released queue. The client's deadline normally ends the wait much earlier.
+     * This limit keeps RocketMQ's rebalancing from hanging if the application blocks the client's callback thread.
      */
     private static final Duration HANDOVER_WAIT = Duration.ofMinutes(1);
 
     /**
-     * For how long the former owner of a queue may still commit: RocketMQ's clients look every 20 s whose a queue is, and
-     * the last commit may take as long as the client's deadline.
+     * How long a queue's former owner may still commit. RocketMQ's clients rebalance every 20 s, and the last commit
+     * may take as long as the client's deadline.
      */
     private static final Duration LATENESS = Duration.ofMinutes(1);
 
@@ -131,15 +131,15 @@ public final class TidemarkOffsetStore implements OffsetStore {
     private final ResumePolicy resumePolicy;
     private final BrokerCopy brokerCopy;
 
-    /** Set by the consumer's shutdown: what it consumes from then on is not committed. */
+    /** Set by the consumer's shutdown. Later progress is not committed. */
     private volatile boolean ended;
 
     private final AtomicBoolean toldOfLateOffset = new AtomicBoolean();
 
     /**
-     * A store for one consumer of this group.
+     * Creates a store for one consumer of this group.
      *
-     * @param client stays open until the consumer is shut down; is not closed here
+     * @param client must stay open until the consumer is shut down; the store does not close it
      * @param group the consumer's group, with its namespace if it has one
      * @throws InvalidPositionException when the group's name breaks RocketMQ's rules
      */
@@ -150,8 +150,8 @@ public final class TidemarkOffsetStore implements OffsetStore {
     /**
      * As {@link #TidemarkOffsetStore(TidemarkClient, String)}.
      *
-     * @param shutdownWait how long the consumer's shutdown may wait for its last commits; 10 s unless said. Should be longer
-     *     than the client's deadline
+     * @param shutdownWait how long the consumer's shutdown may wait for its last commits (default: 10 s). It should
+     *     exceed the client's deadline
      */
     public TidemarkOffsetStore(TidemarkClient client, String group, Duration shutdownWait) {
         this(
@@ -190,13 +190,13 @@ public final class TidemarkOffsetStore implements OffsetStore {
         this.brokerCopy = new BrokerCopy(group, brokers);
     }
 
-    /** Called when a consumer starts: it begins with nothing in memory. */
+    /** Clears the in-memory offsets. RocketMQ calls this when a consumer starts. */
     @Override
     public void load() {
         if (offsets.size() > 0) {
             LOG.warn(
-                    "group={}: a consumer starts with the store of another one, whose offsets are forgotten: {}. Each "
-                            + "consumer needs a store of its own",
+                    "group={}: a consumer is starting with another consumer's store, whose in-memory "
+                            + "offsets are discarded: {}. Each consumer needs a store of its own",
                     group,
                     offsets.copy(null));
             offsets.clear();
@@ -213,9 +213,9 @@ public final class TidemarkOffsetStore implements OffsetStore {
         offsets.update(mq, offset, increaseOnly);
         if (ended && toldOfLateOffset.compareAndSet(false, true)) {
             LOG.warn(
-                    "group={} {}: consumed up to offset={} after the last commit of the consumer's shutdown, so it"
-                            + " will be consumed again; give the shutdown time for it"
-                            + " (setAwaitTerminationMillisWhenShutdown)",
+                    "group={} {}: consumed up to offset={} after the last commit of the consumer's "
+                            + "shutdown, so it will be consumed again; let the shutdown wait for messages in "
+                            + "progress (setAwaitTerminationMillisWhenShutdown)",
                     group,
                     mq,
                     offset);
@@ -230,10 +230,10 @@ public final class TidemarkOffsetStore implements OffsetStore {
     }
 
     /**
-     * The offset from which the consumer goes on. A position that an operator has reset is taken over by that.
+     * Returns the offset at which the consumer resumes. A read from the store releases a position that a reset holds.
      *
-     * @return 0 or more; -1 when neither Tidemark nor the broker has an offset, or memory has none and nothing else was asked for; -2
-     *     when it is not known at the moment; -3 without a queue or a type, or when a name breaks RocketMQ's rules
+     * @return 0 or more for an offset; -1 if neither Tidemark nor the broker has one, or if a memory-only read finds
+     *     none; -2 if the read failed; -3 if an argument is null or a name breaks RocketMQ's rules
      */
     @Override
     public long readOffset(@Nullable MessageQueue mq, @Nullable ReadOffsetType type) {
@@ -284,8 +284,8 @@ public final class TidemarkOffsetStore implements OffsetStore {
     }
 
     /**
-     * Forgets a queue that the consumer gives away, once its last commit is answered: RocketMQ's rebalancing persists it
-     * right before, and lets another consumer have it right after.
+     * Forgets a released queue and waits for its last commit. RocketMQ's rebalancing persists the queue right before
+     * this call, and lets another consumer acquire it right after.
      */
     @Override
     public void removeOffset(@Nullable MessageQueue mq) {
@@ -295,11 +295,11 @@ public final class TidemarkOffsetStore implements OffsetStore {
         }
         if (queue.losesCommit()) {
             LOG.warn(
-                    "group={} {}: the queue was given away, its last offset={} was not committed: {}",
+                    "group={} {}: the queue was released, but its last offset={} was not committed: {}",
                     group,
                     mq,
                     queue.offset(),
-                    queue.failure().map(Throwable::toString).orElse("nobody asked for it"));
+                    queue.failure().map(Throwable::toString).orElse("no persist was requested"));
         }
         commits.awaitLast(mq, queue);
     }
@@ -310,11 +310,11 @@ public final class TidemarkOffsetStore implements OffsetStore {
     }
 
     /**
-     * Commits an offset past the one in memory, which stays as it is. Unless this fails, that one is not sent before it
-     * changes.
+     * Commits an offset directly and leaves the in-memory offset unchanged. Unless this commit fails, the in-memory
+     * offset is not sent until it changes.
      *
-     * @param isOneway whether to return at once; else the cluster has acknowledged it when this returns
-     * @throws MQClientException when it is not committed, or that is not known; its cause says which
+     * @param isOneway whether to return at once instead of waiting for the cluster's acknowledgement
+     * @throws MQClientException if the commit failed or its outcome is unknown; the cause says which
      */
     @Override
     public void updateConsumeOffsetToBroker(@Nullable MessageQueue mq, long offset, boolean isOneway)
@@ -342,27 +342,27 @@ public final class TidemarkOffsetStore implements OffsetStore {
         try {
             key = commits.key(mq);
         } catch (InvalidPositionException e) {
-            LOG.warn("group={} {}: it cannot have an offset: {}", group, mq, e.getMessage());
+            LOG.warn("group={} {}: invalid name, cannot read its offset: {}", group, mq, e.getMessage());
             return BAD_ARGUMENT;
         }
         QueueOffset reading = offsets.beginRead(mq);
         ResumePoint found = ResumePoint.NONE;
         try {
             if (!underWay.await(mq)) {
-                LOG.warn("group={} {}: its offset is not known before its last commit is answered", group, mq);
+                LOG.warn("group={} {}: cannot read its offset while its last commit is in flight", group, mq);
                 return ERROR;
             }
             found = resumePolicy.choose(mq, key);
         } catch (TidemarkException | MQClientException e) {
-            LOG.warn("group={} {}: its offset is not known at the moment: {}", group, mq, e.toString());
+            LOG.warn("group={} {}: cannot read its offset at the moment: {}", group, mq, e.toString());
             return ERROR;
         } catch (RuntimeException e) {
-            // Whatever it is: without an answer the consumer must not take the queue for a new one.
-            LOG.warn("group={} {}: its offset is not known at the moment", group, mq, e);
+            // Report any failure as an error, so that the consumer does not mistake the queue for a new one.
+            LOG.warn("group={} {}: cannot read its offset at the moment", group, mq, e);
             return ERROR;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            LOG.warn("group={} {}: interrupted before its offset was known", group, mq);
+            LOG.warn("group={} {}: interrupted while reading its offset", group, mq);
             return ERROR;
         } finally {
             offsets.endRead(mq, reading, found);

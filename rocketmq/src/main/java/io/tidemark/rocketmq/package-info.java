@@ -1,4 +1,8 @@
-/** What RocketMQ's own consumers need to keep their offsets in Tidemark. */
+/**
+ * An offset store that lets RocketMQ's own consumers keep their offsets in Tidemark. Applications start with
+ * {@link io.tidemark.rocketmq.TidemarkOffsetStore}. The package uses the Tidemark client and RocketMQ's client, and no
+ * server code.
+ */
 @NullMarked
 package io.tidemark.rocketmq;
 

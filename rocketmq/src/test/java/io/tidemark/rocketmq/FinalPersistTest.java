@@ -98,7 +98,7 @@ class FinalPersistTest {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         shutDown(store, Set.of(Q0)).join();
-        assertThat(log.warnings("queueId=0", "offset=10", "no answer within PT0.05S"))
+        assertThat(log.warnings("queueId=0", "offset=10", "no response within PT0.05S"))
                 .hasSize(1);
     }
 
@@ -108,7 +108,7 @@ class FinalPersistTest {
         store.updateOffset(Q0, 10, false);
         shutDown(store, Set.of()).join();
         assertThat(cluster.asked()).isEmpty();
-        assertThat(log.warnings("queueId=0", "last offset=10 was not committed: nobody asked for it"))
+        assertThat(log.warnings("queueId=0", "last offset=10 was not committed: no persist was requested"))
                 .hasSize(1);
     }
 
@@ -122,7 +122,7 @@ class FinalPersistTest {
         application.interrupt();
         application.join();
         assertThat(log.warnings("interrupted")).hasSize(1);
-        assertThat(log.warnings("queueId=0", "no answer")).hasSize(1);
+        assertThat(log.warnings("queueId=0", "no response")).hasSize(1);
     }
 
     @Test

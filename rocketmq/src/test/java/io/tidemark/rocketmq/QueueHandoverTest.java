@@ -174,7 +174,7 @@ class QueueHandoverTest {
             commits.awaitLast(mq, Objects.requireNonNull(offsets.remove(mq)));
         }
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT1 + 10);
-        assertThat(log.warnings("given away before its last commit was answered"))
+        assertThat(log.warnings("released before its last commit completed"))
                 .hasSize(1);
     }
 

@@ -33,7 +33,7 @@ class ResetQueueTest {
         store.persist(Q0);
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 10);
         assertThat(consumer.memory(Q0)).isEqualTo(11);
-        assertThat(log.warnings("an operator has reset this queue; restart the consumer to take it"))
+        assertThat(log.warnings("an operator has reset this queue; restart the consumer to resume at the reset offset"))
                 .hasSize(1);
         assertThat(log.warnings()).hasSize(1);
     }

@@ -138,7 +138,7 @@ class TidemarkOffsetStoreTest {
         assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(-2);
         assertThat(store.readOffset(Q0, MEMORY_FIRST_THEN_STORE)).isEqualTo(-2);
         assertThat(consumer.memory(Q0)).isEqualTo(-1);
-        assertThat(log.warnings("is not known")).hasSize(2);
+        assertThat(log.warnings("cannot read its offset at the moment")).hasSize(2);
     }
 
     @Test
@@ -147,7 +147,7 @@ class TidemarkOffsetStoreTest {
             throw new IllegalStateException("of the client");
         });
         assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(-2);
-        assertThat(log.warnings("is not known")).hasSize(1);
+        assertThat(log.warnings("cannot read its offset at the moment")).hasSize(1);
     }
 
     @Test

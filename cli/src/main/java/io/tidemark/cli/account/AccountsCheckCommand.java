@@ -18,12 +18,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code tidemark accounts check}. Asks no node. */
+/** {@code tidemark accounts check}. Contacts no node. */
 @Command(
         name = "check",
         description = {
-            "Checks a file of accounts, without a node, and shows what each may do.",
-            "Names each line that is wrong and what was expected there, and shows no secrets."
+            "Validates an accounts file offline and shows each account's permissions.",
+            "Reports each invalid line and what was expected there. Never prints secrets."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark accounts check /etc/tidemark/accounts.conf")
@@ -33,7 +33,7 @@ final class AccountsCheckCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Parameters(paramLabel = "FILE", description = "The file that accountsPath names, or is to name.")
+    @Parameters(paramLabel = "FILE", description = "The accounts file (the accountsPath setting of a node).")
     private Path file = Path.of("");
 
     @Mixin
@@ -64,13 +64,13 @@ final class AccountsCheckCommand implements Callable<Integer> {
                             grant.permission().name());
                 }
                 if (account.grants().isEmpty()) {
-                    terminal.say(account.name() + " may see no offsets: it has no entry " + account.name()
+                    terminal.say(account.name() + " cannot read any offsets: it has no entry " + account.name()
                             + ".TOPIC@GROUP=PERMISSION");
                 }
                 for (AccountLimit limit : AccountLimit.values()) {
                     account.limit(limit)
-                            .ifPresent(most -> terminal.say(account.name() + " has a limit of its own: " + limit.key()
-                                    + '=' + most + (most == 0 ? ", which is none" : "")));
+                            .ifPresent(most -> terminal.say(account.name() + " has its own limit: " + limit.key()
+                                    + '=' + most + (most == 0 ? " (unlimited)" : "")));
                 }
             }
         }

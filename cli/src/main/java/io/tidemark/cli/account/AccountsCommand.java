@@ -5,12 +5,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark accounts}, a group of commands. */
-@Command(name = "accounts", description = "Checks files of accounts.")
+@Command(name = "accounts", description = "Validates accounts files.")
 public final class AccountsCommand {
 
     private AccountsCommand() {}
 
-    /** The group with its commands. */
+    /** Creates the command with its subcommands. */
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new AccountsCommand()).addSubcommand(new AccountsCheckCommand(terminal));
     }

@@ -1,4 +1,4 @@
-/** Files of accounts. */
+/** The {@code accounts} commands, which validate an accounts file offline. Uses {@code exit} and {@code output}. */
 @NullMarked
 package io.tidemark.cli.account;
 

@@ -5,12 +5,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark cluster}, a group of commands. */
-@Command(name = "cluster", description = "Shows the cluster, and completes an upgrade.")
+@Command(name = "cluster", description = "Shows the cluster's status and completes an upgrade.")
 public final class ClusterCommand {
 
     private ClusterCommand() {}
 
-    /** The group with its commands. */
+    /** Creates the command with its subcommands. */
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new ClusterCommand())
                 .addSubcommand(new ClusterStatusCommand(terminal))

@@ -21,14 +21,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code tidemark cluster status}: all nodes that can be found, not those alone that were named. */
+/** {@code tidemark cluster status}: shows every node that can be discovered, not only those in {@code --server}. */
 @Command(
         name = "status",
         description = {
-            "Shows the nodes, who leads, and what troubles them.",
-            "These are the nodes that --server names, the leader that they name, and the members of which "
-                    + "nothing was heard. Equal table hashes at an equal applied index: the nodes hold the same offsets. "
-                    + "Ends with 3 when there is no leader."
+            "Shows the nodes, the leader and active warnings (column TROUBLE).",
+            "Lists the nodes in --server, the leader that they report, and any other members (role "
+                    + "UNHEARD). Nodes with the same table hash at the same applied index hold the same offsets. "
+                    + "Exits with code 3 if there is no leader."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark cluster status --server 10.0.0.1:10911")
@@ -60,7 +60,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
             for (Member member : cluster.unheard()) {
                 if (!shown.contains(member.name())) {
                     List<String> trouble = List.of(
-                            "nothing was heard of it, or it is one that is DOWN; its Raft is at " + member.raft());
+                            "no response from this member (it may be a node listed as DOWN); Raft address " + member.raft());
                     String client = member.client().isEmpty() ? null : member.client();
                     rows.row(member.name(), "UNHEARD", client, null, null, null, null, trouble);
                 }
@@ -72,14 +72,16 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     .orElse(
                             cluster.nodes().stream()
                                             .anyMatch(node -> node.status().isPresent())
-                                    ? "there is no leader: nothing can be committed until a majority of the voters runs."
-                                    : "no node tells how it is, for the reasons above. --server names the cluster, or "
+                                    ? "there is no leader: nothing can be committed until a majority of "
+                                            + "the voters is running."
+                                    : "no node reported its status, for the reasons above. Specify the "
+                                            + "cluster with --server, or with "
                                             + EnvironmentDefaults.SERVERS_VARIABLE + " in the environment."));
         }
         return leader.isPresent() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
     }
 
-    /** Prints a node that was asked; the name that it is shown by. */
+    /** Prints the row of a queried node and returns the name shown for it. */
     private String print(RowPrinter rows, NodeReport node, ClusterStatus cluster) throws IOException {
         if (node.status().isEmpty()) {
             String address = node.address().toString();
@@ -104,7 +106,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return status.name();
     }
 
-    /** What the node says, and what shows only beside the others. */
+    /** Returns the node's own warnings, plus those found by comparing it with the leader. */
     private static List<String> troubles(NodeStatusBody status, ClusterStatus cluster) {
         List<String> troubles = new ArrayList<>(status.trouble());
         cluster.leader()
@@ -112,7 +114,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 .ifPresent(
                         leader -> troubles.add(
                                 "brokerName=" + status.brokerName() + " here, but " + leader.brokerName()
-                                        + " on the leader: consumers that ask this node may be told of no offset. Set it alike on all nodes"));
+                                        + " on the leader: consumers that query this node may not find their "
+                                        + "offsets. Set the same value on all nodes"));
         return troubles;
     }
 }

@@ -23,13 +23,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tidemark snapshot}: one node after the other, so that the others serve at full speed meanwhile. */
+/** {@code tidemark snapshot}. Snapshots one node at a time, so that the others keep serving at full speed. */
 @Command(
         name = "snapshot",
         description = {
-            "Has a node write its consumerOffset.json now.",
-            "It would write it with the next interval anyway. Without a name all write it in turn: those that "
-                    + "--server names and the leader that they name."
+            "Makes a node write its snapshot (consumerOffset.json) now.",
+            "Nodes also write snapshots periodically. Without NODE, the nodes in --server and the "
+                    + "leader that they report write one in turn."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark snapshot n2 --server 10.0.0.1:10911,10.0.0.2:10911")
@@ -45,7 +45,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The node's name. Without it, all nodes.")
+    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The node's name. Default: all nodes.")
     private Optional<String> name = Optional.empty();
 
     @Option(
@@ -53,7 +53,7 @@ public final class SnapshotCommand implements Callable<Integer> {
             defaultValue = "60",
             paramLabel = "SECONDS",
             converter = SecondsConverter.class,
-            description = "How long to wait for a node to have written it (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for a node to write its snapshot (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
 
     public SnapshotCommand(Terminal terminal) {
@@ -85,8 +85,8 @@ public final class SnapshotCommand implements Callable<Integer> {
             throw new CommandFailedException(
                     ExitCode.FAILED,
                     "there is no node " + name.get()
-                            + " among those that were asked. Name its address with --server; 'tidemark cluster status'"
-                            + " shows the nodes.");
+                            + " among the queried nodes. Pass its address with --server; 'tidemark cluster "
+                            + "status' shows the nodes.");
         }
         return named;
     }

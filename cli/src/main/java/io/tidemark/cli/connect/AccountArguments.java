@@ -11,14 +11,15 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * With which account a command signs its requests, if it does. The secret is no argument: those are seen by everybody.
+ * The options that select the account for signing requests. The secret is read from a file, because other users can see
+ * a process's arguments.
  */
 final class AccountArguments {
 
     private static final String ACCESS_KEY = "--access-key";
     private static final String SECRET_KEY_FILE = "--secret-key-file";
 
-    /** Environment variables that stand for options which are not given. */
+    /** The environment variable that supplies each option's default. */
     static final Map<String, String> VARIABLES =
             Map.of(ACCESS_KEY, "TIDEMARK_ACCESS_KEY", SECRET_KEY_FILE, "TIDEMARK_SECRET_KEY_FILE");
 
@@ -31,17 +32,17 @@ final class AccountArguments {
     @Option(
             names = SECRET_KEY_FILE,
             paramLabel = "FILE",
-            description = {"A file with its secret key and nothing else.", "Default: TIDEMARK_SECRET_KEY_FILE."})
+            description = {"A file that contains only the account's secret key.", "Default: TIDEMARK_SECRET_KEY_FILE."})
     private @Nullable Path secretKeyFile;
 
-    /** Read once, since the secret may come through a pipe; null before. */
+    /** Cached, because the secret may come from a pipe that can be read only once. Null until it is read. */
     private @Nullable Credentials credentials;
 
     /**
-     * Empty when requests are not signed.
+     * Returns the credentials, or empty if requests are not signed.
      *
-     * @param warnings told that others can read the file too
-     * @throws IllegalArgumentException names what is missing
+     * @param warnings receives a warning if other users can read the secret file
+     * @throws IllegalArgumentException if only one of the two options is given
      */
     Optional<Credentials> credentials(Consumer<String> warnings) throws IOException {
         if (credentials != null || (accessKey == null && secretKeyFile == null)) {
@@ -50,8 +51,8 @@ final class AccountArguments {
         if (accessKey == null || secretKeyFile == null) {
             throw new IllegalArgumentException(
                     accessKey == null
-                            ? ACCESS_KEY + " is missing beside " + SECRET_KEY_FILE
-                            : SECRET_KEY_FILE + " is missing beside " + ACCESS_KEY);
+                            ? ACCESS_KEY + " is required with " + SECRET_KEY_FILE
+                            : SECRET_KEY_FILE + " is required with " + ACCESS_KEY);
         }
         SecretFile.exposure(secretKeyFile).ifPresent(warnings);
         credentials = Credentials.read(accessKey, secretKeyFile);

@@ -1,13 +1,13 @@
 package io.tidemark.cli.connect;
 
 /**
- * The broker whose positions name none. People know it by what the cluster calls it.
+ * The cluster's default broker. Position keys store it as "", but users refer to it by its configured name.
  *
- * @param name by which requests may ask for it
+ * @param name the cluster's {@code brokerName} setting
  */
 public record DefaultBroker(String name) {
 
-    /** How positions name a broker that is called so: "" for the default one. */
+    /** Returns a broker's name as position keys store it: "" for the default broker. */
     public String inPositions(String called) {
         return called.equals(name) ? "" : called;
     }

@@ -7,8 +7,8 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What a command takes from the environment when it is not told: where it finds the cluster (TIDEMARK_SERVERS, or a node on
- * this machine), how it speaks TLS with it, and with which account it signs.
+ * Supplies option defaults from environment variables: the servers ({@code TIDEMARK_SERVERS}, or else a node on this
+ * machine), the TLS settings and the account.
  */
 public final class EnvironmentDefaults implements IDefaultValueProvider {
 

@@ -5,9 +5,7 @@ import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/**
- * A node as the command line names it: {@code host:port}, or {@code name=host:port}.
- */
+/** A node as given on the command line: {@code host:port} or {@code name=host:port}. */
 public record NamedServer(Optional<String> name, ServerAddress address) {
 
     static final class Converter implements ITypeConverter<NamedServer> {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a time to wait: whole seconds, at least one and no more than an hour. */
+/** Parses a timeout in whole seconds, from 1 to 3,600. */
 public final class SecondsConverter implements ITypeConverter<Duration> {
 
     private static final int MAX = 3_600;

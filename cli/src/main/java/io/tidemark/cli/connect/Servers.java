@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The nodes that a command may ask, and how one of them is found that can do it. */
+/** The connection options of a command. Creates clients, and finds an available node or the leader. */
 public final class Servers {
 
     private static final Duration SILENCE_MIN = Duration.ofSeconds(2);
@@ -42,7 +42,7 @@ public final class Servers {
             paramLabel = "HOST:PORT",
             converter = NamedServer.Converter.class,
             description = {
-                "Nodes to ask, in this order, separated by ',' or ';'. Each may be NAME=HOST:PORT.",
+                "Nodes to contact, in this order, separated by ',' or ';'. Each may be NAME=HOST:PORT.",
                 "Default: " + EnvironmentDefaults.SERVERS_VARIABLE + ", else " + EnvironmentDefaults.LOCAL_NODE + "."
             })
     private List<NamedServer> servers = List.of();
@@ -52,7 +52,7 @@ public final class Servers {
             defaultValue = "5",
             paramLabel = "SECONDS",
             converter = SecondsConverter.class,
-            description = "How long to wait for one answer (default: ${DEFAULT-VALUE}). A node answers within 3 s.")
+            description = "Timeout for one response (default: ${DEFAULT-VALUE}). A node responds within 3 s.")
     private Duration answerTimeout = Duration.ZERO;
 
     @Mixin
@@ -64,7 +64,7 @@ public final class Servers {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
 
-    /** What people call a node: its own name when it has answered, else the command line's for it, else its address. */
+    /** Returns a node's display name: the name it reported, else its name in {@code --server}, else its address. */
     public String nameOf(NodeReport node) {
         return node.status()
                 .map(NodeStatusBody::name)
@@ -79,16 +79,16 @@ public final class Servers {
                 .findFirst();
     }
 
-    /** A client of the cluster that the nodes belong to; whoever asked for it closes it. */
+    /** Creates a client of the cluster. The caller must close it. */
     public TidemarkClient client() {
-        // Two fifths, as in the client's defaults: there is time left to ask another node after a silent one.
+        // Two fifths, as in the client's defaults: this leaves time to try another node after an unresponsive one.
         return client(Collections.max(
                 List.of(SILENCE_MIN, answerTimeout.multipliedBy(2).dividedBy(5))));
     }
 
     /** Asks all nodes for their status, and waits for each as long as {@code --answer-timeout} allows. */
     public ClusterStatus clusterStatus() throws TidemarkException {
-        // A node is given up after half of the silence limit at the earliest.
+        // A status request times out after half of silenceMax at the earliest.
         try (TidemarkClient client = client(answerTimeout.multipliedBy(2))) {
             return client.clusterStatus();
         }
@@ -126,18 +126,18 @@ public final class Servers {
         }
     }
 
-    /** What the cluster calls the broker whose positions name none. */
+    /** Queries the name of the cluster's default broker. */
     public DefaultBroker defaultBroker() throws TidemarkException, CommandFailedException {
         return new DefaultBroker(askAny(TidemarkConnection::status).brokerName());
     }
 
-    /** How positions name a broker that people call so; empty when none was named, and then nobody is asked. */
+    /** Returns a broker's name as position keys store it. An empty argument is returned without a request. */
     public Optional<String> brokerInPositions(Optional<String> called)
             throws TidemarkException, CommandFailedException {
         return called.isEmpty() ? called : Optional.of(defaultBroker().inPositions(called.get()));
     }
 
-    /** Asks one node after the other until one is available. Where one was not, nothing was changed. */
+    /** Tries the nodes in order until one is available. An unavailable node has changed nothing. */
     private <T> T askAny(Question<T> question) throws TidemarkException, CommandFailedException {
         List<UnavailableException> failures = new ArrayList<>();
         for (NamedServer server : servers) {
@@ -150,7 +150,7 @@ public final class Servers {
         throw allFailed(failures);
     }
 
-    /** Asks the leader that the given nodes know; it need not be among them. */
+    /** Sends a request to the leader that the given nodes report. The leader need not be one of them. */
     public <T> T askLeader(Question<T> question) throws TidemarkException, CommandFailedException {
         List<UnavailableException> failures = new ArrayList<>();
         for (NamedServer server : servers) {
@@ -168,19 +168,19 @@ public final class Servers {
         }
         throw new CommandFailedException(
                 ExitCode.UNAVAILABLE,
-                "the nodes know of no leader at present. See 'tidemark cluster status', then try again.");
+                "the nodes report no leader. See 'tidemark cluster status', then try again.");
     }
 
-    /** Asks the leader that a node names, once it is sure that nobody else has its address by now. */
+    /** Sends a request to the reported leader, after checking that its address belongs to the same cluster. */
     private <T> T askLeader(NodeStatusBody status, Question<T> question)
             throws TidemarkException, CommandFailedException {
         try (TidemarkConnection connection = open(ServerAddress.parse(status.leaderClient()))) {
             if (!connection.status().clusterId().equals(status.clusterId())) {
                 throw new CommandFailedException(
                         ExitCode.UNAVAILABLE,
-                        status.name() + " says that the leader is at " + status.leaderClient()
-                                + ", but the node there belongs to another cluster. Nothing was changed. "
-                                + "Run the command where the cluster's own addresses lead to it.");
+                        status.name() + " reports that the leader is at " + status.leaderClient()
+                                + ", but the node there belongs to another cluster. Nothing was changed. Run the "
+                                + "command on a host where the cluster's advertised addresses reach its nodes.");
             }
             return question.ask(connection);
         }
@@ -195,8 +195,8 @@ public final class Servers {
                                 Collectors.joining(
                                         "; ",
                                         "",
-                                        ". Nothing was changed. "
-                                                + "See which nodes run and who leads with 'tidemark cluster status', then try again.")));
+                                        ". Nothing was changed. Check the nodes and the leader with "
+                                                + "'tidemark cluster status', then try again.")));
         failures.forEach(all::addSuppressed);
         return all;
     }
@@ -211,7 +211,7 @@ public final class Servers {
         return TidemarkConnection.open(address, answerTimeout, tls(), credentials());
     }
 
-    /** What to do with a connection. */
+    /** A request to run on a connection. */
     public interface Question<T> {
         T ask(TidemarkConnection connection) throws TidemarkException;
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** How a command speaks TLS with the nodes, if it does. */
+/** The TLS options of a command. */
 final class TlsArguments {
 
     private static final String TLS = "--tls";
@@ -17,7 +17,7 @@ final class TlsArguments {
     private static final String CERTIFICATE = "--tls-cert";
     private static final String KEY = "--tls-key";
 
-    /** Environment variables that stand for options which are not given. */
+    /** The environment variable that supplies each option's default. */
     static final Map<String, String> VARIABLES = Map.of(
             TLS, "TIDEMARK_TLS",
             AUTHORITIES, "TIDEMARK_TLS_CA",
@@ -26,29 +26,29 @@ final class TlsArguments {
 
     @Option(
             names = TLS,
-            fallbackValue = "true", // also when the variable says so already
+            fallbackValue = "true", // otherwise the flag would invert a default of true
             description = {
-                "Speak TLS with the nodes. The files below, in PEM, imply it.",
-                "Default of each: TIDEMARK_TLS=true, TIDEMARK_TLS_CA, ..."
+                "Connect with TLS. Implied by the other --tls-* options, which take PEM files.",
+                "Defaults: TIDEMARK_TLS=true, TIDEMARK_TLS_CA, ..."
             })
     private boolean tls;
 
     @Option(
             names = AUTHORITIES,
             paramLabel = "FILE",
-            description = "Whom the nodes' certificates must come from, instead of those that Java trusts.")
+            description = "The CA certificates to trust for the nodes, instead of the JVM's trust store.")
     private @Nullable Path authorities;
 
-    @Option(names = CERTIFICATE, paramLabel = "FILE", description = "The certificate to show to the nodes.")
+    @Option(names = CERTIFICATE, paramLabel = "FILE", description = "The client certificate to present to the nodes.")
     private @Nullable Path certificate;
 
-    @Option(names = KEY, paramLabel = "FILE", description = "Its private key.")
+    @Option(names = KEY, paramLabel = "FILE", description = "The client certificate's private key.")
     private @Nullable Path key;
 
     /**
-     * Empty when the nodes are spoken to without TLS.
+     * Returns the TLS options, or empty if TLS is off.
      *
-     * @throws PemException names the file that is missing or cannot be used
+     * @throws PemException if a file is missing or unusable; the message names it
      */
     Optional<TlsOptions> options() throws PemException {
         if (!tls && authorities == null && certificate == null && key == null) {
@@ -63,9 +63,9 @@ final class TlsArguments {
             options = options.withCertificate(certificate, key);
             options.own().orElseThrow().read();
         } else if (certificate != null) {
-            throw new PemException(certificate, "there is no key for it; name it with " + KEY, null);
+            throw new PemException(certificate, "no private key was given for this certificate; pass it with " + KEY, null);
         } else if (key != null) {
-            throw new PemException(key, "there is no certificate for it; name it with " + CERTIFICATE, null);
+            throw new PemException(key, "no certificate was given for this key; pass it with " + CERTIFICATE, null);
         }
         return Optional.of(options);
     }

@@ -1,4 +1,7 @@
-/** Which nodes a command asks, and how one of them is found that can do it. */
+/**
+ * The connection options (servers, TLS, account) and the search for an available node or the leader. Uses {@code exit}
+ * and the client library.
+ */
 @NullMarked
 package io.tidemark.cli.connect;
 

@@ -1,6 +1,6 @@
 package io.tidemark.cli.exit;
 
-/** A command ends without having done what it was told, for a reason that no single answer of a node gives. */
+/** A failure that the command itself detects, as opposed to an error response from a node. Carries the exit code. */
 public final class CommandFailedException extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -1,6 +1,6 @@
 package io.tidemark.cli.exit;
 
-/** The exit codes of the command line, as {@code --help} tells them. */
+/** The exit codes of the command line, as {@code --help} lists them. */
 public final class ExitCode {
 
     public static final int DONE = 0;

@@ -18,7 +18,7 @@ import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
-/** Tells people what went wrong and what to do, in a line or two on the error stream, and chooses the exit code. */
+/** Prints a failure and its remedy to standard error, and chooses the exit code. */
 public final class FailureReport implements IExecutionExceptionHandler, IParameterExceptionHandler {
 
     @Override
@@ -64,28 +64,29 @@ public final class FailureReport implements IExecutionExceptionHandler, IParamet
 
     private static String advice(TidemarkException failure) {
         if (failure instanceof BusyException) {
-            return "Nothing was changed. The node has too much to do; try again a little later.";
+            return "Nothing was changed. The node is overloaded; try again shortly.";
         } else if (failure instanceof UnavailableException) {
-            return "Nothing was changed. See which nodes run and who leads with 'tidemark cluster status', then try again.";
+            return "Nothing was changed. Check the nodes and the leader with 'tidemark cluster status', then try again.";
         } else if (failure instanceof OutcomeUnknownException) {
-            return "It may or may not have happened. Look ('tidemark offsets get', 'cluster status') before you do it again.";
+            return "It may or may not have happened. Check with 'tidemark offsets get' or 'cluster status' "
+                    + "before you retry.";
         } else if (failure instanceof NoSpaceException) {
-            return "Nothing was changed. Make room for the node's log, or raise positionsMax if the table is full.";
+            return "Nothing was changed. Free disk space for the node's log, or raise positionsMax if the table is full.";
         } else if (failure instanceof NoPermissionException) {
-            return "Nothing was changed. Sign with --access-key and --secret-key-file, or have the nodes' file of accounts"
-                    + " allow it.";
+            return "Nothing was changed. Sign with --access-key and --secret-key-file, or grant the permission"
+                    + " in the nodes' accounts file.";
         } else if (failure instanceof InvalidRequestException) {
-            return "Nothing was changed. Correct what the line above names.";
+            return "Nothing was changed. Correct the error above.";
         } else if (failure instanceof HeldException) {
-            return "Nothing was changed. The position was reset; whoever takes it over goes on from there. Reset it again to"
-                    + " move it.";
+            return "Nothing was changed. The position is held after a reset, until a consumer reads it and "
+                    + "resumes from there. To move it, reset it again.";
         } else if (failure instanceof RefusedException) {
             return "Nothing was changed.";
         }
         throw new IllegalStateException("no advice for " + failure.getClass(), failure);
     }
 
-    /** The exit code that a failure of a request stands for. */
+    /** Returns the exit code for a failed request. */
     public static int exitCode(TidemarkException failure) {
         if (failure instanceof BusyException || failure instanceof UnavailableException) {
             return ExitCode.UNAVAILABLE;

@@ -1,4 +1,4 @@
-/** How a command ends. */
+/** Exit codes and error reports. Uses no other package of the command line. */
 @NullMarked
 package io.tidemark.cli.exit;
 

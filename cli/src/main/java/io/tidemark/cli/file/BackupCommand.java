@@ -32,16 +32,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code tidemark backup}. Followers are asked before the leader, which has enough to do; when one fails, the next one
- * is.
+ * {@code tidemark backup}. Tries the followers first, to keep load off the leader, and moves on to the next node after
+ * a failure.
  */
 @Command(
         name = "backup",
         description = {
-            "Copies all offsets to a file, while the cluster serves.",
-            "The file holds the whole table at one revision, with everything that was acknowledged before the command, "
-                    + "whichever node it comes from. It is read back and checked before it gets its name. "
-                    + "'tidemark restore' founds a new cluster with it."
+            "Copies all offsets to a file while the cluster stays online.",
+            "The file holds the whole table at one revision. It includes every commit acknowledged "
+                    + "before the command started, whichever node supplies it. It is read back and verified "
+                    + "before it gets its final name. 'tidemark restore' bootstraps a new cluster from it."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark backup offsets-$(date +%%F).json --server 10.0.0.1:10911,10.0.0.2:10911")
@@ -57,10 +57,10 @@ public final class BackupCommand implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Parameters(paramLabel = "FILE", description = "Where to write.")
+    @Parameters(paramLabel = "FILE", description = "The file to write.")
     private Path path = Path.of("");
 
-    @Option(names = "--overwrite", description = "Replace a file that is there.")
+    @Option(names = "--overwrite", description = "Replace an existing file.")
     private boolean overwrite;
 
     @Option(
@@ -68,7 +68,7 @@ public final class BackupCommand implements Callable<Integer> {
             defaultValue = "60",
             paramLabel = "SECONDS",
             converter = SecondsConverter.class,
-            description = "How long to wait for a node to have written its table (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for a node to write its snapshot (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
 
     public BackupCommand(Terminal terminal) {
@@ -89,7 +89,7 @@ public final class BackupCommand implements Callable<Integer> {
             VerifiedFile.ofTidemark(path, backup).print(rows);
         }
         terminal.say("Wrote " + ChangePlan.count(backup.summary().positions(), "position") + " to " + path
-                + ", read them back and found them right.");
+                + " and verified the file.");
         return ExitCode.DONE;
     }
 
@@ -107,22 +107,22 @@ public final class BackupCommand implements Callable<Integer> {
             try (Copy copy = new Copy(Files.newOutputStream(part))) {
                 client.copySnapshot(node.address(), timeout, copy);
             } catch (TidemarkException e) {
-                terminal.say(name + " gave no backup: " + e.getMessage());
+                terminal.say(name + " could not supply a backup: " + e.getMessage());
                 exitCode = FailureReport.exitCode(e);
                 continue;
             }
             try {
                 return new OffsetSnapshotLoader().load(part);
             } catch (SnapshotFormatException e) {
-                terminal.say("what " + name + " gave is damaged: " + e.problem());
+                terminal.say("the backup from " + name + " is corrupt: " + e.problem());
                 exitCode = ExitCode.FAILED;
             }
         }
         throw new CommandFailedException(
-                exitCode, "no node gave a backup, and nothing was written. 'tidemark cluster status' shows the nodes.");
+                exitCode, "no node supplied a backup, so nothing was written. 'tidemark cluster status' shows the nodes.");
     }
 
-    /** Writes what a node sends, as it comes, and shows how far it is. */
+    /** Writes the snapshot parts as they arrive, and shows progress. */
     private final class Copy implements SnapshotPart.Taker<IOException>, AutoCloseable {
 
         private final OutputStream out;

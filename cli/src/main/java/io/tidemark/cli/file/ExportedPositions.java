@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A cluster's positions on their way to a file. The file is there whole, or not at all. */
+/** Positions read from a cluster for export. The file is written completely or not at all. */
 public final class ExportedPositions {
 
     private final FrozenOffsets table;
@@ -43,9 +43,9 @@ public final class ExportedPositions {
     }
 
     /**
-     * Reads those that are chosen.
+     * Reads the selected positions.
      *
-     * @param format the file's; a RocketMQ broker's names no broker, so the positions of the chosen one become its own
+     * @param format the file's format. A RocketMQ file has no broker names, so the selected broker's name is dropped
      */
     public static ExportedPositions read(
             TidemarkClient client, Terminal terminal, PositionChoice choice, FileFormat format)
@@ -58,25 +58,25 @@ public final class ExportedPositions {
             int queueId = position.key().queueId();
             table.put(row, queueId, position.offset());
             if (position.held() && !table.hold(row, queueId, position.offset())) {
-                throw new IllegalStateException("a position that was put is not there: " + position);
+                throw new IllegalStateException("cannot hold a position that was just inserted: " + position);
             }
         });
         Optional<NodeStatusBody> leader = client.clusterStatus().leader();
         long term = leader.map(NodeStatusBody::term).orElse(0L);
-        // RocketMQ takes a file over only when its counter, here the commands, is above that of what it has. No broker
-        // has counted as many changes as there are milliseconds since 1970.
+        // RocketMQ adopts a file only if its version counter (here, the command count) exceeds its own. The current
+        // time in milliseconds exceeds any broker's count of changes.
         long now = System.currentTimeMillis();
         return new ExportedPositions(
                 table.build(revision, term, now, now).freeze(),
                 SnapshotOrigin.export(leader.map(NodeStatusBody::clusterId).orElse(""), choice.isAll()));
     }
 
-    /** How many there are. */
+    /** Returns the number of positions. */
     public long size() {
         return table.summary().positions();
     }
 
-    /** Writes them; returns how many. */
+    /** Writes the positions and returns their number. */
     public long write(ExportTarget target, FileFormat format) throws IOException, CommandFailedException {
         return target.write(part -> {
             switch (format) {
@@ -113,7 +113,7 @@ public final class ExportedPositions {
         return new CommandFailedException(ExitCode.FAILED, name + ": " + problem + ". Nothing was written.", cause);
     }
 
-    /** In the order of topic, group, broker and queue. */
+    /** Writes the positions ordered by topic, group, broker and queue. */
     private void writeCsv(Path path) throws IOException {
         Map<String, OffsetRow> ordered = new TreeMap<>();
         table.<RuntimeException>forEachRow(ordered::put);

@@ -1,9 +1,9 @@
 package io.tidemark.cli.file;
 
-/** How a file of positions is written. */
+/** The format of an offset file. */
 public enum FileFormat {
 
-    /** A header {@code broker,topic,group,queueId,offset} and a line a position. */
+    /** A header {@code broker,topic,group,queueId,offset} and one line per position. */
     csv,
 
     /** The {@code consumerOffset.json} of a RocketMQ broker: one broker's positions. */

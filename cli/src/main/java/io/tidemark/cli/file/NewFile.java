@@ -12,7 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.UUID;
 
-/** A file that a command writes: it has its name once it is whole and on the disk, and not before. */
+/** An output file that gets its final name only after it is complete and synced to disk. */
 public final class NewFile {
 
     private final Path path;
@@ -26,9 +26,9 @@ public final class NewFile {
     }
 
     /**
-     * Sees that it can be written, before anything is asked of a cluster.
+     * Checks the destination, so that a command can fail before it contacts the cluster.
      *
-     * @param overwrite whether it may take the place of one that is there
+     * @param overwrite whether to replace an existing file
      */
     public static NewFile at(Path path, boolean overwrite) throws CommandFailedException {
         if (Files.isDirectory(path)) {
@@ -45,13 +45,13 @@ public final class NewFile {
     }
 
     private static String taken(Path path) {
-        return path + " is there already. Choose another name, or add --overwrite.";
+        return path + " already exists. Choose another name, or add --overwrite.";
     }
 
     /**
-     * Writes it, and returns what the content makes of that.
+     * Writes the file and returns the result of {@code content}.
      *
-     * @param content writes to the path that it is given, which goes when it fails
+     * @param content writes to a temporary path, which is deleted on failure
      */
     public <T> T write(Content<T> content) throws IOException, CommandFailedException {
         // Another command may write a file of the same name at the same time.
@@ -74,14 +74,14 @@ public final class NewFile {
         }
     }
 
-    /** Gives it its name unless somebody has made a file of that name meanwhile, which a rename would replace. */
+    /** Gives the file its final name. Uses a hard link, because a rename would replace a file created meanwhile. */
     private void nameNew(Path part) throws IOException {
         try {
             Files.createLink(path, part);
         } catch (FileAlreadyExistsException e) {
             throw e;
         } catch (FileSystemException | UnsupportedOperationException e) {
-            Files.move(part, path); // a disk without links; this looks first whether the name is free
+            Files.move(part, path); // no hard links here; move checks first that the name is free
         }
     }
 
@@ -91,7 +91,7 @@ public final class NewFile {
         }
     }
 
-    /** What a file is to hold. */
+    /** Writes a file's content. */
     @FunctionalInterface
     public interface Content<T> {
         T write(Path path) throws IOException, CommandFailedException;

@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Reads files of positions of every {@linkplain FileFormat format}; which one it is shows in the file itself. */
+/** Reads offset files of every {@linkplain FileFormat format}, which it detects from the content. */
 public final class PositionFileReader {
 
     private static final Comparator<Position> ORDER = Comparator.comparing(
@@ -31,7 +31,7 @@ public final class PositionFileReader {
     private final DefaultBroker defaultBroker;
     private final long heapBytes;
 
-    /** @param defaultBroker that of the cluster which the positions are for: a file may call it by its name */
+    /** @param defaultBroker the target cluster's default broker, which a file may refer to by name */
     public PositionFileReader(DefaultBroker defaultBroker) {
         this(defaultBroker, Runtime.getRuntime().maxMemory());
     }
@@ -78,7 +78,7 @@ public final class PositionFileReader {
             if (!broker.isEmpty() && !selecting) {
                 throw new CommandFailedException(
                         ExitCode.USAGE,
-                        name + " is Tidemark's and names the brokers of its positions itself. Leave --broker out.");
+                        name + " is a Tidemark file and names the broker of each position. Remove --broker.");
             }
             List<Position> positions = positions(file.table(), "");
             return sorted(
@@ -94,19 +94,19 @@ public final class PositionFileReader {
 
     private static CommandFailedException unusable(Path name, String problem, IOException cause) {
         return new CommandFailedException(
-                ExitCode.FAILED, name + ": " + problem + ". Nothing was taken from it.", cause);
+                ExitCode.FAILED, name + ": " + problem + ". The file was not used.", cause);
     }
 
     /**
-     * How the cluster's positions name a broker.
+     * Returns a broker's name as the cluster's position keys store it.
      *
-     * @param called its name in the file, or "" for the one that the file as a whole is of
+     * @param called the broker's name in the file, or "" for the broker that the whole file belongs to
      */
     private String inPositions(String called, String ofFile) {
         return defaultBroker.inPositions(called.isEmpty() ? ofFile : called);
     }
 
-    /** @param broker the broker that the default table's rows are of */
+    /** @param broker the broker to assign to rows that name none */
     private List<Position> positions(OffsetTable table, String broker) {
         List<Position> positions = new ArrayList<>();
         table.freeze().<RuntimeException>forEachRow((row, offsets) -> {
@@ -128,7 +128,7 @@ public final class PositionFileReader {
                         path + " has offsets of its default broker and of " + defaultBroker.name()
                                 + ", which is the default broker here: "
                                 + positions.get(i).key()
-                                + " stands twice. Nothing was taken from it. Export one of them with --broker.");
+                                + " appears twice. The file was not used. Export one of them with --broker.");
             }
         }
         return new PositionFile(file.format(), file.namesBrokers(), positions, file.refused(), file.notes());

@@ -19,12 +19,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of offsets, and what is wrong with it. What is not known of it is null.
+ * The result of verifying an offset file. Unknown values are null.
  *
  * @param writtenBy Tidemark or RocketMQ
- * @param positions how many it holds, those that no table can hold left out
+ * @param positions the number of valid positions
  * @param problem what is wrong and where; null for a good file
- * @param notes what else people should know of it
+ * @param notes further information for the user
  */
 record VerifiedFile(
         String file,
@@ -85,7 +85,7 @@ record VerifiedFile(
 
     private static VerifiedFile ofRocketMq(Path path, RocketMqOffsets offsets) {
         List<String> notes = new ArrayList<>();
-        notes.add(path + " has no checksum, as all files of RocketMQ: a changed digit would not be seen.");
+        notes.add(path + " has no checksum, like every RocketMQ file: a changed digit cannot be detected.");
         offsets.notes().forEach(note -> notes.add(path + ": " + note));
         notes.addAll(offsets.refused().lines(path));
         long refused = offsets.refused().count();
@@ -100,7 +100,7 @@ record VerifiedFile(
                 null,
                 summary.positions(),
                 HexFormat.of().toHexDigits(summary.hash()),
-                refused == 0 ? null : refused + " entries that no table can hold",
+                refused == 0 ? null : refused + " invalid entries",
                 notes);
     }
 }

@@ -12,14 +12,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code tidemark verify}. Asks no node. */
+/** {@code tidemark verify}. Contacts no node. */
 @Command(
         name = "verify",
         description = {
-            "Checks files of offsets, without a node.",
-            "Of Tidemark's consumerOffset.json the checksum, the positions and the table hash; of a RocketMQ "
-                    + "broker's its text alone, since it has no checksum. Ends with 1 when a file cannot be trusted, or "
-                    + "has entries that no table can hold."
+            "Verifies offset files offline.",
+            "For Tidemark's consumerOffset.json, checks the checksum, the positions and the table hash."
+                    + " A RocketMQ broker's file has no checksum, so only its text is validated. Exits with code "
+                    + "1 if a file is corrupt or unreadable, or has invalid entries."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark verify cluster/n*/data/config/consumerOffset.json")

@@ -1,4 +1,7 @@
-/** Files of offsets: of RocketMQ, of Tidemark, and CSV. */
+/**
+ * Reads and writes offset files (RocketMQ's, Tidemark's and CSV), and holds the commands {@code backup} and
+ * {@code verify}. Uses {@code connect}, {@code plan}, {@code exit} and {@code output}.
+ */
 @NullMarked
 package io.tidemark.cli.file;
 

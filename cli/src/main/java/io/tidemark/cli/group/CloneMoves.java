@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How a group's positions move when it becomes a copy of another one, row by row as the leader does it: of each topic that
- * the other group reads, the queues that it has not go. A topic that is derived from the other group is left out.
+ * Predicts how a clone changes the destination group, row by row as the leader applies it. In each cloned topic, queues
+ * that the source group lacks are deleted. The source group's retry and dead-letter topics are skipped.
  */
 final class CloneMoves {
 
@@ -22,10 +22,10 @@ final class CloneMoves {
     private final Set<String> rows = new HashSet<>();
     private final Map<PositionKey, Long> wanted = new HashMap<>();
 
-    /** In the order in which they are shown. */
+    /** The destination's new positions, in display order. */
     private final List<Position> positions = new ArrayList<>();
 
-    /** @param source the other group's positions, of the topics and brokers that are cloned */
+    /** @param source the source group's positions in the cloned topics and brokers */
     CloneMoves(List<GroupPosition> source, String destination) {
         this.destination = destination;
         source.stream()
@@ -47,7 +47,7 @@ final class CloneMoves {
         return positions.isEmpty();
     }
 
-    /** The moves, when the group has these positions now. */
+    /** Returns the moves, given the destination group's current positions. */
     List<PlannedMove> from(List<GroupPosition> present) {
         Map<PositionKey, Long> offsets = new HashMap<>();
         present.forEach(position -> offsets.put(position.key(), position.offset()));

@@ -28,10 +28,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "clone",
         description = {
-            "Makes a group a copy of another one.",
-            "At once: of each topic that is cloned it then has the same offsets and no others. Topics for "
-                    + "retries and dead letters are left out. The leader takes the other group's offsets as they are "
-                    + "then: of a group that reads on, later ones than shown."
+            "Copies one group's offsets to another group.",
+            "The copy is atomic. In each cloned topic, TO ends up with exactly the offsets of FROM. "
+                    + "Retry and dead-letter topics are skipped. The leader copies the offsets as they are at "
+                    + "that moment, so they may be newer than the plan if FROM is still consuming."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark groups clone billing billing-canary --topic orders --execute")
@@ -45,19 +45,19 @@ final class GroupsCloneCommand implements Callable<Integer> {
     @Mixin
     private final Servers servers = new Servers();
 
-    @Parameters(index = "0", paramLabel = "FROM", description = "The group whose offsets are taken.")
+    @Parameters(index = "0", paramLabel = "FROM", description = "The source group.")
     private String source = "";
 
-    @Parameters(index = "1", paramLabel = "TO", description = "The group that gets them; it may be new.")
+    @Parameters(index = "1", paramLabel = "TO", description = "The destination group; it may be new.")
     private String destination = "";
 
-    @Option(names = "--topic", paramLabel = "TOPIC", description = "This topic alone.")
+    @Option(names = "--topic", paramLabel = "TOPIC", description = "Copy only this topic.")
     private Optional<String> topic = Optional.empty();
 
     @Option(
             names = "--broker",
             paramLabel = "BROKER",
-            description = "The queues of this broker alone. Without it, those of all brokers.")
+            description = "Copy only this broker's queues. Default: all brokers.")
     private Optional<String> broker = Optional.empty();
 
     @Mixin
@@ -81,7 +81,7 @@ final class GroupsCloneCommand implements Callable<Integer> {
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,
                         "there is nothing to clone: " + source
-                                + " has no such position. 'tidemark groups describe' shows those that it has.");
+                                + " has no such position. 'tidemark groups describe' lists its positions.");
             }
             ChangePlan plan =
                     ChangePlan.of(moves.from(client.describeGroup(destination).positions()));

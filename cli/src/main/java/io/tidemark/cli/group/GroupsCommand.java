@@ -5,12 +5,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark groups}, a group of commands. */
-@Command(name = "groups", description = "Shows consumer groups, deletes and copies them.")
+@Command(name = "groups", description = "Shows, deletes and copies consumer groups.")
 public final class GroupsCommand {
 
     private GroupsCommand() {}
 
-    /** The group with its commands. */
+    /** Creates the command with its subcommands. */
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new GroupsCommand())
                 .addSubcommand(new GroupsListCommand(terminal))

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = {
             "Deletes all offsets of a group.",
-            "Those of every topic and broker, at once. A consumer that finds no offset starts as it does on its "
-                    + "first day."
+            "Covers every topic and broker, atomically. A consumer that finds no offset starts like a "
+                    + "new consumer."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark groups delete billing-canary --execute")

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
         name = "describe",
         description = {
             "Shows all offsets of a group.",
-            "Those of every topic and broker, and which of them a reset holds. Ends with 5 when the group has "
-                    + "none."
+            "Covers every topic and broker, and shows which positions are held after a reset. Exits "
+                    + "with code 5 if the group has no offsets."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark groups describe billing")
@@ -55,7 +55,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         }
         if (group.positions().isEmpty()) {
             terminal.say("there is no group " + name + " at revision " + group.revision()
-                    + ". 'tidemark groups list' shows those that have offsets.");
+                    + ". 'tidemark groups list' shows the groups that have offsets.");
             return ExitCode.NOT_FOUND;
         }
         return ExitCode.DONE;

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 /** {@code tidemark groups list}. */
 @Command(
         name = "list",
-        description = "Shows the consumer groups that have offsets, counted over all brokers.",
+        description = "Shows the consumer groups that have offsets, with totals over all brokers.",
         footerHeading = "%nExample:%n",
         footer = "  tidemark groups list --output json")
 final class GroupsListCommand implements Callable<Integer> {

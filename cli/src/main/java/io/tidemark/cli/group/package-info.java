@@ -1,4 +1,7 @@
-/** Consumer groups as a whole. */
+/**
+ * The {@code groups} commands: list, describe, delete and clone. Uses {@code connect}, {@code plan}, {@code exit} and
+ * {@code output}.
+ */
 @NullMarked
 package io.tidemark.cli.group;
 

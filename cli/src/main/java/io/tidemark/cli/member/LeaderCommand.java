@@ -5,12 +5,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark leader}, a group of commands. */
-@Command(name = "leader", description = "Hands leadership over.")
+@Command(name = "leader", description = "Transfers leadership.")
 public final class LeaderCommand {
 
     private LeaderCommand() {}
 
-    /** The group with its commands. */
+    /** Creates the command with its subcommands. */
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new LeaderCommand()).addSubcommand(new LeaderTransferCommand(terminal));
     }

@@ -14,10 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code tidemark leader transfer}. Asked once only: asked again, a new leader would hand leadership on. */
+/** {@code tidemark leader transfer}. Never retried: the new leader would transfer leadership again. */
 @Command(
         name = "transfer",
-        description = "Hands leadership to a voter that is named, or to any that answers.",
+        description = "Transfers leadership to the given voter, or to any voter that responds.",
         footerHeading = "%nExample:%n",
         footer = "  tidemark leader transfer n2 --execute --server 10.0.0.1:10911")
 final class LeaderTransferCommand implements Callable<Integer> {
@@ -27,7 +27,7 @@ final class LeaderTransferCommand implements Callable<Integer> {
     @Mixin
     private final Servers servers = new Servers();
 
-    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The member that is to lead.")
+    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The new leader.")
     private Optional<String> node = Optional.empty();
 
     @Mixin
@@ -41,7 +41,7 @@ final class LeaderTransferCommand implements Callable<Integer> {
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         if (MemberPlan.approves(terminal, servers, plans, plan -> plan.handOver(node))) {
             StepAnswer answer = servers.askLeader(connection -> connection.transferLeadership(node));
-            terminal.say(answer.remark().isEmpty() ? "The leader hands leadership over." : answer.remark());
+            terminal.say(answer.remark().isEmpty() ? "The leader is transferring leadership." : answer.remark());
             return answer.done() ? ExitCode.DONE : ExitCode.FAILED;
         }
         return ExitCode.DONE;

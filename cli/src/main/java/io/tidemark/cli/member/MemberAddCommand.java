@@ -16,9 +16,9 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "add",
         description = {
-            "Takes in a new node as a learner.",
-            "Start it first, with an empty directory, and with itself and a present member among its members; "
-                    + "it waits to be added. 'member promote' makes it a voter."
+            "Adds a new node as a learner.",
+            "Start the node first, with an empty directory and with itself and a current member in its "
+                    + "members setting. It then waits to be added. 'member promote' makes it a voter."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark member add n4=10.0.0.4:10912 --execute --server 10.0.0.1:10911")
@@ -32,7 +32,7 @@ final class MemberAddCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME=HOST:PORT",
             converter = NewMember.Converter.class,
-            description = "The node's name and where its Raft is reached, as in its own settings.")
+            description = "The node's name and Raft address, as in its own settings.")
     private NewMember member = NewMember.NONE;
 
     MemberAddCommand(Terminal terminal) {
@@ -58,7 +58,7 @@ final class MemberAddCommand implements Callable<Integer> {
             public NewMember convert(String text) {
                 int equals = text.indexOf('=');
                 if (equals < 1) {
-                    throw new TypeConversionException("'" + text + "' is no new member, expected NAME=HOST:PORT");
+                    throw new TypeConversionException("'" + text + "' is not a valid member, expected NAME=HOST:PORT");
                 }
                 try {
                     return new NewMember(text.substring(0, equals), ServerAddress.parse(text.substring(equals + 1)));

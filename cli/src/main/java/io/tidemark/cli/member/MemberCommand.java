@@ -5,12 +5,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark member}, a group of commands. */
-@Command(name = "member", description = "Shows the members of the cluster, and changes them.")
+@Command(name = "member", description = "Shows and changes the cluster's members.")
 public final class MemberCommand {
 
     private MemberCommand() {}
 
-    /** The group with its commands. */
+    /** Creates the command with its subcommands. */
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new MemberCommand())
                 .addSubcommand(new MemberListCommand(terminal))

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 /** {@code tidemark member list}. */
 @Command(
         name = "list",
-        description = "Shows the configuration in force, as the leader has it.",
+        description = "Shows the current members, as the leader reports them.",
         footerHeading = "%nExample:%n",
         footer = "  tidemark member list --server 127.0.0.1:10921")
 final class MemberListCommand implements Callable<Integer> {

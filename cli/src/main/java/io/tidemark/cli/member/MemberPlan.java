@@ -17,10 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The members as they are, and as a change would leave them. Whether it can be done is for the leader to judge when it is
- * carried out.
- */
+/** The members before and after a change. The leader validates the change only when it is executed. */
 final class MemberPlan {
 
     private static final String LEARNER = "learner";
@@ -40,7 +37,7 @@ final class MemberPlan {
                 .collect(Collectors.toList());
     }
 
-    /** What a member is by the word of a node. */
+    /** Returns a member's role according to a node's status. */
     static String memberAs(Member member, NodeStatusBody status) {
         if (member.name().equals(status.leader())) {
             return LEADER;
@@ -48,7 +45,7 @@ final class MemberPlan {
         return member.voter() ? VOTER : LEARNER;
     }
 
-    /** Shows how a change would leave the members; whether to carry it out. */
+    /** Prints the members before and after a change, and returns whether to execute it. */
     static boolean approves(Terminal terminal, Servers servers, PlanOptions plans, Consumer<MemberPlan> change)
             throws TidemarkException, CommandFailedException, IOException {
         MemberPlan plan = new MemberPlan(servers.askLeader(TidemarkConnection::status));
@@ -60,28 +57,28 @@ final class MemberPlan {
         }
         plan.rows.stream()
                 .filter(row -> row.raft == null)
-                .forEach(row -> terminal.say("there is no member " + row.name + " at present."));
+                .forEach(row -> terminal.say("there is no member " + row.name + "."));
         return plans.approves(terminal);
     }
 
-    /** A node comes in as a learner, unless it is a member. */
+    /** Adds a node as a learner, unless it is already a member. */
     void join(String name, String raft) {
         if (rows.stream().noneMatch(row -> row.isCalled(name) || row.isCalled(raft))) {
             rows.add(new Row(name, raft, null, LEARNER));
         }
     }
 
-    /** A node becomes a voter, or comes back as one; a leader is one already. */
+    /** Makes a node a voter. The leader keeps its role. */
     void vote(String node) {
         change(node, row -> LEADER.equals(row.memberAs) ? row : row.becoming(VOTER));
     }
 
-    /** A node is no member any more. */
+    /** Removes a member. */
     void leave(String node) {
         change(node, row -> row.becoming(null));
     }
 
-    /** Whoever leads hands over, to this node or to one that is not known yet. */
+    /** Transfers leadership to {@code next}, or to a voter that is not known yet. */
     void handOver(Optional<String> next) {
         rows.replaceAll(row -> LEADER.equals(row.memberAs) ? row.becoming(VOTER) : row);
         next.ifPresent(node -> change(node, row -> row.becoming(LEADER)));
@@ -94,7 +91,7 @@ final class MemberPlan {
         rows.replaceAll(row -> row.isCalled(node) ? change.apply(row) : row);
     }
 
-    /** A member, or a node that is to be one or was one. */
+    /** A current, future or former member. */
     private record Row(
             String name,
             @Nullable String raft,

@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
         name = "promote",
         description = {
             "Makes a learner a voter.",
-            "Waits until it has caught up. Run again, it goes on where it stopped."
+            "Waits until the learner has caught up. If interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark member promote n4 --execute --server 10.0.0.1:10911")
@@ -25,7 +25,7 @@ final class MemberPromoteCommand implements Callable<Integer> {
     @Mixin
     private final MemberSteps steps = new MemberSteps();
 
-    @Parameters(paramLabel = "NODE", description = "The member's name, or its raft address.")
+    @Parameters(paramLabel = "NODE", description = "The member's name, or its Raft address.")
     private String node = "";
 
     MemberPromoteCommand(Terminal terminal) {

@@ -13,9 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "remove",
         description = {
-            "Takes a member out, a voter or a learner.",
-            "A leader hands over first. Stop the node afterwards. Refused when the voters that remain would be "
-                    + "no quorum. Run again, it goes on where it stopped."
+            "Removes a voter or a learner.",
+            "A leader transfers leadership first. Stop the node afterwards. Rejected if the remaining "
+                    + "voters would not form a quorum. If interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark member remove n1 --execute --server 10.0.0.2:10911")
@@ -26,7 +26,7 @@ final class MemberRemoveCommand implements Callable<Integer> {
     @Mixin
     private final MemberSteps steps = new MemberSteps();
 
-    @Parameters(paramLabel = "NODE", description = "The member's name, or its raft address.")
+    @Parameters(paramLabel = "NODE", description = "The member's name, or its Raft address.")
     private String node = "";
 
     MemberRemoveCommand(Terminal terminal) {

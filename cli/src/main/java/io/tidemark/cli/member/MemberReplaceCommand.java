@@ -13,9 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "replace",
         description = {
-            "Puts back a member that lost its disk.",
-            "Takes it out, lets it catch up as a learner, makes it a voter. Tells when the node has to be "
-                    + "started. Run again, it goes on where it stopped."
+            "Restores a member that lost its disk.",
+            "Removes the member, adds it back as a learner, and promotes it when it has caught up. "
+                    + "Reports when to start the node. If interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark member replace n2 --execute --server 10.0.0.1:10911,10.0.0.3:10911")

@@ -21,9 +21,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * A change of the members: shows how it would leave them, and when it is told to asks the leader for one step after the other
- * until it is done or refused. Each request goes on where the cluster stands, so that asking after an interruption, or after
- * an outcome that is not known, is always right.
+ * Runs a membership change: prints the plan and, with {@code --execute}, requests one step at a time from the leader
+ * until the change is done or rejected. Each request resumes from the cluster's current state, so a retry is always
+ * safe after an interruption or an unknown outcome.
  */
 final class MemberSteps {
 
@@ -37,22 +37,22 @@ final class MemberSteps {
             defaultValue = "120",
             paramLabel = "SECONDS",
             converter = SecondsConverter.class,
-            description = "How long to go on asking (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for the change to finish (default: ${DEFAULT-VALUE}).")
     private Duration timeout = Duration.ZERO;
 
     @Mixin
     private final PlanOptions plans = new PlanOptions();
 
-    /** The last line that was said, so that a step which takes long is told once. */
+    /** The last line printed, so that a slow step is reported only once. */
     private String told = "";
 
-    /** How the command ends when its time is up: by what the leader was last known to have done. */
+    /** The exit code on timeout, which depends on the last known result from the leader. */
     private int unfinished = ExitCode.UNAVAILABLE;
 
     /** Whether the leader may have changed something already. */
     private boolean begun;
 
-    /** Shows the plan, and asks until it is done if that is wanted; the exit code. */
+    /** Prints the plan, executes it if requested, and returns the exit code. */
     int take(Terminal terminal, Consumer<MemberPlan> change, Servers.Question<StepAnswer> step)
             throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         if (!MemberPlan.approves(terminal, servers, plans, change)) {
@@ -63,7 +63,7 @@ final class MemberSteps {
             if (System.nanoTime() - start > timeout.toNanos()) {
                 throw new CommandFailedException(
                         unfinished,
-                        "not finished within " + timeout.toSeconds() + " s. Run the same command again to go on.");
+                        "not finished within " + timeout.toSeconds() + " s. Run the same command again to resume.");
             }
             Thread.sleep(PAUSE.toMillis());
         }
@@ -89,7 +89,7 @@ final class MemberSteps {
             }
             throw new CommandFailedException(
                     ExitCode.FAILED,
-                    e.getMessage() + ". Earlier steps may have been taken: see 'tidemark member list'.",
+                    e.getMessage() + ". Earlier steps may have been applied: see 'tidemark member list'.",
                     e);
         } catch (BusyException | UnavailableException | CommandFailedException e) {
             tell(terminal, Objects.toString(e.getMessage()));

@@ -1,4 +1,6 @@
-/** Members and leadership: who is one, and changes of both. */
+/**
+ * The {@code member} and {@code leader} commands. Uses {@code connect}, {@code plan}, {@code exit} and {@code output}.
+ */
 @NullMarked
 package io.tidemark.cli.member;
 

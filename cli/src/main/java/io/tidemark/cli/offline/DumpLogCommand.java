@@ -16,13 +16,13 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code tidemark dump-log}. Knows nothing of how a log is stored, see {@link StoppedLog}. */
+/** {@code tidemark dump-log}. The log's storage format is hidden behind {@link StoppedLog}. */
 @Command(
         name = "dump-log",
         description = {
-            "Prints the entries of a stopped node's Raft log, and what is wrong in it.",
-            "Changes nothing in the directory, and refuses one that a running node uses. Ends with 1 when "
-                    + "something is wrong with what was read."
+            "Prints the entries of a stopped node's Raft log and any problems in them.",
+            "Does not modify the directory, and rejects one that a running node uses. Exits with code 1"
+                    + " if it finds a problem."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark dump-log cluster/n1/data --from 1000 --limit 20")
@@ -45,7 +45,7 @@ public final class DumpLogCommand implements Callable<Integer> {
     @Option(names = "--to", paramLabel = "INDEX", description = "The last entry to print.")
     private Optional<Long> to = Optional.empty();
 
-    @Option(names = "--limit", paramLabel = "N", description = "How many entries to print at most.")
+    @Option(names = "--limit", paramLabel = "N", description = "The maximum number of entries to print.")
     private Optional<Long> limit = Optional.empty();
 
     @Mixin
@@ -60,7 +60,7 @@ public final class DumpLogCommand implements Callable<Integer> {
         requirePositive("--from", from);
         requirePositive("--to", to.orElse(1L));
         requirePositive("--limit", limit.orElse(1L));
-        StoppedLog log = NodeClasses.find(StoppedLog.class, "what reads a log");
+        StoppedLog log = NodeClasses.find(StoppedLog.class, "the log reader");
         EntryRows entries = new EntryRows(() -> output.rows(terminal, EntryRows.COLUMNS), limit.orElse(Long.MAX_VALUE));
         log.read(directory, logPath, from, to.orElse(Long.MAX_VALUE), entries);
         entries.end();

@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Prints a log's entries, as many as are wanted, and remembers whether something was wrong with one. */
+/** Prints log entries up to a limit, and records whether any had a problem. */
 final class EntryRows implements StoppedLog.Visitor {
 
     static final List<String> COLUMNS = List.of("index", "term", "type", "time", "positions", "bytes", "problem");
@@ -16,7 +16,7 @@ final class EntryRows implements StoppedLog.Visitor {
     private final Heading heading;
     private final long limit;
 
-    /** Null until there is an entry, so that a log which cannot be read has no heading. */
+    /** Null until the first entry, so that no header is printed for an unreadable log. */
     private @Nullable RowPrinter rows;
 
     private long printed;
@@ -48,7 +48,7 @@ final class EntryRows implements StoppedLog.Visitor {
         return printed < limit;
     }
 
-    /** No more entries follow. */
+    /** Finishes the output after the last entry. */
     void end() throws IOException {
         started().close();
     }
@@ -60,7 +60,7 @@ final class EntryRows implements StoppedLog.Visitor {
         return rows;
     }
 
-    /** Begins what is printed. */
+    /** Prints the header and returns the printer for the rows. */
     interface Heading {
         RowPrinter print() throws IOException;
     }

@@ -16,7 +16,7 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What the commands that found a cluster have in common: which node, the plan, and what follows. */
+/** The steps shared by the commands that bootstrap a cluster: select the node, print the plan, execute it. */
 final class FoundingSteps {
 
     private static final List<String> COLUMNS =
@@ -26,49 +26,49 @@ final class FoundingSteps {
             names = "--config",
             required = true,
             paramLabel = "FILE",
-            description = "The settings file of the node, which has to be stopped, on its own host.")
+            description = "The node's settings file. Stop the node and run the command on its host.")
     private String config = "";
 
     @Mixin
     private final PlanOptions plans = new PlanOptions();
 
-    /** Prepares a founding on a node. */
+    /** Prepares the bootstrap on a node. */
     interface Preparation {
         Founding prepare(ClusterFounder founder, String settings, boolean execute) throws IOException;
     }
 
-    /** Says what the plan means, and what else has to be agreed to. */
+    /** Explains the plan and checks that the user has given the options that it requires. */
     interface Condition {
 
-        /** Why the command line as it stands is not enough to carry the plan out, or "". */
+        /** Returns why the given options do not permit the plan, or "". */
         String missing(FoundingPlan plan);
     }
 
-    /** Shows what would be founded with, and founds if that is wanted; the exit code. */
+    /** Prints the plan, bootstraps the cluster if requested, and returns the exit code. */
     int take(Terminal terminal, Preparation preparation, Condition condition)
             throws IOException, CommandFailedException {
-        ClusterFounder founder = NodeClasses.find(ClusterFounder.class, "what makes a node's files");
+        ClusterFounder founder = NodeClasses.find(ClusterFounder.class, "the bootstrap code");
         try (Founding founding = preparation.prepare(founder, config, plans.execute())) {
             FoundingPlan plan = founding.plan();
             if (plan.finished()) {
                 terminal.say(
-                        "An earlier founding had been interrupted in " + plan.directory() + ". It is finished now.");
+                        "An earlier bootstrap was interrupted in " + plan.directory() + ". It is finished now.");
             }
             print(terminal, plan);
             if (plan.standing() == Standing.FOUNDED) {
-                terminal.say(plan.node() + " is the only voter of a cluster with these offsets already: start it.");
+                terminal.say(plan.node() + " is already the only voter of a cluster with these offsets: start it.");
                 return ExitCode.DONE;
             }
             String objection = plan.objection().isEmpty() ? condition.missing(plan) : plan.objection();
             String nothing = plan.finished() ? "Nothing else" : "Nothing";
             if (plans.admits(terminal, objection, nothing) && plans.approves(terminal)) {
                 String clusterId = founding.carryOut();
-                terminal.say("Founded cluster " + clusterId + " with "
-                        + ChangePlan.count(plan.positions(), "position") + ", read them back and found the table hash "
+                terminal.say("Bootstrapped cluster " + clusterId + " with "
+                        + ChangePlan.count(plan.positions(), "position") + " and verified the table hash "
                         + plan.tableHash() + ".");
                 terminal.say(
-                        "Start " + plan.node() + ", which leads it alone. Then take in the others, each with an empty"
-                                + " directory: 'tidemark member add' and 'tidemark member promote'.");
+                        "Start " + plan.node() + ", the only voter. Then add the other nodes, each with an empty directory: "
+                                + "'tidemark member add' and 'tidemark member promote'.");
             }
             return ExitCode.DONE;
         }

@@ -12,14 +12,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code tidemark recover}. Asks no cluster: there is none any more. Run on the survivor's host. */
+/** {@code tidemark recover}. Runs on the surviving node's host, after the cluster has lost its quorum. */
 @Command(
         name = "recover",
         description = {
-            "Goes on with one node when a majority is lost for good.",
-            "The node, which is stopped, founds a new cluster with all that it has, and leads it alone; others are added to it "
-                    + "as to any. Commits that the lost nodes acknowledged without it are gone, so --execute is not enough. "
-                    + "While a majority can still be brought back, do that instead."
+            "Recovers from one surviving node after a majority is permanently lost.",
+            "Stop the node first. It bootstraps a new cluster from all its data, as the only voter; add"
+                    + " other nodes as usual. Acknowledged commits that never reached this node are lost, so "
+                    + "--lose-acknowledged-commits is required as well as --execute. If a majority can still be "
+                    + "brought back, do that instead."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark recover --config /etc/tidemark/n1.conf --lose-acknowledged-commits --execute")
@@ -32,7 +33,7 @@ public final class RecoverCommand implements Callable<Integer> {
     @Mixin
     private final FoundingSteps steps = new FoundingSteps();
 
-    @Option(names = AGREEMENT, description = "That commits may be lost for good which the cluster had acknowledged.")
+    @Option(names = AGREEMENT, description = "Accept that acknowledged commits may be lost permanently.")
     private boolean agreed;
 
     public RecoverCommand(Terminal terminal) {
@@ -49,11 +50,11 @@ public final class RecoverCommand implements Callable<Integer> {
         Instant newest = Instant.ofEpochMilli(plan.timeMillis());
         long minutes = Math.max(0, Duration.between(newest, Instant.now()).toMinutes());
         terminal.say("The other voters were " + String.join(", ", plan.otherVoters())
-                + ", and none of them answers. " + plan.node() + " has everything up to index " + plan.index()
-                + " of term " + plan.term() + "; its newest commit is of " + newest + ", "
-                + ChangePlan.count(minutes, "minute") + " ago. What the others acknowledged after that will be lost.");
+                + ", and none of them responds. " + plan.node() + " has everything up to index " + plan.index()
+                + " of term " + plan.term() + "; its newest commit is from " + newest + ", "
+                + ChangePlan.count(minutes, "minute") + " ago. Acknowledged commits after that will be lost.");
         return agreed
                 ? ""
-                : "it loses commits that were acknowledged. If that is how it has to be, add " + AGREEMENT + ".";
+                : "recovery loses acknowledged commits. To accept that, add " + AGREEMENT + ".";
     }
 }

@@ -11,14 +11,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code tidemark restore}. Asks no cluster; run on a node's host. */
+/** {@code tidemark restore}. Runs on a node's host and needs no running cluster. */
 @Command(
         name = "restore",
         description = {
-            "Founds a new cluster with the offsets of a backup.",
-            "One node, which is stopped and has an empty directory, gets them and leads the cluster alone; the others are "
-                    + "added to it as to any. There is no moment at which the cluster lacks an offset. The backup may be any "
-                    + "consumerOffset.json of Tidemark's. Run again after an interruption, it goes on."
+            "Bootstraps a new cluster from a backup.",
+            "Writes the offsets to one stopped node with an empty directory, which becomes the only "
+                    + "voter; add other nodes as usual. The cluster has every offset from its first start. The "
+                    + "backup may be any consumerOffset.json written by Tidemark. If interrupted, run it again to"
+                    + " resume."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark restore offsets.json --config /etc/tidemark/n1.conf --execute")
@@ -35,7 +36,8 @@ public final class RestoreCommand implements Callable<Integer> {
     @Option(
             names = "--replace",
             description =
-                    "Also when the node's directory is not empty: what is there is kept as identity.lost-N and raft.lost-N.")
+                    "Restore even if the node's directory is not empty. Its data is kept as "
+                            + "identity.lost-N and raft.lost-N.")
     private boolean replace;
 
     public RestoreCommand(Terminal terminal) {
@@ -52,7 +54,7 @@ public final class RestoreCommand implements Callable<Integer> {
         return plan.standing() == Standing.EMPTY || replace
                 ? ""
                 : plan.directory()
-                        + " has the data of a cluster's member. Give the node an empty directory, or add --replace"
-                        + " to have that data kept under other names.";
+                        + " holds the data of a cluster member. Give the node an empty directory, or add "
+                        + "--replace to keep that data under other names.";
     }
 }

@@ -6,13 +6,13 @@ import io.tidemark.client.TidemarkException;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The option that stands in place of one broker's name. */
+/** The {@code --all-brokers} option, the alternative to {@code --broker}. */
 final class AllBrokersOption {
 
-    @Option(names = "--all-brokers", description = "The queues of all brokers.")
+    @Option(names = "--all-brokers", description = "Include the queues of all brokers.")
     private boolean all;
 
-    /** The only broker as positions name it, "" for the default one; empty for all. */
+    /** Returns the selected broker ("" for the default broker), or empty for all brokers. */
     Optional<String> chosen(NameOptions names, Servers servers) throws TidemarkException, CommandFailedException {
         requireOne(names);
         return all ? Optional.empty() : Optional.of(names.namedBroker(servers).orElse(""));
@@ -23,8 +23,8 @@ final class AllBrokersOption {
         return !all && names.broker().isEmpty();
     }
 
-    /** Fails when a broker is named beside all of them. */
+    /** Rejects {@code --broker} together with {@code --all-brokers}. */
     void requireOne(NameOptions names) {
-        names.require(!all || names.broker().isEmpty(), "--broker and --all-brokers exclude each other");
+        names.require(!all || names.broker().isEmpty(), "--broker and --all-brokers are mutually exclusive");
     }
 }

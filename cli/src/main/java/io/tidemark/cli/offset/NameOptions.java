@@ -10,7 +10,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
 
-/** The options that say by name of which group, topic and broker the positions are. */
+/** The options that select positions by group, topic and broker. */
 final class NameOptions {
 
     @Spec(Target.MIXEE)
@@ -25,7 +25,7 @@ final class NameOptions {
     @Option(
             names = "--broker",
             paramLabel = "BROKER",
-            description = "The broker that has the queues; without it, the cluster's default one.")
+            description = "The broker that hosts the queues. Default: the cluster's default broker.")
     private Optional<String> broker = Optional.empty();
 
     Optional<String> group() {
@@ -36,27 +36,27 @@ final class NameOptions {
         return topic;
     }
 
-    /** The group, without which the command makes no sense. */
+    /** Returns the group, or fails if {@code --group} is missing. */
     String requiredGroup() {
         return group.orElseThrow(() -> wrong("--group is missing"));
     }
 
-    /** The topic, without which the command makes no sense. */
+    /** Returns the topic, or fails if {@code --topic} is missing. */
     String requiredTopic() {
         return topic.orElseThrow(() -> wrong("--topic is missing"));
     }
 
-    /** The broker as it was called; empty when none was named. */
+    /** Returns the broker as the user typed it, or empty without {@code --broker}. */
     Optional<String> broker() {
         return broker;
     }
 
-    /** The broker that was named, as positions name it; empty when none was. */
+    /** Returns the broker as position keys store it, or empty without {@code --broker}. */
     Optional<String> namedBroker(Servers servers) throws TidemarkException, CommandFailedException {
         return servers.brokerInPositions(broker);
     }
 
-    /** @throws ParameterException says what is wrong with the command line */
+    /** Throws a {@link ParameterException} with the given message unless the condition holds. */
     void require(boolean right, String otherwise) {
         if (!right) {
             throw wrong(otherwise);

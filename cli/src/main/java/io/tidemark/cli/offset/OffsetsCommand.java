@@ -5,12 +5,12 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark offsets}, a group of commands. */
-@Command(name = "offsets", description = "Shows offsets, changes them, and moves them between clusters.")
+@Command(name = "offsets", description = "Shows, changes, exports and imports offsets.")
 public final class OffsetsCommand {
 
     private OffsetsCommand() {}
 
-    /** The group with its commands. */
+    /** Creates the command with its subcommands. */
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new OffsetsCommand())
                 .addSubcommand(new OffsetsGetCommand(terminal))

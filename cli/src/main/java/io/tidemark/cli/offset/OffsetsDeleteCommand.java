@@ -23,8 +23,8 @@ import picocli.CommandLine.Mixin;
         name = "delete",
         description = {
             "Deletes the offsets of a group, of a topic, or of a group in a topic.",
-            "All of them at once; those of a topic for all groups. A consumer that finds no offset starts as it "
-                    + "does on its first day."
+            "The deletion is atomic. --topic without --group covers all groups. A consumer that finds "
+                    + "no offset starts like a new consumer."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets delete --topic orders-old --all-brokers --execute")

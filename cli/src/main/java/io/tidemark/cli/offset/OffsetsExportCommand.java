@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "export",
         description = {
-            "Writes offsets to a file, which 'offsets import' reads.",
-            "All of them, or a group's, or a broker's. Many are read in parts, each at a revision of its own; a "
-                    + "node's consumerOffset.json is the table at a single one."
+            "Writes offsets to a file that 'offsets import' can read.",
+            "Exports all offsets, or those of one group or broker. A large export is read in pages, "
+                    + "each at its own revision. For the table at a single revision, use 'tidemark backup'."
         },
         footerHeading = "%nExample:%n",
         footer = {
@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         })
 final class OffsetsExportCommand implements Callable<Integer> {
 
-    /** Groups that a message names. */
+    /** Maximum number of groups listed in a message. */
     private static final int GROUPS_NAMED_MAX = 100;
 
     private final Terminal terminal;
@@ -48,7 +48,7 @@ final class OffsetsExportCommand implements Callable<Integer> {
     @Mixin
     private final Servers servers = new Servers();
 
-    @Parameters(paramLabel = "FILE", description = "Where to write, or - for standard output.")
+    @Parameters(paramLabel = "FILE", description = "The file to write, or - for standard output.")
     private Path path = Path.of("");
 
     @Option(
@@ -67,18 +67,18 @@ final class OffsetsExportCommand implements Callable<Integer> {
                             + " --group, that group gets Tidemark's offsets. Without it, the greater offset of each position wins.")
     private Optional<Path> brokerFile = Optional.empty();
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "The offsets of this group alone.")
+    @Option(names = "--group", paramLabel = "GROUP", description = "Export only this group's offsets.")
     private Optional<String> group = Optional.empty();
 
     @Option(
             names = "--broker",
             paramLabel = "BROKER",
             description =
-                    "The offsets of this broker alone. Without it those of all, or of the default one in a rocketmq"
-                            + " file.")
+                    "Export only this broker's offsets. Default: all brokers, or the default broker for"
+                            + " the rocketmq format.")
     private Optional<String> broker = Optional.empty();
 
-    @Option(names = "--overwrite", description = "Replace a file that is there.")
+    @Option(names = "--overwrite", description = "Replace an existing file.")
     private boolean overwrite;
 
     OffsetsExportCommand(Terminal terminal) {
@@ -106,12 +106,11 @@ final class OffsetsExportCommand implements Callable<Integer> {
             }
         }
         if (exported.size() == 0 && (group.isPresent() || ofBroker.isPresent())) {
-            // Before anything is written: neither a mistyped name nor a forgotten one may replace a file by an empty
-            // one.
+            // Checked before writing, so that a mistyped or omitted name cannot replace a file with an empty one.
             throw new CommandFailedException(
                     ExitCode.NOT_FOUND,
-                    "there are no such positions, and nothing was written. 'tidemark groups describe' shows a group's, with"
-                            + " their brokers.");
+                    "there are no such positions, so nothing was written. 'tidemark groups describe' "
+                            + "lists a group's positions and their brokers.");
         }
         if (brokerFile.isPresent()) {
             Precedence precedence = group.isPresent() ? Precedence.TIDEMARK : Precedence.GREATER;

@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
         name = "get",
         description = {
             "Shows a group's offsets: the next messages it will read.",
-            "Ends with 5 when there are none, or not all of the queues that are named."
+            "Exits with code 5 if there are none, or if a queue in --queue has none."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets get --group billing --topic orders --queue 0,1")
@@ -52,7 +52,7 @@ final class OffsetsGetCommand implements Callable<Integer> {
 
     @Option(
             names = "--stale",
-            description = "Read what some node has, without asking the leader; answered without one too.")
+            description = "Read any node's local copy, which may be out of date. Works without a leader.")
     private boolean stale;
 
     OffsetsGetCommand(Terminal terminal) {
@@ -86,7 +86,7 @@ final class OffsetsGetCommand implements Callable<Integer> {
         others.report(terminal, OtherBrokers.INCLUDE);
         if (found.isEmpty() && missing.isEmpty() && others.isEmpty()) {
             terminal.say("the group has no such position at revision " + group.revision()
-                    + ". 'tidemark groups list' shows the groups that have some.");
+                    + ". 'tidemark groups list' shows the groups that have offsets.");
         }
         if (group.stale()) {
             terminal.say("a stale read: newer commits may have been acknowledged before it.");
@@ -94,7 +94,7 @@ final class OffsetsGetCommand implements Callable<Integer> {
         return found.isEmpty() || !missing.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.DONE;
     }
 
-    /** The queues that were named and are not there; of all brokers' none can be said to miss. */
+    /** Returns the queues in {@code --queue} that have no position. Always empty with {@code --all-brokers}. */
     private List<PositionKey> missing(PositionChoice choice, List<GroupPosition> found) {
         if (choice.broker().isEmpty()) {
             return List.of();

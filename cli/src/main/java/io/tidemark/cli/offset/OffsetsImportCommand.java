@@ -32,11 +32,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "import",
         description = {
-            "Commits the offsets that a file holds.",
-            "It may be a consumerOffset.json of Tidemark or of a RocketMQ broker, or CSV with the header "
-                    + "broker,topic,group,queueId,offset. Shows what would move backwards, and how much would change. "
-                    + "Sends batches, each of which is committed whole or not at all. Run again, it goes on with what is "
-                    + "left."
+            "Commits the offsets in a file.",
+            "The file is a consumerOffset.json from Tidemark or a RocketMQ broker, or CSV with the "
+                    + "header broker,topic,group,queueId,offset. The plan lists the positions that would move "
+                    + "backwards and counts all changes. Offsets are committed in batches, each atomically. If "
+                    + "interrupted, run it again to resume."
         },
         footerHeading = "%nExample:%n",
         footer = {
@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
         })
 final class OffsetsImportCommand implements Callable<Integer> {
 
-    /** How many held positions are named one by one; a reset may have left thousands. */
+    /** Maximum number of held positions listed in a message; a reset may have left thousands. */
     private static final int HELD_NAMED_MAX = 100;
 
     private final Terminal terminal;
@@ -53,15 +53,15 @@ final class OffsetsImportCommand implements Callable<Integer> {
     @Mixin
     private final Servers servers = new Servers();
 
-    @Parameters(paramLabel = "FILE", description = "What to import, or - for standard input.")
+    @Parameters(paramLabel = "FILE", description = "The file to import, or - for standard input.")
     private Path path = Path.of("");
 
     @Option(
             names = "--broker",
             paramLabel = "BROKER",
             description =
-                    "Whose positions a RocketMQ broker's file holds, and lines of CSV without a broker; without it,"
-                            + " the cluster's default broker's.")
+                    "The broker for a RocketMQ broker's file, and for CSV lines that name none. "
+                            + "Default: the cluster's default broker.")
     private String broker = "";
 
     @Option(names = "--group", paramLabel = "GROUP", description = "Import only this group's positions.")
@@ -81,7 +81,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
             description = "Also move positions back, so that their consumers read messages again.")
     private boolean allowBackwards;
 
-    @Option(names = "--skip-invalid", description = "Go on without entries that no table can hold.")
+    @Option(names = "--skip-invalid", description = "Skip invalid entries and import the rest.")
     private boolean skipInvalid;
 
     @Mixin
@@ -139,12 +139,12 @@ final class OffsetsImportCommand implements Callable<Integer> {
             }
         }
         if (result.overtaken() > 0) {
-            terminal.say("Left " + ChangePlan.count(result.overtaken(), "position")
-                    + " alone: consumers moved on beyond the file meanwhile. Run the command again to see which.");
+            terminal.say("Skipped " + ChangePlan.count(result.overtaken(), "position")
+                    + ": consumers advanced past the file's offsets meanwhile. Run the command again to see which.");
         }
         if (!result.held().isEmpty()) {
-            terminal.say("Left " + ChangePlan.count(result.held().size(), "position")
-                    + " alone that a reset holds until a consumer takes over: " + names(result.held())
+            terminal.say("Skipped " + ChangePlan.count(result.held().size(), "position")
+                    + " held by a reset that no consumer has read yet: " + names(result.held())
                     + ". Add --reset to replace that reset with the file's offsets.");
         }
         return result.overtaken() == 0 && result.held().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -159,14 +159,14 @@ final class OffsetsImportCommand implements Callable<Integer> {
         return more <= 0 ? named : named + String.format(Locale.ROOT, " and %,d more", more);
     }
 
-    /** What speaks against it as the command line stands, or "". */
+    /** Returns why the given options do not permit the import, or "". */
     private String objection(PositionFile file, ChangePlan plan) {
         if (file.refused().count() > 0 && !skipInvalid) {
-            return "the file has entries that no table can hold. Correct it, or add --skip-invalid.";
+            return "the file has invalid entries. Correct it, or add --skip-invalid.";
         }
         if (!plan.backwards().isEmpty() && !allowBackwards) {
-            return "positions would move backwards, and their consumers read messages again. Select fewer with --group or"
-                    + " --topic, or add --allow-backwards.";
+            return "positions would move backwards, and their consumers would read messages again. Select "
+                    + "fewer with --group or --topic, or add --allow-backwards.";
         }
         return "";
     }

@@ -31,10 +31,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reset",
         description = {
-            "Moves a group's positions, and holds them there.",
-            "All of them or none. Until a consumer has taken them over, what one commits that runs on from "
-                    + "before does not count. Moves all queues of a topic, unless --queue names some; all topics with "
-                    + "--all-topics."
+            "Moves a group's positions and holds them there.",
+            "The reset is atomic. A position is held until a consumer reads it: until then, commits to "
+                    + "it are rejected, so a running consumer cannot undo the reset. Moves all queues of a topic,"
+                    + " or only those in --queue; --all-topics covers all topics."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets reset --group billing --topic orders --shift -1000 --execute")
@@ -71,12 +71,12 @@ final class OffsetsResetCommand implements Callable<Integer> {
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         requireChoice();
         try (TidemarkClient client = servers.client()) {
-            // Also a position that stays where it is has to be held there.
+            // A position whose offset does not change must be held too.
             ChangePlan plan = ChangePlan.ofEvery(moves(new PresentOffsets(client, terminal)));
             if (plan.isEmpty()) {
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,
-                        "there is no such position. 'tidemark groups describe' shows those that a group has.");
+                        "there is no such position. 'tidemark groups describe' lists a group's positions.");
             }
             if (plan.moves().size() > CommitOffsetsBody.POSITIONS_MAX) {
                 throw new CommandFailedException(
@@ -86,18 +86,18 @@ final class OffsetsResetCommand implements Callable<Integer> {
             }
             if (plans.approves(terminal, plan)) {
                 ChangeAnswer answer = client.reset(plan.wanted());
-                terminal.say("Reset at revision " + answer.revision() + ", and held until they are taken over.");
+                terminal.say("Reset at revision " + answer.revision() + ". The positions are held until a consumer reads them.");
             }
         }
         return ExitCode.DONE;
     }
 
     private void requireChoice() {
-        names.require(!allTopics || names.topic().isEmpty(), "--topic and --all-topics exclude each other");
+        names.require(!allTopics || names.topic().isEmpty(), "--topic and --all-topics are mutually exclusive");
         names.require(target.toOffset().orElse(0L) >= 0, "--to-offset is negative, expected 0 or more");
         if (target.fromFile().isEmpty()) {
             names.requiredGroup();
-            names.require(names.topic().isPresent() || allTopics, "--topic is missing, or --all-topics");
+            names.require(names.topic().isPresent() || allTopics, "--topic or --all-topics is missing");
         }
         queues.requireTopic(names);
         allBrokers.requireOne(names);
@@ -119,7 +119,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
 
     private List<PlannedMove> movesToFile(PresentOffsets present, Path path)
             throws TidemarkException, CommandFailedException, IOException {
-        // Without a name a file's positions of all brokers are meant.
+        // Without --broker, the file's positions on all brokers are selected.
         PositionChoice choice = choiceOf(names.namedBroker(servers));
         PositionFile file = read(path);
         List<PlannedMove> moves = present.movesTo(file.positions().stream()
@@ -137,7 +137,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
         if (target.toOffset().isPresent()
                 && !queues.queues().isEmpty()
                 && choice.broker().isPresent()) {
-            // Queues that are named may be new ones.
+            // Queues listed in --queue may have no position yet.
             String broker = choice.broker().get();
             long offset = target.toOffset().get();
             return present.movesTo(queues.queues().stream()
@@ -154,7 +154,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
         return new PositionChoice(names.group(), names.topic(), broker, queues.queues());
     }
 
-    /** Of a file that names no brokers, --broker says whose all of it is; otherwise it is a choice among them. */
+    /** Reads the file. If it names no brokers, {@code --broker} assigns one; otherwise it selects among them. */
     private PositionFile read(Path path) throws TidemarkException, IOException, CommandFailedException {
         PositionFile file = new PositionFileReader(servers.defaultBroker())
                 .readForSelection(path, names.broker().orElse(""));

@@ -26,8 +26,9 @@ import picocli.CommandLine.Option;
         name = "set",
         description = {
             "Commits an offset for some queues of a topic.",
-            "All of them or none, as a consumer does: a consumer that runs overwrites it with its next commit. "
-                    + "'offsets reset' holds it until a consumer has taken it over."
+            "The commit is atomic. It is an ordinary commit, so a running consumer overwrites it with "
+                    + "its next one. To prevent that, use 'offsets reset', which holds the offset until a "
+                    + "consumer reads it."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets set --group billing --topic orders --queue 0,1 --offset 1000 --execute")

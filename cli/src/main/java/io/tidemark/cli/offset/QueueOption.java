@@ -18,7 +18,7 @@ final class QueueOption {
             description = "Queue ids and ranges: 0,1,2 or 0-3,8")
     private List<QueueRange> queues = List.of();
 
-    /** Each once, in the order in which they were named; none when the option was not given. */
+    /** Returns the distinct queue ids in the order given; empty without {@code --queue}. */
     Set<Integer> queues() {
         return queues.stream()
                 .flatMap(range ->
@@ -28,6 +28,6 @@ final class QueueOption {
 
     /** Fails when queues are named without their topic. */
     void requireTopic(NameOptions names) {
-        names.require(queues.isEmpty() || names.topic().isPresent(), "--queue needs --topic: queues are a topic's");
+        names.require(queues.isEmpty() || names.topic().isPresent(), "--queue needs --topic");
     }
 }

@@ -7,36 +7,36 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Where a reset takes the positions to: exactly one of its options is given. Options that are Optionals would count as given
- * for picocli.
+ * The target of a reset. Exactly one option is given. The fields are nullable because picocli would treat an
+ * {@code Optional} field as given.
  */
 final class ResetTarget {
 
-    @Option(names = "--to-offset", paramLabel = "N", description = "To this offset, each of them.")
+    @Option(names = "--to-offset", paramLabel = "N", description = "Move every position to this offset.")
     private @Nullable Long toOffset;
 
     @Option(
             names = "--shift",
             paramLabel = "N",
-            description = "By so many messages: back with -N, forwards with N; to 0 at the furthest.")
+            description = "Move by N messages: backwards if N is negative, but not below 0.")
     private @Nullable Long shift;
 
     @Option(
             names = "--from-file",
             paramLabel = "FILE",
-            description = "To what a file says: CSV as 'offsets export' writes it, or a consumerOffset.json.")
+            description = "Move to the offsets in a file: CSV as 'offsets export' writes it, or a consumerOffset.json.")
     private @Nullable Path fromFile;
 
     Optional<Path> fromFile() {
         return Optional.ofNullable(fromFile);
     }
 
-    /** The offset to which all go, also queues that have no position yet. */
+    /** Returns the offset of {@code --to-offset}, which also applies to queues without a position. */
     Optional<Long> toOffset() {
         return Optional.ofNullable(toOffset);
     }
 
-    /** Where a position goes that is here now. */
+    /** Returns the new offset for a position at the given offset. */
     long from(long offset) {
         if (toOffset != null) {
             return toOffset;

@@ -1,4 +1,7 @@
-/** Single positions and files of them: read, set, reset, deleted, exported, imported. */
+/**
+ * The {@code offsets} commands: get, set, reset, delete, export and import. Uses {@code connect}, {@code file},
+ * {@code plan}, {@code exit} and {@code output}.
+ */
 @NullMarked
 package io.tidemark.cli.offset;
 

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A header with the columns' names and a line a row, as RFC 4180 has it but for the line ends: an LF. */
+/** Prints CSV with a header line. Follows RFC 4180, except that lines end with LF. */
 final class CsvRows implements RowPrinter {
 
     private static final CsvMapper MAPPER = CsvMapper.builder()
@@ -23,7 +23,7 @@ final class CsvRows implements RowPrinter {
     private final SequenceWriter rows;
 
     CsvRows(Writer out, List<String> columns) throws IOException {
-        // Written as a row: Jackson's own header comes with the first row, and there may be none.
+        // Written as a row, because Jackson writes its own header only with the first row, and there may be none.
         rows = MAPPER.writer(MAPPER.schema().withLineSeparator("\n")).writeValues(out);
         rows.write(columns);
     }
@@ -39,7 +39,7 @@ final class CsvRows implements RowPrinter {
                 : Objects.requireNonNullElse(cell, "");
     }
 
-    /** Leaves the stream below open. */
+    /** Leaves the underlying stream open. */
     @Override
     public void close() throws IOException {
         rows.close();

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One JSON array with an object a row, each on a line of its own, so that lines can be searched. */
+/** Prints a JSON array with one object per row, each on its own line so that grep works. */
 final class JsonRows implements RowPrinter {
 
     private static final JsonMapper MAPPER = new JsonMapper();

@@ -12,19 +12,19 @@ public final class OutputOption {
             defaultValue = "table",
             paramLabel = "FORMAT",
             description =
-                    "table (for people), json or csv (for programs; their names stay). Default: ${DEFAULT-VALUE}.")
+                    "table, json or csv. Field names in json and csv are stable. Default: ${DEFAULT-VALUE}.")
     private OutputFormat format = OutputFormat.table;
 
     public OutputFormat format() {
         return format;
     }
 
-    /** Whether people read it: then what the rows do not tell is said around them. */
+    /** Returns whether the output is a table for human readers, which may come with extra messages. */
     public boolean forPeople() {
         return format == OutputFormat.table;
     }
 
-    /** A printer of rows with these columns to the command's output. */
+    /** Creates a printer for these columns on standard output. */
     public RowPrinter rows(Terminal terminal, List<String> columns) throws IOException {
         return format.rows(terminal.out(), columns);
     }

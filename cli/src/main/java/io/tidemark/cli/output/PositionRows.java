@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Prints positions as they were read at a revision; one that does not exist has no offset. */
+/** Prints positions read at one revision. A missing position has no offset. */
 public final class PositionRows implements Closeable {
 
     private static final List<String> COLUMNS =
@@ -29,7 +29,7 @@ public final class PositionRows implements Closeable {
         print(position.key(), position.offset(), position.held(), position.lastMove(), position.lastCommit());
     }
 
-    /** Prints one that does not exist. */
+    /** Prints a position that does not exist. */
     public void missing(PositionKey key) throws IOException {
         print(key, null, null, Optional.empty(), Optional.empty());
     }

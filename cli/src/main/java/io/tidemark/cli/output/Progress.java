@@ -3,16 +3,13 @@ package io.tidemark.cli.output;
 import java.time.Duration;
 import java.util.Locale;
 
-/**
- * How far a long piece of work is: a bar on the error stream that is written over. Where that is no terminal, nothing is
- * written. One thread owns it; closing it takes the bar away.
- */
+/** A progress bar on standard error, drawn only if that is a terminal. Closing it erases the bar. Not thread-safe. */
 public final class Progress implements AutoCloseable {
 
     private static final int BAR_WIDTH = 30;
     private static final long PAUSE_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** To the line's begin, and all behind it away. */
+    /** Moves the cursor to the start of the line and erases the line. */
     private static final String CLEAR = "\r\u001b[K";
 
     private final Terminal terminal;
@@ -24,8 +21,10 @@ public final class Progress implements AutoCloseable {
     private boolean drawn;
 
     /**
-     * @param what is being done, in a word or two
-     * @param total how much there is to do
+     * Creates a bar that is not drawn yet.
+     *
+     * @param what the label, in a word or two
+     * @param total the total units of work
      */
     public Progress(Terminal terminal, String what, long total) {
         this.terminal = terminal;
@@ -33,7 +32,7 @@ public final class Progress implements AutoCloseable {
         this.total = total;
     }
 
-    /** So much more is done. */
+    /** Adds completed units of work. */
     public void advance(long more) {
         done += more;
         if (terminal.errIsTerminal() && (!drawn || System.nanoTime() - drawnAt >= PAUSE_NANOS)) {

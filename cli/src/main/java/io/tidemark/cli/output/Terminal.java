@@ -4,11 +4,11 @@ import java.io.PrintWriter;
 import java.util.Map;
 
 /**
- * Where the command line was typed: what it prints to and what it is told besides its arguments.
+ * A command's output streams and environment.
  *
- * @param out for what was asked for, and nothing else, so that it can be piped on
- * @param err for everything that is said to people
- * @param errIsTerminal whether a line on {@code err} may be written over
+ * @param out receives only the requested data, so that it can be piped
+ * @param err receives all messages for the user
+ * @param errIsTerminal whether {@code err} is a terminal, where a line can be overwritten
  * @param environment the process's environment variables
  */
 public record Terminal(PrintWriter out, PrintWriter err, boolean errIsTerminal, Map<String, String> environment) {
@@ -17,7 +17,7 @@ public record Terminal(PrintWriter out, PrintWriter err, boolean errIsTerminal, 
         environment = Map.copyOf(environment);
     }
 
-    /** Says something to people. */
+    /** Prints a message for the user to standard error. */
     public void say(String line) {
         err.println("tidemark: " + line);
     }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Rows of text under a heading, each column as wide as its widest cell. Columns of numbers stand to the right. */
+/** Prints a text table. Each column is as wide as its widest cell, and numeric columns are right-aligned. */
 final class TextTable implements RowPrinter {
 
     private static final String GAP = "  ";
@@ -28,7 +28,7 @@ final class TextTable implements RowPrinter {
         return column.replaceAll("([A-Z])", " $1").toUpperCase(Locale.ROOT);
     }
 
-    /** Keeps a row, since the widths are known at the end only. A null and an empty text are shown as a dash. */
+    /** Buffers a row, because the widths are known only at the end. Null and "" are shown as a dash. */
     @Override
     public void row(@Nullable Object... cells) {
         for (int column = 0; column < texts.length; column++) {

@@ -1,4 +1,4 @@
-/** How a command prints: rows as a table, JSON or CSV, and how far long work is. */
+/** Prints tables, JSON, CSV and progress bars. Uses no other package of the command line. */
 @NullMarked
 package io.tidemark.cli.output;
 

@@ -16,12 +16,12 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
- * Commits more positions than one log entry takes: in batches that are each committed whole or not at all, one after the
- * other. When one fails it says how far it came; whoever plans anew finds those positions as they should be.
+ * Commits more positions than fit one log entry, in sequential atomic batches. A failure reports how many were
+ * committed, and a second run plans only the rest.
  */
 public final class BatchedCommits {
 
-    /** A batch fits a log entry of 1 MiB however long its names are: a position takes less than 1,000 bytes. */
+    /** A batch always fits a 1 MiB log entry, because a position takes less than 1,000 bytes. */
     static final int BATCH_POSITIONS_MAX = 1_000;
 
     private final TidemarkClient client;
@@ -36,12 +36,12 @@ public final class BatchedCommits {
     }
 
     /**
-     * What became of the positions.
+     * The result of all batches.
      *
      * @param committed how many were committed
-     * @param revision the last batch's; 0 when there was none
-     * @param overtaken how many were left alone, because their consumers have moved on beyond them
-     * @param held those that were left alone, because they were reset and nobody has taken them over since
+     * @param revision the last batch's revision, or 0 if there was none
+     * @param overtaken how many were skipped because their consumers had advanced past them
+     * @param held the positions that were skipped because a reset holds them
      */
     public record Result(int committed, long revision, int overtaken, List<PositionKey> held) {
 
@@ -51,11 +51,10 @@ public final class BatchedCommits {
     }
 
     /**
-     * Carries out all moves, but those of held positions, and those that would take a position back by now and were not
-     * planned to. The latter is judged right before each batch, since consumers may have moved on while the ones before
-     * it were committed.
+     * Commits the moves. Skips held positions, and positions that would now move backwards although the plan did not
+     * show that. The second check runs right before each batch, because consumers may advance during earlier batches.
      *
-     * @throws CommandFailedException some were committed, then it failed
+     * @throws CommandFailedException if a batch fails after others were committed
      */
     public Result commit(List<PlannedMove> moves) throws TidemarkException, CommandFailedException {
         long revision = 0;
@@ -74,7 +73,7 @@ public final class BatchedCommits {
                     committed += wanted.size();
                     batchPositions = Math.min(BATCH_POSITIONS_MAX, 2 * batchPositions);
                 } catch (HeldException e) {
-                    // No node says which of them it is, so they are sent in ever smaller batches until it is alone.
+                    // The response does not identify the held position, so halve the batch until it is isolated.
                     if (batch.size() > 1) {
                         batchPositions = batch.size() / 2;
                         continue;
@@ -89,13 +88,13 @@ public final class BatchedCommits {
             if (committed == 0) {
                 throw e;
             }
-            String unknown = e instanceof OutcomeUnknownException ? "; of the next ones it is not known" : "";
+            String unknown = e instanceof OutcomeUnknownException ? " (the outcome of the next batch is unknown)" : "";
             throw new CommandFailedException(
                     e instanceof OutcomeUnknownException ? ExitCode.OUTCOME_UNKNOWN : ExitCode.FAILED,
                     String.format(
                             Locale.ROOT,
-                            "%,d of %,d positions were committed%s, then it failed: %s. Run the same command again: it goes"
-                                    + " on with the rest.",
+                            "%,d of %,d positions were committed%s before a failure: %s. Run the same "
+                                    + "command again to commit the rest.",
                             committed,
                             moves.size(),
                             unknown,

@@ -5,15 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * What a command would change, told before it does. It is made of what a read found: whoever commits meanwhile is not in
- * it.
- */
+/** The changes that a command would make. The plan is based on a read, so it does not reflect later commits. */
 public final class ChangePlan {
 
     private final List<PlannedMove> moves;
 
-    /** Positions that stay as they are, whether they are among the moves or not. */
+    /** Number of positions whose offset does not change, whether or not they are among the moves. */
     private final long unchanged;
 
     private ChangePlan(List<PlannedMove> moves, long unchanged) {
@@ -21,39 +18,39 @@ public final class ChangePlan {
         this.unchanged = unchanged;
     }
 
-    /** A plan that leaves positions alone which are already as they are to be; they are counted only. */
+    /** Creates a plan that skips positions already at their target offset, and only counts them. */
     public static ChangePlan of(List<PlannedMove> moves) {
         List<PlannedMove> changing = moves.stream().filter(PlannedMove::changes).toList();
         return new ChangePlan(changing, moves.size() - changing.size());
     }
 
-    /** A plan that carries out every move, since more happens to a position than that it gets an offset. */
+    /** Creates a plan that keeps every move, for a reset, which also holds unchanged positions. */
     public static ChangePlan ofEvery(List<PlannedMove> moves) {
         return new ChangePlan(
                 moves, moves.stream().filter(move -> !move.changes()).count());
     }
 
-    /** What is to be carried out. */
+    /** Returns the moves to execute. */
     public List<PlannedMove> moves() {
         return moves;
     }
 
-    /** The positions that would go back. */
+    /** Returns the moves that go backwards. */
     public List<PlannedMove> backwards() {
         return moves.stream().filter(PlannedMove::isBackwards).toList();
     }
 
-    /** Whether there is nothing to do. */
+    /** Returns whether there is nothing to do. */
     public boolean isEmpty() {
         return moves.isEmpty();
     }
 
-    /** The positions as they are to be; of a plan without deletions. */
+    /** Returns the target positions. The plan must not contain deletions. */
     public List<Position> wanted() {
         return moves.stream().map(PlannedMove::wanted).toList();
     }
 
-    /** In a line: {@code 7 positions: 1 new, 1 forwards, 1 backwards, 4 as it is}. */
+    /** Returns a one-line summary, such as {@code 7 positions: 1 new, 1 forwards, 1 backwards, 4 unchanged}. */
     public String summary() {
         long created = moves.stream().filter(PlannedMove::isNew).count();
         long deleted = moves.stream().filter(PlannedMove::isDeletion).count();
@@ -64,7 +61,7 @@ public final class ChangePlan {
         add(parts, changing - created - deleted - backwards, "forwards");
         add(parts, backwards, "backwards");
         add(parts, deleted, "deleted");
-        add(parts, unchanged, "as it is");
+        add(parts, unchanged, "unchanged");
         return count(changing + unchanged, "position") + (parts.isEmpty() ? "" : ": " + String.join(", ", parts));
     }
 
@@ -74,7 +71,7 @@ public final class ChangePlan {
         }
     }
 
-    /** {@code 1 position}, {@code 2 positions}. */
+    /** Formats a count with its noun: {@code 1 position}, {@code 2 positions}. */
     public static String count(long number, String what) {
         return String.format(Locale.ROOT, "%,d %s%s", number, what, number == 1 ? "" : "s");
     }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Deletes positions by group or topic: shows which there are, and lets the leader delete what it then finds. */
+/**
+ * Deletes positions by group or topic. The plan shows the current matches; the leader deletes those that match when it
+ * applies the request.
+ */
 public final class Deletion {
 
     private final TidemarkClient client;
@@ -22,7 +25,7 @@ public final class Deletion {
         this.terminal = terminal;
     }
 
-    /** Shows the positions, and deletes them if that was asked for. */
+    /** Prints the matching positions, and deletes them if {@code --execute} was given. */
     public void carryOut(OffsetSelection selection, PlanOptions plans) throws TidemarkException, IOException {
         Optional<String> broker = selection.allBrokers() ? Optional.empty() : selection.broker();
         PositionChoice choice = new PositionChoice(selection.group(), selection.topic(), broker, Set.of());

@@ -12,22 +12,22 @@ import java.util.Locale;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of every command that changes something: it shows what it would do, and does nothing until it is told to. */
+/** The options of every command that makes a change. Such a command is a dry run without {@code --execute}. */
 public final class PlanOptions {
 
     private static final List<String> COLUMNS =
             List.of("broker", "topic", "group", "queueId", "from", "to", "difference", "backwards");
 
-    /** How many rows people are shown; programs get all. */
+    /** Maximum number of rows in a table. JSON and CSV output is not limited. */
     private static final int ROWS_MAX = 1_000;
 
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Option(names = "--execute", description = "Do it. Without this, only what would be done is shown.")
+    @Option(names = "--execute", description = "Apply the change. Without this option, only the plan is shown (dry run).")
     private boolean execute;
 
-    /** Shows a plan; whether to carry it out. */
+    /** Prints a plan and returns whether to execute it. */
     public boolean approves(Terminal terminal, ChangePlan plan) throws IOException {
         show(terminal, plan, plan.moves());
         return !plan.isEmpty() && approves(terminal);
@@ -36,7 +36,7 @@ public final class PlanOptions {
     /**
      * Shows a plan.
      *
-     * @param forPeople the moves that people are shown; programs get all
+     * @param forPeople the moves to show in a table; JSON and CSV output has all moves
      */
     public void show(Terminal terminal, ChangePlan plan, List<PlannedMove> forPeople) throws IOException {
         List<PlannedMove> shown = output.forPeople() ? forPeople : plan.moves();
@@ -55,11 +55,11 @@ public final class PlanOptions {
     }
 
     /**
-     * Whether nothing speaks against the plan that was shown. What does is said as long as it is a plan only.
+     * Returns whether the plan has no objection. A dry run prints the objection instead of failing.
      *
-     * @param objection what speaks against it and what to do about it, or ""
-     * @param nothing what was changed so far: "Nothing", or "Nothing else" beside what was told before
-     * @throws CommandFailedException with the objection, when the command was told to carry the plan out
+     * @param objection why the plan cannot be executed and the remedy, or ""
+     * @param nothing the message's subject: "Nothing", or "Nothing else" if a change was already reported
+     * @throws CommandFailedException if there is an objection and {@code --execute} was given
      */
     public boolean admits(Terminal terminal, String objection, String nothing) throws CommandFailedException {
         if (objection.isEmpty()) {
@@ -68,11 +68,11 @@ public final class PlanOptions {
         if (execute) {
             throw new CommandFailedException(ExitCode.FAILED, nothing + " was changed: " + objection);
         }
-        terminal.say(nothing + " was changed: this is the plan. With --execute it will be refused: " + objection);
+        terminal.say(nothing + " was changed: this is the plan. With --execute it will be rejected: " + objection);
         return false;
     }
 
-    /** Whether to carry out the plan that was shown; says it when not. */
+    /** Returns whether to execute the printed plan, and prints a notice in a dry run. */
     public boolean approves(Terminal terminal) {
         if (!execute) {
             terminal.say("Nothing was changed: this is the plan. Add --execute to carry it out.");
@@ -80,12 +80,12 @@ public final class PlanOptions {
         return execute;
     }
 
-    /** Whether the command was told to carry its plan out. */
+    /** Returns whether {@code --execute} was given. */
     public boolean execute() {
         return execute;
     }
 
-    /** How a plan is printed that is not about positions. */
+    /** Returns the output option, for plans that do not list positions. */
     public OutputOption output() {
         return output;
     }

@@ -6,20 +6,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One position as it is and as it would be.
+ * One position's offset before and after a change.
  *
- * @param from its offset at present; null when there is no such position
- * @param to its offset afterwards; null when it is to be deleted
+ * @param from the current offset, or null if the position does not exist
+ * @param to the new offset, or null for a deletion
  */
 public record PlannedMove(
         PositionKey key, @Nullable Long from, @Nullable Long to) {
 
-    /** A position that gets an offset. */
+    /** Creates a move that sets an offset. */
     public static PlannedMove to(Position position, @Nullable Long from) {
         return new PlannedMove(position.key(), from, position.offset());
     }
 
-    /** A position that goes. */
+    /** Creates a move that deletes a position. */
     public static PlannedMove deleting(Position position) {
         return new PlannedMove(position.key(), position.offset(), null);
     }
@@ -46,7 +46,7 @@ public record PlannedMove(
         return from == null || to == null ? null : (Long) (to - from);
     }
 
-    /** The position afterwards; nothing may be asked of a deletion. */
+    /** Returns the target position. Must not be called on a deletion. */
     Position wanted() {
         return new Position(key, Objects.requireNonNull(to, "to"));
     }

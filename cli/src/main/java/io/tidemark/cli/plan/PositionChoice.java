@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which of the positions that exist a command is about.
+ * A filter that selects the positions a command applies to.
  *
  * @param group the only group, or empty for all
  * @param topic the only topic, or empty for all
  * @param broker the only broker, "" for the default one; empty for all
- * @param queues the only queues; none for all
+ * @param queues the selected queues, or empty for all
  */
 public record PositionChoice(
         Optional<String> group, Optional<String> topic, Optional<String> broker, Set<Integer> queues) {
@@ -22,17 +22,17 @@ public record PositionChoice(
         queues = Set.copyOf(queues);
     }
 
-    /** Whether it is about all positions. */
+    /** Returns whether the filter selects every position. */
     public boolean isAll() {
         return group.isEmpty() && topic.isEmpty() && broker.isEmpty() && queues.isEmpty();
     }
 
-    /** Those of the positions that are chosen. */
+    /** Returns the positions that match. */
     public List<GroupPosition> of(List<GroupPosition> positions) {
         return positions.stream().filter(position -> matches(position.key())).toList();
     }
 
-    /** Whether it is about a position. */
+    /** Returns whether a position matches. */
     public boolean matches(PositionKey key) {
         String row = key.row();
         return isAnyOr(group, RowKey.group(row))

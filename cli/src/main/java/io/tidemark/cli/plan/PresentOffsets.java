@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** What a cluster holds at present, as far as a plan is about it. Large amounts are read in parts, and told while they are. */
+/** Reads the cluster's current offsets for a plan. Large reads are split into parts and show progress. */
 public final class PresentOffsets {
 
     private static final Comparator<GroupPosition> ORDER = Comparator.comparing(
                     (GroupPosition position) -> position.key().row())
             .thenComparing(position -> position.key().queueId());
 
-    /** Positions in one read: few enough that the answer comes in milliseconds. */
+    /** Maximum positions per read, small enough for a response within milliseconds. */
     private static final int READ_POSITIONS_MAX = 4_096;
 
     private final TidemarkClient client;
@@ -34,7 +34,7 @@ public final class PresentOffsets {
         this.terminal = terminal;
     }
 
-    /** How these positions would move. */
+    /** Returns the moves from the current offsets to these positions. */
     public List<PlannedMove> movesTo(List<Position> wanted) throws TidemarkException {
         List<PlannedMove> moves = new ArrayList<>(wanted.size());
         try (Progress progress = new Progress(terminal, "reading", wanted.size())) {
@@ -47,7 +47,7 @@ public final class PresentOffsets {
         return moves;
     }
 
-    /** How a few positions would move: at most as many as one read takes. */
+    /** Works like {@link #movesTo} for as many positions as fit one read. */
     List<PlannedMove> movesOfPart(List<Position> wanted) throws TidemarkException {
         List<PositionKey> keys = wanted.stream().map(Position::key).toList();
         List<Optional<Long>> offsets = client.fetchAll(keys).offsets();
@@ -56,7 +56,7 @@ public final class PresentOffsets {
                 .toList();
     }
 
-    /** The positions that are chosen, in the order of topic, group, broker and queue. */
+    /** Returns the selected positions, ordered by topic, group, broker and queue. */
     public List<GroupPosition> chosen(PositionChoice choice) throws TidemarkException {
         List<GroupPosition> found = new ArrayList<>();
         forEach(choice, found::add);
@@ -65,9 +65,9 @@ public final class PresentOffsets {
     }
 
     /**
-     * Hands over the positions that are chosen, in any order: one group's, or those of the whole table, which is read once.
+     * Passes the selected positions to a consumer, in no defined order. Reads one group, or scans the table once.
      *
-     * @return a revision: whatever was acknowledged up to it is in what was handed over
+     * @return a revision; the positions reflect every commit up to it
      */
     public long forEach(PositionChoice choice, Consumer<GroupPosition> taker) throws TidemarkException {
         if (choice.group().isPresent()) {

@@ -1,4 +1,7 @@
-/** What a command would change, shown before it does. */
+/**
+ * Plans changes to offsets, prints them as a dry run, and commits them in batches. Uses {@code exit}, {@code output}
+ * and the client library.
+ */
 @NullMarked
 package io.tidemark.cli.plan;
 

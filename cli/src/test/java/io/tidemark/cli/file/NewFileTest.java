@@ -24,7 +24,7 @@ class NewFileTest {
                     return Files.writeString(part, "ours");
                 }))
                 .isInstanceOf(CommandFailedException.class)
-                .hasMessageContainingAll("is there already", "--overwrite");
+                .hasMessageContainingAll("already exists", "--overwrite");
 
         assertThat(path).hasContent("another");
         assertThat(directory).isDirectoryNotContaining("glob:**.part");

@@ -82,7 +82,7 @@ class PositionFileReaderTest {
         assertThatThrownBy(() -> read("broker,topic,group,queueId,offset\n,\"t,g,0,1\n", ""))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("line 2")
-                .hasMessageContaining("Nothing was taken");
+                .hasMessageContaining("The file was not used");
     }
 
     @Test

@@ -19,7 +19,7 @@ class ChangePlanTest {
 
         assertThat(plan.moves()).hasSize(4).doesNotContain(MOVES.get(3));
         assertThat(plan.backwards()).containsExactly(MOVES.get(2));
-        assertThat(plan.summary()).isEqualTo("5 positions: 1 new, 1 forwards, 1 backwards, 1 deleted, 1 as it is");
+        assertThat(plan.summary()).isEqualTo("5 positions: 1 new, 1 forwards, 1 backwards, 1 deleted, 1 unchanged");
     }
 
     @Test
@@ -28,7 +28,7 @@ class ChangePlanTest {
 
         assertThat(plan.isEmpty()).isFalse();
         assertThat(plan.wanted()).containsExactly(new Position(PositionKey.of("", "t", "g", 3), 5));
-        assertThat(plan.summary()).isEqualTo("1 position: 1 as it is");
+        assertThat(plan.summary()).isEqualTo("1 position: 1 unchanged");
     }
 
     @Test

@@ -91,7 +91,7 @@ class BackupAndRecoveryTest {
 
             requireTheLossHasToBeAgreedTo(survivor, lost);
             assertThat(run("recover", "--config", settings(survivor), "--lose-acknowledged-commits", "--execute"))
-                    .contains("Founded cluster");
+                    .contains("Bootstrapped cluster");
             survivor.start();
             cluster.awaitFollows(survivor);
             requireTheFoundingIsInTheAuditLog(survivor, "recover");
@@ -164,11 +164,11 @@ class BackupAndRecoveryTest {
         assertThat(run(1, "restore", backup.toString(), "--config", settings, "--replace", "--execute"))
                 .contains("runs at", "offsets import");
         cluster.killAll();
-        assertThat(run("restore", backup.toString(), "--config", settings)).contains("will be refused", "--replace");
+        assertThat(run("restore", backup.toString(), "--config", settings)).contains("will be rejected", "--replace");
         assertThat(run(1, "restore", backup.toString(), "--config", settings, "--execute"))
                 .contains("Nothing was changed", "--replace");
         assertThat(run("restore", backup.toString(), "--config", settings, "--replace", "--execute"))
-                .contains("Founded cluster");
+                .contains("Bootstrapped cluster");
         assertThat(run("restore", backup.toString(), "--config", settings, "--replace", "--execute"))
                 .as("once more")
                 .contains("already");

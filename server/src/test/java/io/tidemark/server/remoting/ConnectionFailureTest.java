@@ -98,7 +98,7 @@ class ConnectionFailureTest {
     @Test
     void certificateOfAnotherHost() throws Exception {
         try (ServedStore served = serve(authority.issue("elsewhere", "IP:127.0.0.2"), ClientAuth.NONE)) {
-            assertCause(port(served), withTls, "does not fit this address");
+            assertCause(port(served), withTls, "does not match this address");
         }
     }
 

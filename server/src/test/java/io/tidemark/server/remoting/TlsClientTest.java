@@ -74,7 +74,7 @@ class TlsClientTest {
         try (ServedStore served = serve(stranger.issue("node", "IP:127.0.0.1"), ClientAuth.NONE)) {
             assertThatThrownBy(() -> commit(served, TlsOptions.trusting(authority.certificate())))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("cannot agree on TLS with " + address(served))
+                    .hasMessageContaining("TLS handshake failed with " + address(served))
                     .hasMessageContaining("not from a trusted CA");
             assertThatThrownBy(() -> commit(served, TlsOptions.trustingSystem()))
                     .isInstanceOf(UnavailableException.class);
@@ -102,7 +102,7 @@ class TlsClientTest {
             // Not that the outcome is unknown, though the commit may be on its way when the certificate is refused.
             assertThatThrownBy(() -> commit(served, trusting))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("no TLS was agreed on");
+                    .hasMessageContaining("(TLS handshake failed: ");
             assertThatThrownBy(() -> commit(served, trusting.withCertificate(forged.certificate(), forged.key())))
                     .isInstanceOf(UnavailableException.class);
             assertThat(served.store.asked()).isZero();
@@ -116,7 +116,7 @@ class TlsClientTest {
         try (ServedStore served = ServedStore.withDefaults()) {
             assertThatThrownBy(() -> commit(served, TlsOptions.trusting(authority.certificate())))
                     .isInstanceOf(UnavailableException.class)
-                    .hasMessageContaining("perhaps it speaks no TLS");
+                    .hasMessageContaining("it may not have TLS enabled");
         }
     }
 
