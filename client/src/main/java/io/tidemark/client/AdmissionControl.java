@@ -21,7 +21,7 @@ final class AdmissionControl {
     <T> CompletableFuture<T> start(Call.Maker<T> maker) {
         try {
             Call<T> call = maker.make();
-            answers.requireRoom();
+            answers.requireCapacity();
             waiting.take(call.positions());
             return answers.handOut(
                     call.positions(),
@@ -56,9 +56,9 @@ final class AdmissionControl {
         try {
             begun = call.work().apply(deadlineNanos);
         } catch (RuntimeException e) {
-            waiting.giveBack(call.positions());
+            waiting.release(call.positions());
             throw e;
         }
-        return begun.whenComplete((answer, failure) -> waiting.giveBack(call.positions()));
+        return begun.whenComplete((answer, failure) -> waiting.release(call.positions()));
     }
 }

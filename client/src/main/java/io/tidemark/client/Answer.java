@@ -192,7 +192,7 @@ final class Answer {
         String message = remark == null ? "code=" + command.code() : remark;
         ErrorKind kind = errorKind();
         if (kind == null) {
-            return request.oddlyAnswered(from + " responded with code=" + command.code() + ": " + message);
+            return request.unrecognizedResponse(from + " responded with code=" + command.code() + ": " + message);
         }
         String told = from + ": " + message;
         return switch (kind) {

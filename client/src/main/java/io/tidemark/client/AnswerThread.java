@@ -35,7 +35,7 @@ final class AnswerThread implements AutoCloseable {
     /**
      * Creates the executor without starting its thread.
      *
-     * @param positionsMax the number of queued positions at which {@link #requireRoom} fails
+     * @param positionsMax the number of queued positions at which {@link #requireCapacity} fails
      */
     AnswerThread(int positionsMax) {
         this.positionsMax = positionsMax;
@@ -46,7 +46,7 @@ final class AnswerThread implements AutoCloseable {
      *
      * @throws BusyException if callbacks consume results more slowly than the application sends requests
      */
-    void requireRoom() throws BusyException {
+    void requireCapacity() throws BusyException {
         int waiting = positionsWaiting.get();
         if (waiting >= positionsMax) {
             throw new BusyException("too many results are queued behind a slow callback of an earlier future, nothing was sent:"

@@ -59,7 +59,7 @@ final class CommitQueue {
 
     void add(QueuedCommit commit) {
         QueuedCommit overtaken = lastOfSamePositions(commit);
-        if (overtaken != null && !overtaken.isUnderWay()) {
+        if (overtaken != null && !overtaken.isInFlight()) {
             overtaken.overtakenBy(commit);
             return;
         }
@@ -97,17 +97,17 @@ final class CommitQueue {
         List<QueuedCommit> taken = new ArrayList<>();
         long positions = 0;
         long bytes = 0;
-        int companyMax = Integer.MAX_VALUE;
+        int frameCommitsMax = Integer.MAX_VALUE;
         for (QueuedCommit commit : ready) {
             if (!mayGo(commit, connection, nowNanos)) {
                 continue;
             }
             positions += commit.size();
             bytes += commit.bytes();
-            companyMax = Math.min(companyMax, commit.companyMax());
+            frameCommitsMax = Math.min(frameCommitsMax, commit.frameCommitsMax());
             // The first commit is always taken, so an oversized commit is sent alone.
             if (!taken.isEmpty()
-                    && (positions > framePositionsMax || bytes > frameBytesMax || taken.size() >= companyMax)) {
+                    && (positions > framePositionsMax || bytes > frameBytesMax || taken.size() >= frameCommitsMax)) {
                 break;
             }
             taken.add(commit);
@@ -117,7 +117,7 @@ final class CommitQueue {
         }
         for (QueuedCommit commit : taken) {
             ready.remove(commit);
-            commit.setUnderWay(true);
+            commit.setInFlight(true);
         }
         return new CommitFrame(List.copyOf(taken));
     }
@@ -154,7 +154,7 @@ final class CommitQueue {
         LinkedHashSet<QueuedCommit> rest = ready;
         ready = new LinkedHashSet<>();
         for (QueuedCommit commit : frame.commits()) {
-            commit.setUnderWay(false);
+            commit.setInFlight(false);
             if (commit.isAbandoned()) {
                 finish(commit);
             } else {
@@ -169,7 +169,7 @@ final class CommitQueue {
      */
     void split(CommitFrame frame) {
         int size = frame.commits().size();
-        frame.commits().forEach(commit -> commit.halveCompany(size));
+        frame.commits().forEach(commit -> commit.halveFrameCommits(size));
         returned(frame);
     }
 
@@ -218,7 +218,7 @@ final class CommitQueue {
         QueuedCommit commit = waiter.commit();
         waiter.expire();
         commit.forget(waiter);
-        if (!commit.isUnderWay() && commit.isAbandoned()) {
+        if (!commit.isInFlight() && commit.isAbandoned()) {
             finish(commit);
         }
     }

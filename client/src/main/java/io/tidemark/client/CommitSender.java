@@ -37,16 +37,16 @@ final class CommitSender {
     private final CommitQueue queue;
     private final Backoff backoff;
 
-    /** Submissions that the network thread has not drained yet. {@link #looking} is set while a drain is scheduled. */
+    /** Submissions that the network thread has not drained yet. {@link #drainScheduled} is set while a drain is scheduled. */
     private final Queue<Submission> submitted = new ConcurrentLinkedQueue<>();
 
-    private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicBoolean drainScheduled = new AtomicBoolean();
     private final Runnable send = this::send;
 
     /** Set when the client is closed. Later submissions fail at once. */
     private boolean closed;
 
-    private int framesUnderWay;
+    private int framesInFlight;
     private boolean pausing;
 
     CommitSender(ClientOptions options, EventLoop loop, Route route, RandomGenerator random) {
@@ -62,9 +62,9 @@ final class CommitSender {
     CompletableFuture<Long> submit(List<Position> positions, long deadlineNanos) {
         CompletableFuture<Long> answer = new CompletableFuture<>();
         submitted.add(new Submission(positions, answer, deadlineNanos));
-        if (looking.compareAndSet(false, true)) {
+        if (drainScheduled.compareAndSet(false, true)) {
             try {
-                loop.execute(this::look);
+                loop.execute(this::drain);
             } catch (RejectedExecutionException e) {
                 failSubmitted(e);
             }
@@ -76,7 +76,7 @@ final class CommitSender {
      * Fails all submissions, including other threads', because the event loop has shut down and will not drain them.
      */
     private void failSubmitted(RejectedExecutionException closing) {
-        looking.set(false);
+        drainScheduled.set(false);
         for (Submission next = submitted.poll(); next != null; next = submitted.poll()) {
             next.answer().completeExceptionally(new UnavailableException(CLOSED, closing));
         }
@@ -84,19 +84,19 @@ final class CommitSender {
 
     /** Fails every queued and in-flight commit when the client is closed. */
     void failAll(String why) {
-        look();
+        drain();
         closed = true;
         for (QueuedCommit commit : queue.commits()) {
-            TidemarkException failure = commit.isUnderWay()
+            TidemarkException failure = commit.isInFlight()
                     ? new OutcomeUnknownException(why + " before the response")
                     : new UnavailableException(why + ", the commit was not sent");
             commit.waiters().forEach(waiter -> waiter.fail(failure));
         }
     }
 
-    private void look() {
+    private void drain() {
         // Clear the flag before draining, so that a concurrent submission schedules another drain.
-        looking.set(false);
+        drainScheduled.set(false);
         for (Submission next = submitted.poll(); next != null; next = submitted.poll()) {
             enqueue(next);
         }
@@ -126,7 +126,7 @@ final class CommitSender {
     }
 
     private void send() {
-        while (!closed && !pausing && framesUnderWay < options.batchesUnderWayMax() && queue.hasReady()) {
+        while (!closed && !pausing && framesInFlight < options.batchesUnderWayMax() && queue.hasReady()) {
             RemotingChannel connection = route.current();
             if (connection == null) {
                 route.whenFound(send);
@@ -150,13 +150,13 @@ final class CommitSender {
         } catch (InvalidRequestException e) {
             answer = CompletableFuture.failedFuture(e);
         }
-        framesUnderWay++;
-        CompletableFuture<Long> unused = answer.whenComplete(FaultLog.telling((revision, failure) -> {
-            framesUnderWay--;
+        framesInFlight++;
+        CompletableFuture<Long> unused = answer.whenComplete(FaultLog.logging((revision, failure) -> {
+            framesInFlight--;
             if (failure == null) {
                 backoff.reset();
                 queue.committed(frame, connection);
-                tell(frame, waiter -> waiter.acknowledge(revision));
+                notifyWaiters(frame, waiter -> waiter.acknowledge(revision));
             } else {
                 notCommitted(frame, connection, failure);
             }
@@ -172,7 +172,7 @@ final class CommitSender {
             if (failure instanceof UnavailableException unavailable) {
                 route.unavailable(connection, unavailable);
             }
-            tell(frame, waiter -> waiter.refused(refusal));
+            notifyWaiters(frame, waiter -> waiter.refused(refusal));
             queue.returned(frame);
             pause();
         } else if (frame.commits().size() > 1) {
@@ -183,7 +183,7 @@ final class CommitSender {
             TidemarkException refusal = failure instanceof TidemarkException known
                     ? known
                     : new OutcomeUnknownException("cannot process the response: " + failure, failure);
-            tell(frame, waiter -> waiter.fail(refusal));
+            notifyWaiters(frame, waiter -> waiter.fail(refusal));
         }
     }
 
@@ -192,7 +192,7 @@ final class CommitSender {
             route.leave(connection);
         }
         if (options.resendUnknown()) {
-            tell(frame, waiter -> waiter.outcomeUnknown(unknown));
+            notifyWaiters(frame, waiter -> waiter.outcomeUnknown(unknown));
             pause();
         }
         queue.unknown(frame, connection, System.nanoTime(), options.resendUnknown());
@@ -204,13 +204,13 @@ final class CommitSender {
                 options.settleTime().toNanos(),
                 TimeUnit.NANOSECONDS);
         if (!options.resendUnknown()) {
-            tell(frame, waiter -> waiter.fail(unknown));
+            notifyWaiters(frame, waiter -> waiter.fail(unknown));
         }
     }
 
-    private static void tell(CommitFrame frame, Consumer<CommitWaiter> word) {
+    private static void notifyWaiters(CommitFrame frame, Consumer<CommitWaiter> action) {
         // Iterate over a copy: a callback may commit again at once, which can add a waiter to a queued commit.
-        frame.commits().forEach(commit -> List.copyOf(commit.waiters()).forEach(word));
+        frame.commits().forEach(commit -> List.copyOf(commit.waiters()).forEach(action));
     }
 
     private void pause() {

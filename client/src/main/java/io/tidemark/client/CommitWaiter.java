@@ -76,7 +76,7 @@ final class CommitWaiter {
     /** Fails the caller at its deadline. The outcome is unknown if its offsets are in flight or may still be sent. */
     void expire() {
         TidemarkException last = refusal;
-        if (commit().isUnderWay() || commit().isWantedBesides(this)) {
+        if (commit().isInFlight() || commit().isSentForOthers(this)) {
             fail(new OutcomeUnknownException("no response within the deadline; it may still be committed"));
         } else if (last != null) {
             String message = "not committed within the deadline, and will not be: " + last.getMessage();

@@ -114,7 +114,7 @@ final class Connector {
                 () -> {
                     Throwable late = new ConnectTimeoutException("timed out after " + timeout.toMillis() + " ms");
                     opened.completeExceptionally(
-                            connecting.isSuccess() ? notAgreed(address, late) : notConnected(address, late));
+                            connecting.isSuccess() ? handshakeFailed(address, late) : notConnected(address, late));
                     ChannelFuture unusedClosing = connecting.channel().close();
                 },
                 timeout.toNanos(),
@@ -122,12 +122,12 @@ final class Connector {
         CompletableFuture<RemotingChannel> unused = opened.whenComplete((channel, failure) -> limit.cancel(false));
         connecting.addListener((ChannelFuture connected) -> {
             if (connected.isSuccess()) {
-                agreed(connected.channel()).addListener(agreeing -> {
-                    if (agreeing.isSuccess()) {
+                handshake(connected.channel()).addListener(handshaking -> {
+                    if (handshaking.isSuccess()) {
                         opened.complete(new RemotingChannel(address, connected.channel(), pending, tls != null));
                     } else {
-                        Throwable why = pending.end() instanceof WrongPortException wrong ? wrong : agreeing.cause();
-                        opened.completeExceptionally(notAgreed(address, why));
+                        Throwable why = pending.end() instanceof WrongPortException wrong ? wrong : handshaking.cause();
+                        opened.completeExceptionally(handshakeFailed(address, why));
                     }
                 });
             } else {
@@ -141,12 +141,12 @@ final class Connector {
         return new UnavailableException(ConnectionFailure.notConnected(address, why), why);
     }
 
-    private static UnavailableException notAgreed(ServerAddress address, Throwable why) {
+    private static UnavailableException handshakeFailed(ServerAddress address, Throwable why) {
         return new UnavailableException(ConnectionFailure.noHandshake(address, why), why);
     }
 
     /** Returns a future that completes after the TLS handshake, or at once without TLS. */
-    private static Future<Channel> agreed(Channel channel) {
+    private static Future<Channel> handshake(Channel channel) {
         SslHandler handler = channel.pipeline().get(SslHandler.class);
         return handler == null ? channel.eventLoop().newSucceededFuture(channel) : handler.handshakeFuture();
     }

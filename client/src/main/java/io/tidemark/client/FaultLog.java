@@ -12,7 +12,7 @@ final class FaultLog {
     private FaultLog() {}
 
     /** Wraps a callback so that anything it throws is logged and rethrown. */
-    static <T> BiConsumer<T, Throwable> telling(BiConsumer<T, Throwable> action) {
+    static <T> BiConsumer<T, Throwable> logging(BiConsumer<T, Throwable> action) {
         return (answer, failure) -> {
             try {
                 action.accept(answer, failure);

@@ -26,7 +26,7 @@ final class LeaderSearch {
     private static final Duration HEAD_START = Duration.ofMillis(150);
 
     /** Placeholder status for a node that denies this client permission to read its status. */
-    private static final NodeStatusBody UNTOLD =
+    private static final NodeStatusBody DENIED_STATUS =
             new NodeStatusBody("", "", "", 0, 0, "", "", "", "", "", 0, List.of(), List.of());
 
     /** A server that responded. */
@@ -47,7 +47,7 @@ final class LeaderSearch {
     private int headStarts;
 
     private boolean leaderFound;
-    private boolean settledForLess;
+    private boolean fallbackReported;
     private @Nullable Found leaderless;
 
     /**
@@ -69,18 +69,18 @@ final class LeaderSearch {
         }
         ServerLink link = candidates.poll();
         if (link == null) {
-            settleForLess();
+            reportFallback();
             return;
         }
         asked++;
         headStarts++;
         ScheduledFuture<?> headStart = loop.schedule(this::headStartEnds, HEAD_START.toNanos(), TimeUnit.NANOSECONDS);
-        CompletableFuture<Found> unused = ask(link, channel -> askTheWay(channel, link.statusWaitNanos()))
-                .whenComplete(FaultLog.telling((found, failure) -> {
+        CompletableFuture<Found> unused = ask(link, channel -> askForRoute(channel, link.statusWaitNanos()))
+                .whenComplete(FaultLog.logging((found, failure) -> {
                     if (headStart.cancel(false)) {
                         headStarts--;
                     }
-                    heard(link, found);
+                    onResponse(link, found);
                 }));
     }
 
@@ -110,10 +110,10 @@ final class LeaderSearch {
      * Requests a status for routing. A node that denies permission counts as reachable but leaderless. Requests are
      * then still sent to it, so that callers get the permission error instead of a connection error.
      */
-    static CompletableFuture<NodeStatusBody> askTheWay(RemotingChannel channel, long waitNanos) {
+    static CompletableFuture<NodeStatusBody> askForRoute(RemotingChannel channel, long waitNanos) {
         return askStatus(channel, waitNanos).exceptionally(failure -> {
             if (failure instanceof NoPermissionException) {
-                return UNTOLD;
+                return DENIED_STATUS;
             }
             throw new CompletionException(failure);
         });
@@ -126,20 +126,20 @@ final class LeaderSearch {
                         "the node at " + found.link().address() + " belongs to another cluster"));
     }
 
-    private void heard(ServerLink link, @Nullable Found found) {
+    private void onResponse(ServerLink link, @Nullable Found found) {
         asked--;
         if (found == null) {
-            link.rest();
+            link.backOff();
         } else if (found.knowsLeader()) {
-            link.praise();
-            tell(found);
+            link.clearBackoff();
+            report(found);
         } else if (leaderless == null) {
             leaderless = found;
         }
         next();
     }
 
-    private void tell(Found knowsLeader) {
+    private void report(Found knowsLeader) {
         if (!leaderFound) {
             leaderFound = true;
             listener.accept(knowsLeader);
@@ -147,9 +147,9 @@ final class LeaderSearch {
     }
 
     /** Reports the fallback when no server is worth waiting for. A later response may still name a leader. */
-    private void settleForLess() {
-        if (!settledForLess && (asked == 0 || (headStarts == 0 && leaderless != null))) {
-            settledForLess = true;
+    private void reportFallback() {
+        if (!fallbackReported && (asked == 0 || (headStarts == 0 && leaderless != null))) {
+            fallbackReported = true;
             listener.accept(leaderless);
         }
     }

@@ -21,12 +21,12 @@ final class QueuedCommit {
     private long bytes;
 
     /** Maximum number of commits in this commit's frame. Halved whenever such a frame is rejected for its content. */
-    private int companyMax = Integer.MAX_VALUE;
+    private int frameCommitsMax = Integer.MAX_VALUE;
 
     /** Number of this commit's positions that have another commit queued ahead of it. */
     private int blockedBy;
 
-    private boolean underWay;
+    private boolean inFlight;
 
     QueuedCommit(CommitWaiter waiter) {
         offsets = waiter.offsets();
@@ -78,7 +78,7 @@ final class QueuedCommit {
      * Returns whether this waiter's offsets will still be sent for other waiters after it expires. That is rare: a
      * newer caller expires before an older one only if it spent part of its deadline waiting for admission.
      */
-    boolean isWantedBesides(CommitWaiter waiter) {
+    boolean isSentForOthers(CommitWaiter waiter) {
         return waiters.size() > 1 && offsets.equals(waiter.offsets());
     }
 
@@ -87,12 +87,12 @@ final class QueuedCommit {
         return waiters.isEmpty();
     }
 
-    int companyMax() {
-        return companyMax;
+    int frameCommitsMax() {
+        return frameCommitsMax;
     }
 
-    void halveCompany(int refused) {
-        companyMax = Math.max(1, refused / 2);
+    void halveFrameCommits(int refused) {
+        frameCommitsMax = Math.max(1, refused / 2);
     }
 
     void block() {
@@ -109,11 +109,11 @@ final class QueuedCommit {
         return blockedBy > 0;
     }
 
-    boolean isUnderWay() {
-        return underWay;
+    boolean isInFlight() {
+        return inFlight;
     }
 
-    void setUnderWay(boolean value) {
-        underWay = value;
+    void setInFlight(boolean value) {
+        inFlight = value;
     }
 }

@@ -93,7 +93,7 @@ final class RemotingChannel implements AutoCloseable {
                         limitNanos,
                         TimeUnit.NANOSECONDS);
         CompletableFuture<T> result = new CompletableFuture<>();
-        CompletableFuture<RemotingCommand> unused = answer.whenComplete(FaultLog.telling((command, failure) -> {
+        CompletableFuture<RemotingCommand> unused = answer.whenComplete(FaultLog.logging((command, failure) -> {
             limit.cancel(false);
             try {
                 if (failure != null) {

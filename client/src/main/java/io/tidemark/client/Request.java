@@ -213,7 +213,7 @@ final class Request {
     /**
      * Returns the exception for an unknown response code, which may come from a newer node or another kind of server.
      */
-    TidemarkException oddlyAnswered(String message) {
+    TidemarkException unrecognizedResponse(String message) {
         return changes ? new OutcomeUnknownException(message) : new RefusedException(message);
     }
 }

@@ -21,7 +21,7 @@ final class RetriedRequest<T> implements Runnable {
     private final Backoff backoff;
     private final CompletableFuture<T> result;
 
-    private boolean underWay;
+    private boolean inFlight;
     private @Nullable TidemarkException refusal;
 
     RetriedRequest(
@@ -56,11 +56,11 @@ final class RetriedRequest<T> implements Runnable {
         }
         // A change cannot be retried and may take longer than a read, so it waits until its deadline.
         long limit = request.mayBeRepeated() ? answerWaitNanos : Math.max(1, deadlineNanos - System.nanoTime());
-        underWay = true;
+        inFlight = true;
         CompletableFuture<T> unused = connection
                 .ask(request, reader, limit)
-                .whenComplete(FaultLog.telling((answer, failure) -> {
-                    underWay = false;
+                .whenComplete(FaultLog.logging((answer, failure) -> {
+                    inFlight = false;
                     if (failure == null) {
                         result.complete(answer);
                     } else if (failure instanceof BusyException busy) {
@@ -98,8 +98,8 @@ final class RetriedRequest<T> implements Runnable {
     void end(String why) {
         route.forget(this);
         TidemarkException last =
-                refusal != null || underWay ? refusal : route.whyUnreachable().orElse(null);
-        if (underWay && request.changes()) {
+                refusal != null || inFlight ? refusal : route.whyUnreachable().orElse(null);
+        if (inFlight && request.changes()) {
             result.completeExceptionally(new OutcomeUnknownException(why + " before the response"));
         } else if (last instanceof OutcomeUnknownException) {
             result.completeExceptionally(new OutcomeUnknownException(why + ": " + last.getMessage(), last));
@@ -109,7 +109,7 @@ final class RetriedRequest<T> implements Runnable {
             result.completeExceptionally(new UnavailableException(why + ": " + last.getMessage(), last));
         } else {
             result.completeExceptionally(
-                    new UnavailableException(why + (underWay ? " before the response" : " before the request was sent")));
+                    new UnavailableException(why + (inFlight ? " before the response" : " before the request was sent")));
         }
     }
 }

@@ -44,7 +44,7 @@ final class Route {
      * Nodes that were addressed directly by a request, also at most {@link #LINKS_MAX}. They may belong to another
      * cluster, so no other requests are routed to them.
      */
-    private final Map<ServerAddress, ServerLink> strangers = new HashMap<>();
+    private final Map<ServerAddress, ServerLink> directLinks = new HashMap<>();
 
     private Set<Runnable> waiting = new LinkedHashSet<>();
 
@@ -90,7 +90,7 @@ final class Route {
     void leave(RemotingChannel channel) {
         if (channel == current) {
             current = null;
-            rest(channel);
+            backOff(channel);
         }
     }
 
@@ -103,15 +103,15 @@ final class Route {
         if (!answered) {
             leave(channel);
         } else if (channel == current) {
-            rest(channel);
+            backOff(channel);
             search();
         }
     }
 
-    private void rest(RemotingChannel channel) {
+    private void backOff(RemotingChannel channel) {
         ServerLink link = links.get(channel.address());
         if (link != null) {
-            link.rest();
+            link.backOff();
         }
     }
 
@@ -140,7 +140,7 @@ final class Route {
     @Nullable
     ServerLink linkTo(ServerAddress node) {
         ServerLink known = links.get(node);
-        return known == null ? link(strangers, node, "") : known;
+        return known == null ? link(directLinks, node, "") : known;
     }
 
     private @Nullable ServerLink link(Map<ServerAddress, ServerLink> among, ServerAddress address, String clusterId) {
@@ -157,9 +157,9 @@ final class Route {
             return;
         }
         searching = true;
-        List<ServerLink> rested =
-                links.values().stream().filter(link -> link.restNanos() <= 0).toList();
-        new LeaderSearch(rested, loop, this::searched).next();
+        List<ServerLink> candidates =
+                links.values().stream().filter(link -> link.backoffNanos() <= 0).toList();
+        new LeaderSearch(candidates, loop, this::searched).next();
     }
 
     private void searched(LeaderSearch.@Nullable Found found) {
@@ -175,15 +175,15 @@ final class Route {
                         searching = false;
                         search();
                     },
-                    shortestRestNanos(),
+                    shortestBackoffNanos(),
                     TimeUnit.NANOSECONDS);
         }
     }
 
-    private long shortestRestNanos() {
+    private long shortestBackoffNanos() {
         return links.values().stream()
-                .map(ServerLink::restNanos)
-                .filter(rest -> rest > 0)
+                .map(ServerLink::backoffNanos)
+                .filter(nanos -> nanos > 0)
                 .min(Comparator.naturalOrder())
                 .orElse(0L);
     }
@@ -192,7 +192,7 @@ final class Route {
         current = channel;
         Set<Runnable> found = waiting;
         waiting = new LinkedHashSet<>();
-        heard(status);
+        onStatus(status);
         found.forEach(Runnable::run);
     }
 
@@ -202,19 +202,19 @@ final class Route {
             return;
         }
         checking = true;
-        CompletableFuture<NodeStatusBody> unused = LeaderSearch.askTheWay(channel, connector.statusWaitNanos())
-                .whenComplete(FaultLog.telling((status, failure) -> {
+        CompletableFuture<NodeStatusBody> unused = LeaderSearch.askForRoute(channel, connector.statusWaitNanos())
+                .whenComplete(FaultLog.logging((status, failure) -> {
                     checking = false;
                     if (failure != null) {
                         leave(channel);
                     } else if (channel == current) {
-                        heard(status);
+                        onStatus(status);
                     }
                 }));
     }
 
     /** Handles a status from the current node: searches if it knows no leader, or switches if it is not the leader. */
-    private void heard(NodeStatusBody status) {
+    private void onStatus(NodeStatusBody status) {
         checkedNanos = System.nanoTime();
         leaderless = status.leaderClient().isEmpty();
         if (leaderless) {
@@ -228,15 +228,15 @@ final class Route {
     /** Switches to the leader that a follower names, once that node confirms that it is the leader. */
     private void moveTo(NodeStatusBody follower) {
         ServerLink link = linkToLeader(follower);
-        if (link == null || link.restNanos() > 0) {
+        if (link == null || link.backoffNanos() > 0) {
             return;
         }
         CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(link, link.statusWaitNanos())
-                .whenComplete(FaultLog.telling((found, failure) -> {
+                .whenComplete(FaultLog.logging((found, failure) -> {
                     if (failure != null) {
-                        link.rest();
+                        link.backOff();
                     } else if (found.status().role().equals("LEADER")) {
-                        link.praise();
+                        link.clearBackoff();
                         use(found.channel(), found.status());
                     }
                 }));

@@ -26,7 +26,7 @@ final class ServerLink {
     private @Nullable Throwable failure;
 
     /** End of the backoff, as a {@link System#nanoTime} value. Until then, the leader search skips this server. */
-    private long restsUntilNanos = System.nanoTime();
+    private long backoffUntilNanos = System.nanoTime();
 
     /**
      * Creates a link that is not connected yet.
@@ -98,18 +98,18 @@ final class ServerLink {
     }
 
     /** Backs off after the server was unreachable, silent or unavailable, so that other servers are tried first. */
-    void rest() {
-        restsUntilNanos = System.nanoTime() + backoff.nextNanos();
+    void backOff() {
+        backoffUntilNanos = System.nanoTime() + backoff.nextNanos();
     }
 
     /** Clears the backoff after a good response. */
-    void praise() {
+    void clearBackoff() {
         backoff.reset();
-        restsUntilNanos = System.nanoTime();
+        backoffUntilNanos = System.nanoTime();
     }
 
     /** Returns the remaining backoff; zero or negative if there is none. */
-    long restNanos() {
-        return restsUntilNanos - System.nanoTime();
+    long backoffNanos() {
+        return backoffUntilNanos - System.nanoTime();
     }
 }

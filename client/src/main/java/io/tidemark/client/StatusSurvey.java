@@ -57,7 +57,7 @@ final class StatusSurvey {
         asked++;
         CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(
                         link, Math.max(1, deadlineNanos - System.nanoTime()))
-                .whenComplete(FaultLog.telling((found, failure) -> {
+                .whenComplete(FaultLog.logging((found, failure) -> {
                     reports.put(link, report(link.address(), found, failure));
                     if (found != null && found.knowsLeader()) {
                         ServerLink leader = route.linkToLeader(found.status());

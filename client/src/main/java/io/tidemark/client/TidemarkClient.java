@@ -54,7 +54,7 @@ public final class TidemarkClient implements AutoCloseable {
     private final CommitSender commits;
     private final RequestSender requests;
     private final Calls calls;
-    private final AdmissionControl door;
+    private final AdmissionControl admission;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     TidemarkClient(ClientOptions options) {
@@ -69,7 +69,7 @@ public final class TidemarkClient implements AutoCloseable {
         this.commits = new CommitSender(options, loop, route, random);
         this.requests = new RequestSender(options, loop, route, random);
         this.calls = new Calls(options, loop, route, commits, requests);
-        this.door = new AdmissionControl(waiting, answers);
+        this.admission = new AdmissionControl(waiting, answers);
     }
 
     /**
@@ -130,12 +130,12 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws TidemarkException as {@link #commit}
      */
     public long commitAll(List<Position> positions) throws TidemarkException {
-        return door.await(calls.commitAll(positions));
+        return admission.await(calls.commitAll(positions));
     }
 
     /** As {@link #commitAll}, without blocking. */
     public CompletableFuture<Long> commitAllAsync(List<Position> positions) {
-        return door.start(() -> calls.commitAll(positions));
+        return admission.start(() -> calls.commitAll(positions));
     }
 
     /**
@@ -150,12 +150,12 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws TidemarkException as {@link #commit}
      */
     public long commitByOperator(List<Position> positions) throws TidemarkException {
-        return door.await(calls.commitByOperator(positions));
+        return admission.await(calls.commitByOperator(positions));
     }
 
     /** As {@link #commitByOperator}, without blocking. */
     public CompletableFuture<Long> commitByOperatorAsync(List<Position> positions) {
-        return door.start(() -> calls.commitByOperator(positions));
+        return admission.start(() -> calls.commitByOperator(positions));
     }
 
     /**
@@ -173,7 +173,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #fetch(PositionKey)}, with the given options. */
     public OffsetAnswer fetch(PositionKey key, ReadOptions how) throws TidemarkException {
-        return door.await(calls.fetch(key, how));
+        return admission.await(calls.fetch(key, how));
     }
 
     /** As {@link #fetch(PositionKey)}, without blocking. */
@@ -183,7 +183,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #fetch(PositionKey, ReadOptions)}, without blocking. */
     public CompletableFuture<OffsetAnswer> fetchAsync(PositionKey key, ReadOptions how) {
-        return door.start(() -> calls.fetch(key, how));
+        return admission.start(() -> calls.fetch(key, how));
     }
 
     /**
@@ -202,7 +202,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #fetchAll(List)}, with the given options. */
     public OffsetsAnswer fetchAll(List<PositionKey> keys, ReadOptions how) throws TidemarkException {
-        return door.await(calls.fetchAll(keys, how));
+        return admission.await(calls.fetchAll(keys, how));
     }
 
     /** As {@link #fetchAll(List)}, without blocking. */
@@ -212,7 +212,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #fetchAll(List, ReadOptions)}, without blocking. */
     public CompletableFuture<OffsetsAnswer> fetchAllAsync(List<PositionKey> keys, ReadOptions how) {
-        return door.start(() -> calls.fetchAll(keys, how));
+        return admission.start(() -> calls.fetchAll(keys, how));
     }
 
     /**
@@ -228,7 +228,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #listGroups()}, with the given options. */
     public List<GroupSummary> listGroups(ReadOptions how) throws TidemarkException {
-        return door.await(calls.listGroups(how));
+        return admission.await(calls.listGroups(how));
     }
 
     /** As {@link #listGroups()}, without blocking. */
@@ -238,7 +238,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #listGroups(ReadOptions)}, without blocking. */
     public CompletableFuture<List<GroupSummary>> listGroupsAsync(ReadOptions how) {
-        return door.start(() -> calls.listGroups(how));
+        return admission.start(() -> calls.listGroups(how));
     }
 
     /**
@@ -256,7 +256,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #describeGroup(String)}, with the given options. */
     public GroupDescription describeGroup(String group, ReadOptions how) throws TidemarkException {
-        return door.await(calls.describeGroup(group, how));
+        return admission.await(calls.describeGroup(group, how));
     }
 
     /** As {@link #describeGroup(String)}, without blocking. */
@@ -266,7 +266,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     /** As {@link #describeGroup(String, ReadOptions)}, without blocking. */
     public CompletableFuture<GroupDescription> describeGroupAsync(String group, ReadOptions how) {
-        return door.start(() -> calls.describeGroup(group, how));
+        return admission.start(() -> calls.describeGroup(group, how));
     }
 
     /**
@@ -280,12 +280,12 @@ public final class TidemarkClient implements AutoCloseable {
      * @return the revision of the first page; the positions reflect every commit up to it
      */
     public long forEachPosition(Consumer<GroupPosition> taker) throws TidemarkException {
-        GroupPage<GroupPosition> page = door.await(calls.positionsAfter(""));
+        GroupPage<GroupPosition> page = admission.await(calls.positionsAfter(""));
         long revision = page.header().revision();
         page.items().forEach(taker);
         while (page.header().more() && !page.items().isEmpty()) {
             String last = page.items().get(page.items().size() - 1).key().row();
-            page = door.await(calls.positionsAfter(last));
+            page = admission.await(calls.positionsAfter(last));
             page.items().forEach(taker);
         }
         return revision;
@@ -303,12 +303,12 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws OutcomeUnknownException if the change may have been applied or may still be
      */
     public ChangeAnswer reset(List<Position> positions) throws TidemarkException {
-        return door.await(calls.reset(positions));
+        return admission.await(calls.reset(positions));
     }
 
     /** As {@link #reset}, without blocking. */
     public CompletableFuture<ChangeAnswer> resetAsync(List<Position> positions) {
-        return door.start(() -> calls.reset(positions));
+        return admission.start(() -> calls.reset(positions));
     }
 
     /**
@@ -322,12 +322,12 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws OutcomeUnknownException if the change may have been applied or may still be
      */
     public ChangeAnswer delete(OffsetSelection selection) throws TidemarkException {
-        return door.await(calls.delete(selection));
+        return admission.await(calls.delete(selection));
     }
 
     /** As {@link #delete}, without blocking. */
     public CompletableFuture<ChangeAnswer> deleteAsync(OffsetSelection selection) {
-        return door.start(() -> calls.delete(selection));
+        return admission.start(() -> calls.delete(selection));
     }
 
     /**
@@ -340,12 +340,12 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws OutcomeUnknownException if the change may have been applied or may still be
      */
     public ChangeAnswer cloneGroup(GroupClone clone) throws TidemarkException {
-        return door.await(calls.cloneGroup(clone));
+        return admission.await(calls.cloneGroup(clone));
     }
 
     /** As {@link #cloneGroup}, without blocking. */
     public CompletableFuture<ChangeAnswer> cloneGroupAsync(GroupClone clone) {
-        return door.start(() -> calls.cloneGroup(clone));
+        return admission.start(() -> calls.cloneGroup(clone));
     }
 
     /**
@@ -357,12 +357,12 @@ public final class TidemarkClient implements AutoCloseable {
      * }</pre>
      */
     public ClusterStatus clusterStatus() throws TidemarkException {
-        return door.await(calls.clusterStatus());
+        return admission.await(calls.clusterStatus());
     }
 
     /** As {@link #clusterStatus}, without blocking. */
     public CompletableFuture<ClusterStatus> clusterStatusAsync() {
-        return door.start(calls::clusterStatus);
+        return admission.start(calls::clusterStatus);
     }
 
     /**
@@ -376,12 +376,12 @@ public final class TidemarkClient implements AutoCloseable {
      * @return the revision at which it was written
      */
     public long writeSnapshot(ServerAddress node, Duration deadline) throws TidemarkException {
-        return door.await(calls.writeSnapshot(node, deadline));
+        return admission.await(calls.writeSnapshot(node, deadline));
     }
 
     /** As {@link #writeSnapshot}, without blocking. */
     public CompletableFuture<Long> writeSnapshotAsync(ServerAddress node, Duration deadline) {
-        return door.start(() -> calls.writeSnapshot(node, deadline));
+        return admission.start(() -> calls.writeSnapshot(node, deadline));
     }
 
     /**
@@ -401,11 +401,11 @@ public final class TidemarkClient implements AutoCloseable {
      */
     public <E extends Exception> long copySnapshot(ServerAddress node, Duration deadline, SnapshotPart.Taker<E> taker)
             throws TidemarkException, E {
-        SnapshotPart part = door.await(calls.readSnapshot(node, ReadSnapshotRequestHeader.FIRST, deadline));
+        SnapshotPart part = admission.await(calls.readSnapshot(node, ReadSnapshotRequestHeader.FIRST, deadline));
         taker.take(part);
         while (part.end() < part.fileBytes()) {
             ReadSnapshotRequestHeader next = new ReadSnapshotRequestHeader(part.revision(), part.end());
-            part = door.await(calls.readSnapshot(node, next, deadline));
+            part = admission.await(calls.readSnapshot(node, next, deadline));
             taker.take(part);
         }
         return part.revision();

@@ -30,7 +30,7 @@ final class WaitingPositions {
         lock.lock();
         try {
             requireOpen();
-            if (!hasRoom(positions)) {
+            if (!hasCapacity(positions)) {
                 throw full("waitingPositions=" + waiting + " of " + max);
             }
             waiting += counted(positions);
@@ -51,7 +51,7 @@ final class WaitingPositions {
             try {
                 while (true) {
                     requireOpen();
-                    if (hasRoom(positions)) {
+                    if (hasCapacity(positions)) {
                         waiting += counted(positions);
                         return;
                     }
@@ -68,7 +68,7 @@ final class WaitingPositions {
         }
     }
 
-    void giveBack(int positions) {
+    void release(int positions) {
         lock.lock();
         try {
             waiting -= counted(positions);
@@ -109,7 +109,7 @@ final class WaitingPositions {
         return Math.min(positions, max);
     }
 
-    private boolean hasRoom(int positions) {
+    private boolean hasCapacity(int positions) {
         return waiting + counted(positions) <= max;
     }
 

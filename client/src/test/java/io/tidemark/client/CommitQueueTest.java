@@ -324,7 +324,7 @@ class CommitQueueTest {
         private final CommitQueue shuffled = new CommitQueue(3, 10_000, SETTLE);
         private final List<Asked> asked = new ArrayList<>();
         private final Set<Long> denied = new HashSet<>();
-        private final List<Sent> underWay = new ArrayList<>();
+        private final List<Sent> inFlight = new ArrayList<>();
         private final List<Lost> lost = new ArrayList<>();
         private final Map<PositionKey, Long> table = new HashMap<>();
         private long clock;
@@ -383,15 +383,15 @@ class CommitQueueTest {
             RemotingChannel connection = random.nextBoolean() ? first : second;
             CommitFrame frame = shuffled.next(connection, clock);
             if (frame != null) {
-                underWay.add(new Sent(frame, connection));
+                inFlight.add(new Sent(frame, connection));
             }
         }
 
         private void answer(String name) {
-            if (underWay.isEmpty()) {
+            if (inFlight.isEmpty()) {
                 return;
             }
-            Sent sent = underWay.remove(random.nextInt(underWay.size()));
+            Sent sent = inFlight.remove(random.nextInt(inFlight.size()));
             switch (random.nextInt(4)) {
                 case 0 -> {
                     applyBefore(sent.frame().positions(), sent.connection(), lost.size(), name);

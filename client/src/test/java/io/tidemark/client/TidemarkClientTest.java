@@ -87,7 +87,7 @@ class TidemarkClientTest {
     void closeAnswersWhatIsUnderWayAndLetsNobodyElseIn() throws Exception {
         Holding holding = new Holding(n1);
         TidemarkClient client = cluster.client().batchesUnderWayMax(1).build();
-        CompletableFuture<Long> underWay = client.commitAsync(at(0, 1));
+        CompletableFuture<Long> inFlight = client.commitAsync(at(0, 1));
         holding.awaitHeld(1);
         CompletableFuture<Long> waiting = client.commitAsync(at(1, 1));
         CompletableFuture<Boolean> closing = onThread(() -> {
@@ -100,7 +100,7 @@ class TidemarkClientTest {
         assertThat(closing).isNotDone();
 
         holding.release();
-        assertThat(underWay.get()).isEqualTo(1);
+        assertThat(inFlight.get()).isEqualTo(1);
         assertThat(waiting.get()).isEqualTo(2);
         closing.get();
         client.close();

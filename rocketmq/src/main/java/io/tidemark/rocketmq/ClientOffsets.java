@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /** Implements {@link ClusterOffsets} with a {@link TidemarkClient}. */
 record ClientOffsets(TidemarkClient client) implements ClusterOffsets {
 
-    private static final ReadOptions TO_GO_ON = ReadOptions.linearizable().takingOver();
+    private static final ReadOptions RESUME_READ = ReadOptions.linearizable().takingOver();
 
     @Override
     public CompletableFuture<Long> commit(Position position) {
@@ -21,7 +21,7 @@ record ClientOffsets(TidemarkClient client) implements ClusterOffsets {
 
     @Override
     public Optional<Long> takeOver(PositionKey key) throws TidemarkException {
-        OffsetAnswer answer = client.fetch(key, TO_GO_ON);
+        OffsetAnswer answer = client.fetch(key, RESUME_READ);
         if (answer.stale()) {
             throw new IllegalStateException("a stale response to a linearizable read of " + key + ": " + answer);
         }

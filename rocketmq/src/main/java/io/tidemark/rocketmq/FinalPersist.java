@@ -51,14 +51,14 @@ final class FinalPersist {
             Thread.currentThread().interrupt();
             LOG.warn("group={}: interrupted while committing the last offsets", group);
         }
-        tellOfRest();
+        logUncommitted();
     }
 
     private boolean isWorthAnotherTry(Set<MessageQueue> mqs) {
         return mqs.stream().map(offsets::get).anyMatch(queue -> queue != null && queue.isWorthAnotherTry());
     }
 
-    private void tellOfRest() {
+    private void logUncommitted() {
         for (MessageQueue mq : underWay.unanswered()) {
             LOG.warn(
                     "group={} {}: the last offset={} got no response within {}; it may or may not be committed",

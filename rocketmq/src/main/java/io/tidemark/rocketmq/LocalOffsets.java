@@ -64,7 +64,7 @@ final class LocalOffsets {
             QueueOffset queue = present;
             if (found.offset() != QueueOffset.NONE) {
                 queue = present == null ? new QueueOffset() : present;
-                queue.goOnFrom(found);
+                queue.resumeFrom(found);
             }
             return queue == null || queue.isEmpty() ? null : queue;
         });

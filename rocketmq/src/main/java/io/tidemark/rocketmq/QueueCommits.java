@@ -22,7 +22,7 @@ final class QueueCommits {
     private static final Logger LOG = LoggerFactory.getLogger(TidemarkOffsetStore.class);
 
     /** After a wait of more than this for a last commit that failed, {@link #awaitLast} skips waiting for this long. */
-    private static final Duration AWAY = Duration.ofSeconds(1);
+    private static final Duration OUTAGE_THRESHOLD = Duration.ofSeconds(1);
 
     private record Sent(MessageQueue mq, QueueOffset queue, CompletableFuture<Optional<Throwable>> end) {}
 
@@ -35,7 +35,7 @@ final class QueueCommits {
     private final Duration lateness;
 
     /** The cluster counts as unreachable until this {@link System#nanoTime} value. */
-    private volatile long awayUntilNanos = System.nanoTime();
+    private volatile long outageUntilNanos = System.nanoTime();
 
     QueueCommits(
             String group, ClusterOffsets cluster, LocalOffsets offsets, CommitsUnderWay underWay, Duration lateness) {
@@ -57,7 +57,7 @@ final class QueueCommits {
         if (queue != null) {
             List<Sent> sent = new ArrayList<>();
             sendDue(mq, queue, false, sent);
-            tellOfFailures(sent);
+            logFailures(sent);
         }
     }
 
@@ -80,7 +80,7 @@ final class QueueCommits {
                 offsets.forgetIfDispensable(mq, queue);
             }
         });
-        tellOfFailures(sent);
+        logFailures(sent);
     }
 
     /**
@@ -104,7 +104,7 @@ final class QueueCommits {
      * queues waits.
      */
     void awaitLast(MessageQueue mq, QueueOffset queue) {
-        if (awayUntilNanos - System.nanoTime() > 0) {
+        if (outageUntilNanos - System.nanoTime() > 0) {
             return;
         }
         long begunNanos = System.nanoTime();
@@ -114,8 +114,8 @@ final class QueueCommits {
                 LOG.warn("group={} {}: the queue was released before its last commit completed", group, mq);
             }
             long endedNanos = System.nanoTime();
-            if (!answered || (queue.failure().isPresent() && endedNanos - begunNanos > AWAY.toNanos())) {
-                awayUntilNanos = endedNanos + AWAY.toNanos();
+            if (!answered || (queue.failure().isPresent() && endedNanos - begunNanos > OUTAGE_THRESHOLD.toNanos())) {
+                outageUntilNanos = endedNanos + OUTAGE_THRESHOLD.toNanos();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -183,7 +183,7 @@ final class QueueCommits {
     }
 
     /** Logs all failures in one line after the last response, because every queue fails when the cluster is down. */
-    private void tellOfFailures(List<Sent> sent) {
+    private void logFailures(List<Sent> sent) {
         CompletableFuture<?>[] ends = sent.stream().map(Sent::end).toArray(CompletableFuture<?>[]::new);
         CompletableFuture<Void> unused = CompletableFuture.allOf(ends).thenRun(() -> {
             List<Sent> left = sent.stream()

@@ -164,13 +164,13 @@ final class QueueOffset {
     }
 
     /** Resumes at an offset that was just read, which ends a hold. */
-    synchronized void goOnFrom(ResumePoint point) {
+    synchronized void resumeFrom(ResumePoint point) {
         update(point.offset(), false);
         explicit = false;
         if (point.needsCommit()) {
             commits.clear();
         } else {
-            commits.goOnFrom(point.offset());
+            commits.resumeFrom(point.offset());
         }
         held = false;
         failure = null;

@@ -58,7 +58,7 @@ final class SentCommits {
     /**
      * Records that the consumer resumes at the cluster's offset. Results of earlier commits are ignored from now on.
      */
-    void goOnFrom(long found) {
+    void resumeFrom(long found) {
         standing.clear();
         standing.add(new CommitAttempt(QueueOffset.NONE, found));
     }

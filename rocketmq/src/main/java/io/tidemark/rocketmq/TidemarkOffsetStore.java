@@ -134,7 +134,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
     /** Set by the consumer's shutdown. Later progress is not committed. */
     private volatile boolean ended;
 
-    private final AtomicBoolean toldOfLateOffset = new AtomicBoolean();
+    private final AtomicBoolean warnedOfLateOffset = new AtomicBoolean();
 
     /**
      * Creates a store for one consumer of this group.
@@ -202,7 +202,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
             offsets.clear();
         }
         ended = false;
-        toldOfLateOffset.set(false);
+        warnedOfLateOffset.set(false);
     }
 
     @Override
@@ -211,7 +211,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
             return;
         }
         offsets.update(mq, offset, increaseOnly);
-        if (ended && toldOfLateOffset.compareAndSet(false, true)) {
+        if (ended && warnedOfLateOffset.compareAndSet(false, true)) {
             LOG.warn(
                     "group={} {}: consumed up to offset={} after the last commit of the consumer's "
                             + "shutdown, so it will be consumed again; let the shutdown wait for messages in "
