@@ -68,7 +68,8 @@ class OffsetMigrationTest {
                 .with("", "orders", "stayed", 0, 100)
                 .with("broker-b", "orders", "moved", 0, 999);
 
-        CommandRun result = command("export - --merge " + write(BROKER_FILE));
+        String export = " --broker " + TableNode.BROKER + " --merge " + write(BROKER_FILE);
+        CommandRun result = command("export - --group moved" + export);
 
         JsonNode merged = json(result.out());
         assertThat(merged.get("offsetTable")).isEqualTo(json("""
@@ -77,9 +78,31 @@ class OffsetMigrationTest {
         assertThat(merged.get("lmqOffsetTable")).isEqualTo(json("{\"%LMQ%device@%LMQ%reader\":17}"));
         assertThat(merged.at("/dataVersion/counter").longValue()).isEqualTo(9_000_000_000_001L);
         assertThat(merged.at("/dataVersion/stateVersion").longValue()).isEqualTo(3);
-        assertThat(result.err())
-                .contains(
-                        "1 position added or changed (groups: moved)", "greater offset at 1 position (groups: stayed)");
+        assertThat(result.err()).contains("1 position added or changed (groups: moved)");
+    }
+
+    @Test
+    void mergeOfAllGroupsMovesNoOffsetOfTheBroker() throws IOException {
+        node.with("", "orders", "stayed", 0, 100).with("", "orders", "newer", 0, 1_000).with("", "orders", "moved", 1, 7);
+
+        CommandRun result = command("export - --merge " + write(BROKER_FILE));
+
+        JsonNode table = json(result.out()).get("offsetTable");
+        assertThat(table.at("/orders@stayed/0").longValue()).isEqualTo(150);
+        assertThat(table.at("/orders@newer/0").longValue()).isEqualTo(30);
+        assertThat(table.at("/orders@moved/1").longValue()).isEqualTo(7);
+        assertThat(result.err()).contains("own offset at 2 positions (groups: newer, stayed)");
+    }
+
+    @Test
+    void mergeRequiresTheBrokerIfTheGroupHasSeveral() throws IOException {
+        node.with("", "orders", "moved", 0, 200).with("broker-b", "orders", "moved", 0, 50);
+
+        CommandRun result = command("export - --group moved --merge " + write(BROKER_FILE));
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.out()).isEmpty();
+        assertThat(result.err()).contains("broker-b (1 position)", "with --broker");
     }
 
     @Test

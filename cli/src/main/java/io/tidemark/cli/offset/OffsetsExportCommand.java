@@ -64,7 +64,7 @@ final class OffsetsExportCommand implements Callable<Integer> {
             paramLabel = "BROKER_FILE",
             description =
                     "Start from a stopped broker's consumerOffset.json and keep everything else in it. With"
-                            + " --group, that group gets Tidemark's offsets. Without it, the greater offset of each position wins.")
+                            + " --group, that group gets Tidemark's offsets. Without it, the broker's offsets stay, and only missing or held positions are written.")
     private Optional<Path> brokerFile = Optional.empty();
 
     @Option(names = "--group", paramLabel = "GROUP", description = "Export only this group's offsets.")
@@ -102,7 +102,7 @@ final class OffsetsExportCommand implements Callable<Integer> {
             PositionChoice choice = new PositionChoice(group, Optional.empty(), ofBroker, Set.of());
             exported = ExportedPositions.read(client, terminal, choice, format);
             if (format == FileFormat.rocketmq && broker.isEmpty()) {
-                OtherBrokers.read(new PresentOffsets(client, terminal), choice).report(terminal, OtherBrokers.CHOOSE);
+                checkOtherBrokers(OtherBrokers.read(new PresentOffsets(client, terminal), choice));
             }
         }
         if (exported.size() == 0 && (group.isPresent() || ofBroker.isPresent())) {
@@ -113,7 +113,7 @@ final class OffsetsExportCommand implements Callable<Integer> {
                             + "lists a group's positions and their brokers.");
         }
         if (brokerFile.isPresent()) {
-            Precedence precedence = group.isPresent() ? Precedence.TIDEMARK : Precedence.GREATER;
+            Precedence precedence = group.isPresent() ? Precedence.TIDEMARK : Precedence.BROKER;
             report(exported.merge(brokerFile.get(), precedence, target), target);
             return ExitCode.DONE;
         }
@@ -126,12 +126,23 @@ final class OffsetsExportCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
+    /** A broker's file does not name its broker, and another broker's offsets in it would make consumers skip. */
+    private void checkOtherBrokers(OtherBrokers others) throws TidemarkException, CommandFailedException {
+        others.report(terminal, OtherBrokers.CHOOSE);
+        if (brokerFile.isPresent() && !others.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.USAGE,
+                    "name the broker that " + brokerFile.get() + " belongs to with --broker; the default broker is "
+                            + servers.defaultBroker().name() + ". Nothing was written.");
+        }
+    }
+
     private void report(RocketMqOffsetMerger.Result merged, ExportTarget target) {
         terminal.say("Wrote the broker's offsets to " + target.name() + ", with "
                 + ChangePlan.count(merged.changed(), "position") + " added or changed"
                 + (merged.changed() == 0 ? "" : " (groups: " + names(merged.changedGroups()) + ")") + ".");
         if (merged.kept() > 0) {
-            terminal.say("Kept the broker's greater offset at " + ChangePlan.count(merged.kept(), "position")
+            terminal.say("Kept the broker's own offset at " + ChangePlan.count(merged.kept(), "position")
                     + " (groups: " + names(merged.keptGroups())
                     + "). If one of these groups consumes through Tidemark, merge it again with --group.");
         }

@@ -32,10 +32,11 @@ public final class RocketMqOffsetMerger {
         TIDEMARK,
 
         /**
-         * The greater offset wins, because Tidemark may have an old import of a group that stayed with the broker. A
-         * held position wins even if it is lower: an operator reset it, and no consumer has read it yet.
+         * The broker's offset wins, because Tidemark may have an old import of a group that stayed with the broker. Even
+         * a greater offset is not safe: the group may have been rewound on the broker. A held position wins, because an
+         * operator reset it and no consumer has read it yet.
          */
-        GREATER
+        BROKER
     }
 
     /**
@@ -43,7 +44,7 @@ public final class RocketMqOffsetMerger {
      *
      * @param changed positions that were added to the broker's file or changed in it
      * @param changedGroups the groups of those positions
-     * @param kept positions at which the broker's greater offset was kept
+     * @param kept positions at which the broker's different offset was kept
      * @param keptGroups the groups of those positions
      */
     public record Result(long changed, SortedSet<String> changedGroups, long kept, SortedSet<String> keptGroups) {}
@@ -129,10 +130,7 @@ public final class RocketMqOffsetMerger {
             Integer i = unwritten.remove(QueueId.parse(queue));
             if (i == null || (in.isLong() && in.longValue() == ours.offset(i))) {
                 in.copyMember(queue, json);
-            } else if (precedence == Precedence.GREATER
-                    && !ours.held(i)
-                    && in.isLong()
-                    && in.longValue() > ours.offset(i)) {
+            } else if (precedence == Precedence.BROKER && !ours.held(i) && in.isLong()) {
                 in.copyMember(queue, json);
                 kept++;
                 keptGroups.add(RowKey.group(row));

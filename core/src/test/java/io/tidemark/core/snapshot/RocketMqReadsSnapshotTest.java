@@ -104,7 +104,7 @@ class RocketMqReadsSnapshotTest {
         ours.put("refunds@moved", 0, 9);
 
         ByteArrayOutputStream merged = new ByteArrayOutputStream();
-        new RocketMqOffsetMerger(ours.build(1, 1, 5_000, 1).freeze(), RocketMqOffsetMerger.Precedence.GREATER)
+        new RocketMqOffsetMerger(ours.build(1, 1, 5_000, 1).freeze(), RocketMqOffsetMerger.Precedence.TIDEMARK)
                 .merge(file, merged);
         Files.write(file, merged.toByteArray());
 
