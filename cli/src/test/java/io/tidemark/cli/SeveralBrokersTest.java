@@ -125,7 +125,7 @@ class SeveralBrokersTest {
     }
 
     @Test
-    void accountThatCannotListTheGroupMovesPositionsButMustNameTheBrokerToCreateOne() {
+    void accountThatCannotListTheGroupMovesPositionsButMustNameTheBrokerToResetANewOne() {
         node.fail(RequestCode.DESCRIBE_GROUP, 0, ErrorKind.NO_PERMISSION);
 
         CommandRun moved = command("reset --group billing --topic orders --queue 0 --to-offset 1 --execute");
@@ -136,6 +136,10 @@ class SeveralBrokersTest {
         assertThat(created.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(created.err()).contains("cannot check", "--broker");
         assertThat(node.offset("", "orders", "billing", 1)).isNull();
+
+        CommandRun set = command("set --group billing --topic orders --queue 2 --offset 5 --execute");
+        assertThat(set.err()).contains("other brokers could not be checked");
+        assertThat(node.offset("", "orders", "billing", 2)).isEqualTo(5);
     }
 
     private CommandRun command(String words) {

@@ -79,7 +79,8 @@ final class CsvHeader {
                 }
             } else if (!namesBrokers()
                     && !brokerGiven
-                    && CsvColumn.normalize(heading).contains("broker")) {
+                    && CsvColumn.normalize(heading).contains("broker")
+                    && !CsvColumn.normalize(heading).contains("offset")) {
                 throw new UnusableFileException("the header has no column broker, but " + shown(place)
                         + "; rename it to broker if it holds broker names, or name the broker with --broker");
             }

@@ -111,7 +111,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
         PositionChoice choice = choiceOf(allBrokers.chosen(names, servers));
         List<PlannedMove> moves = movesToTarget(present, choice);
         if (allBrokers.isDefaulted(names)) {
-            ShadowCheck.require(moves, present, servers);
+            ShadowCheck.require(moves, present, servers, true);
             OtherBrokers.read(present, choice).report(terminal, OtherBrokers.INCLUDE);
         }
         return moves;
@@ -126,7 +126,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                 .filter(position -> choice.matches(position.key()))
                 .toList());
         if (!file.namesBrokers() && names.broker().isEmpty()) {
-            ShadowCheck.require(moves, present, servers);
+            ShadowCheck.require(moves, present, servers, true);
             terminal.say(path + " names no brokers, so it applies to the default broker only."
                     + " Use --broker NAME for another broker.");
         }
@@ -161,7 +161,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
         file.messages(path).forEach(terminal::say);
         if (file.refused().count() > 0) {
             throw new CommandFailedException(
-                    ExitCode.FAILED, path + " has entries that no table can hold. Nothing was changed.");
+                    ExitCode.FAILED, path + " has invalid entries. Nothing was changed.");
         }
         return file;
     }

@@ -68,7 +68,7 @@ final class OffsetsSetCommand implements Callable<Integer> {
             PresentOffsets present = new PresentOffsets(client, terminal);
             List<PlannedMove> moves = present.movesTo(wanted);
             if (names.broker().isEmpty()) {
-                ShadowCheck.require(moves, present, servers);
+                ShadowCheck.require(moves, present, servers, false);
                 PositionChoice choice =
                         new PositionChoice(names.group(), names.topic(), Optional.of(broker), queues.queues());
                 OtherBrokers.read(present, choice).report(terminal, OtherBrokers.CHOOSE);

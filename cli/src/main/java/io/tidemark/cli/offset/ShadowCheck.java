@@ -61,9 +61,10 @@ final class ShadowCheck {
      * Checks the positions that these moves would create.
      *
      * @param moves on the default broker, because the user named none
-     * @throws CommandFailedException if a new position would shadow a real one, or if that cannot be checked
+     * @param mustCheck whether to fail if the account may not list the group
+     * @throws CommandFailedException if a new position would shadow a real one
      */
-    static void require(List<PlannedMove> moves, PresentOffsets present, Servers servers)
+    static void require(List<PlannedMove> moves, PresentOffsets present, Servers servers, boolean mustCheck)
             throws TidemarkException, CommandFailedException {
         List<PositionKey> created = moves.stream()
                 .filter(move -> move.from() == null)
@@ -73,6 +74,9 @@ final class ShadowCheck {
         try {
             check.read(created, present);
         } catch (NoPermissionException e) {
+            if (!mustCheck) {
+                return; // OtherBrokers reports that the account cannot see other brokers
+            }
             throw rejection("cannot check whether the group is on another broker (" + e.getMessage() + ")", servers);
         }
         Optional<String> shadowed =

@@ -103,6 +103,13 @@ class ForeignFilesTest {
     }
 
     @Test
+    void ignoresAColumnWithTheBrokersOffset() throws Exception {
+        assertThat(read("topic,group,queueId,brokerOffset,offset\nt,g,0,90,70\n").positions())
+                .singleElement()
+                .satisfies(position -> assertThat(position.offset()).isEqualTo(70));
+    }
+
+    @Test
     void numbersLinesAsAnEditorDoes() throws Exception {
         PositionFile file =
                 read("t,g,0,1,\r\ntopic,group,queueId,offset,note\r\nt,g,1,1,\"a\r\nb\"\r\n  \r\nt,g,2,x,\r\n");

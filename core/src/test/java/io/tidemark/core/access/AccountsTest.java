@@ -124,6 +124,7 @@ class AccountsTest {
         assertThat(accounts.find("a").orElseThrow().may(GET, "log.eu", "g")).isTrue();
         assertThat(accounts.find("a").orElseThrow().may(GET, "b.t", "g")).isFalse();
         assertThat(accounts.find("a.b").orElseThrow().may(GET, "t", "g")).isTrue();
+        assertThat(accounts.warnings()).singleElement().asString().contains("account a and topic log.eu");
     }
 
     @Test
