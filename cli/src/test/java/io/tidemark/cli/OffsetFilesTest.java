@@ -216,7 +216,9 @@ class OffsetFilesTest {
         CommandRun result = command("import " + csv(lines) + " --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(result.err()).contains("Committed 1,499 positions").contains("Skipped 1 position: consumers advanced");
+        assertThat(result.err())
+                .contains("Committed 1,499 positions")
+                .contains("Skipped 1 position: consumers advanced");
         assertThat(node.offset("", "orders", "billing", 1_200)).isEqualTo(150);
         assertThat(node.offset("", "orders", "billing", 1_499)).isEqualTo(100);
     }

@@ -83,7 +83,9 @@ class OffsetMigrationTest {
 
     @Test
     void mergeOfAllGroupsMovesNoOffsetOfTheBroker() throws IOException {
-        node.with("", "orders", "stayed", 0, 100).with("", "orders", "newer", 0, 1_000).with("", "orders", "moved", 1, 7);
+        node.with("", "orders", "stayed", 0, 100)
+                .with("", "orders", "newer", 0, 1_000)
+                .with("", "orders", "moved", 1, 7);
 
         CommandRun result = command("export - --merge " + write(BROKER_FILE));
 

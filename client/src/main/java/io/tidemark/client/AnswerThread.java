@@ -49,8 +49,9 @@ final class AnswerThread implements AutoCloseable {
     void requireCapacity() throws BusyException {
         int waiting = positionsWaiting.get();
         if (waiting >= positionsMax) {
-            throw new BusyException("too many results are queued behind a slow callback of an earlier future, nothing was sent:"
-                    + " answeredPositions=" + waiting + " of " + positionsMax);
+            throw new BusyException(
+                    "too many results are queued behind a slow callback of an earlier future, nothing was sent:"
+                            + " answeredPositions=" + waiting + " of " + positionsMax);
         }
     }
 

@@ -35,7 +35,8 @@ public record GroupClone(
                     "destination=" + destination + ", expected a group other than the source");
         }
         if (allBrokers && broker.isPresent()) {
-            throw new IllegalArgumentException("broker=" + broker.get() + " together with allBrokers, expected only one of them");
+            throw new IllegalArgumentException(
+                    "broker=" + broker.get() + " together with allBrokers, expected only one of them");
         }
     }
 

@@ -32,7 +32,8 @@ public record OffsetSelection(
         group.ifPresent(RowKey::requireGroup);
         topic.ifPresent(RowKey::requireTopic);
         if (allBrokers && broker.isPresent()) {
-            throw new IllegalArgumentException("broker=" + broker.get() + " together with allBrokers, expected only one of them");
+            throw new IllegalArgumentException(
+                    "broker=" + broker.get() + " together with allBrokers, expected only one of them");
         }
     }
 

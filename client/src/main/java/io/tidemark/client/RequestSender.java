@@ -60,7 +60,8 @@ final class RequestSender {
     <T> CompletableFuture<T> askAt(ServerAddress node, Request request, Answer.Reader<T> reader, long deadlineNanos) {
         CompletableFuture<T> result = new CompletableFuture<>();
         execute(result, () -> {
-            Consumer<String> end = why -> result.completeExceptionally(request.unanswered(why + " before the response"));
+            Consumer<String> end =
+                    why -> result.completeExceptionally(request.unanswered(why + " before the response"));
             unanswered.add(end);
             CompletableFuture<T> unusedEnd = result.whenComplete((answer, failure) -> unanswered.remove(end));
             ServerLink link = route.linkTo(node);

@@ -108,8 +108,8 @@ final class RetriedRequest<T> implements Runnable {
         } else if (last != null) {
             result.completeExceptionally(new UnavailableException(why + ": " + last.getMessage(), last));
         } else {
-            result.completeExceptionally(
-                    new UnavailableException(why + (inFlight ? " before the response" : " before the request was sent")));
+            result.completeExceptionally(new UnavailableException(
+                    why + (inFlight ? " before the response" : " before the request was sent")));
         }
     }
 }

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.admin.ElectionTimerWatch;
+import io.tidemark.raft.admin.FormatCompatibility;
 import io.tidemark.raft.admin.LogStallWatch;
 import io.tidemark.raft.admin.NodeAdministration;
 import io.tidemark.raft.apply.OffsetStateMachine;
@@ -140,7 +141,8 @@ final class StoreAssembly {
                 leadership,
                 batcher,
                 peers::ask,
-                () -> table.summary().formatLevel(),
+                new FormatCompatibility(
+                        identity.initialFormatLevel(), () -> table.summary().formatLevel()),
                 Duration.ofMillis(settings.electionTimeoutMillis() + settings.electionJitterMillis()));
         snapshots = resources.add(new NodeSnapshots(
                 settings,
@@ -245,7 +247,8 @@ final class StoreAssembly {
                 PeerStateRequest.class,
                 PeerStateReply.class,
                 executor("tidemark-peer-state"),
-                (request, reply) -> reply.accept(state.peerState(groupId, electionTimer.lacksTimer())));
+                (request, reply) -> reply.accept(state.peerState(
+                        groupId, electionTimer.lacksTimer(), table.summary().formatLevel())));
     }
 
     private NodeOptions nodeOptions() {

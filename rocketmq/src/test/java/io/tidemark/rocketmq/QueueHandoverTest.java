@@ -174,8 +174,7 @@ class QueueHandoverTest {
             commits.awaitLast(mq, Objects.requireNonNull(offsets.remove(mq)));
         }
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT1 + 10);
-        assertThat(log.warnings("released before its last commit completed"))
-                .hasSize(1);
+        assertThat(log.warnings("released before its last commit completed")).hasSize(1);
     }
 
     /** The next owner of a queue goes on from there, and a commit may fail for what passes at once. */

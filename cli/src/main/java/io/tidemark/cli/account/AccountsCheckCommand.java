@@ -69,8 +69,8 @@ final class AccountsCheckCommand implements Callable<Integer> {
                 }
                 for (AccountLimit limit : AccountLimit.values()) {
                     account.limit(limit)
-                            .ifPresent(most -> terminal.say(account.name() + " has its own limit: " + limit.key()
-                                    + '=' + most + (most == 0 ? " (unlimited)" : "")));
+                            .ifPresent(most -> terminal.say(account.name() + " has its own limit: " + limit.key() + '='
+                                    + most + (most == 0 ? " (unlimited)" : "")));
                 }
             }
         }

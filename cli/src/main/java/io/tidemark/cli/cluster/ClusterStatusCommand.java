@@ -59,8 +59,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
             }
             for (Member member : cluster.unheard()) {
                 if (!shown.contains(member.name())) {
-                    List<String> trouble = List.of(
-                            "no response from this member (it may be a node listed as DOWN); Raft address " + member.raft());
+                    List<String> trouble =
+                            List.of("no response from this member (it may be a node listed as DOWN); Raft address "
+                                    + member.raft());
                     String client = member.client().isEmpty() ? null : member.client();
                     rows.row(member.name(), "UNHEARD", client, null, null, null, null, trouble);
                 }
@@ -112,10 +113,9 @@ final class ClusterStatusCommand implements Callable<Integer> {
         cluster.leader()
                 .filter(leader -> !leader.brokerName().equals(status.brokerName()))
                 .ifPresent(
-                        leader -> troubles.add(
-                                "brokerName=" + status.brokerName() + " here, but " + leader.brokerName()
-                                        + " on the leader: consumers that query this node may not find their "
-                                        + "offsets. Set the same value on all nodes"));
+                        leader -> troubles.add("brokerName=" + status.brokerName() + " here, but " + leader.brokerName()
+                                + " on the leader: consumers that query this node may not find their "
+                                + "offsets. Set the same value on all nodes"));
         return troubles;
     }
 }

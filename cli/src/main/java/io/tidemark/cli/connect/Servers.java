@@ -167,8 +167,7 @@ public final class Servers {
             throw allFailed(failures);
         }
         throw new CommandFailedException(
-                ExitCode.UNAVAILABLE,
-                "the nodes report no leader. See 'tidemark cluster status', then try again.");
+                ExitCode.UNAVAILABLE, "the nodes report no leader. See 'tidemark cluster status', then try again.");
     }
 
     /** Sends a request to the reported leader, after checking that its address belongs to the same cluster. */
@@ -191,12 +190,11 @@ public final class Servers {
                 ExitCode.UNAVAILABLE,
                 failures.stream()
                         .map(Throwable::getMessage)
-                        .collect(
-                                Collectors.joining(
-                                        "; ",
-                                        "",
-                                        ". Nothing was changed. Check the nodes and the leader with "
-                                                + "'tidemark cluster status', then try again.")));
+                        .collect(Collectors.joining(
+                                "; ",
+                                "",
+                                ". Nothing was changed. Check the nodes and the leader with "
+                                        + "'tidemark cluster status', then try again.")));
         failures.forEach(all::addSuppressed);
         return all;
     }

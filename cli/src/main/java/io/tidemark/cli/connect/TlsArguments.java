@@ -63,7 +63,8 @@ final class TlsArguments {
             options = options.withCertificate(certificate, key);
             options.own().orElseThrow().read();
         } else if (certificate != null) {
-            throw new PemException(certificate, "no private key was given for this certificate; pass it with " + KEY, null);
+            throw new PemException(
+                    certificate, "no private key was given for this certificate; pass it with " + KEY, null);
         } else if (key != null) {
             throw new PemException(key, "no certificate was given for this key; pass it with " + CERTIFICATE, null);
         }

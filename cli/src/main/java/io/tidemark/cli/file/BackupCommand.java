@@ -119,7 +119,8 @@ public final class BackupCommand implements Callable<Integer> {
             }
         }
         throw new CommandFailedException(
-                exitCode, "no node supplied a backup, so nothing was written. 'tidemark cluster status' shows the nodes.");
+                exitCode,
+                "no node supplied a backup, so nothing was written. 'tidemark cluster status' shows the nodes.");
     }
 
     /** Writes the snapshot parts as they arrive, and shows progress. */

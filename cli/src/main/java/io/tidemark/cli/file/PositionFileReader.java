@@ -93,8 +93,7 @@ public final class PositionFileReader {
     }
 
     private static CommandFailedException unusable(Path name, String problem, IOException cause) {
-        return new CommandFailedException(
-                ExitCode.FAILED, name + ": " + problem + ". The file was not used.", cause);
+        return new CommandFailedException(ExitCode.FAILED, name + ": " + problem + ". The file was not used.", cause);
     }
 
     /**

@@ -51,8 +51,7 @@ final class FoundingSteps {
         try (Founding founding = preparation.prepare(founder, config, plans.execute())) {
             FoundingPlan plan = founding.plan();
             if (plan.finished()) {
-                terminal.say(
-                        "An earlier bootstrap was interrupted in " + plan.directory() + ". It is finished now.");
+                terminal.say("An earlier bootstrap was interrupted in " + plan.directory() + ". It is finished now.");
             }
             print(terminal, plan);
             if (plan.standing() == Standing.FOUNDED) {
@@ -66,9 +65,9 @@ final class FoundingSteps {
                 terminal.say("Bootstrapped cluster " + clusterId + " with "
                         + ChangePlan.count(plan.positions(), "position") + " and verified the table hash "
                         + plan.tableHash() + ".");
-                terminal.say(
-                        "Start " + plan.node() + ", the only voter. Then add the other nodes, each with an empty directory: "
-                                + "'tidemark member add' and 'tidemark member promote'.");
+                terminal.say("Start " + plan.node()
+                        + ", the only voter. Then add the other nodes, each with an empty directory: "
+                        + "'tidemark member add' and 'tidemark member promote'.");
             }
             return ExitCode.DONE;
         }

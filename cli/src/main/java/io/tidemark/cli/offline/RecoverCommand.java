@@ -53,8 +53,6 @@ public final class RecoverCommand implements Callable<Integer> {
                 + ", and none of them responds. " + plan.node() + " has everything up to index " + plan.index()
                 + " of term " + plan.term() + "; its newest commit is from " + newest + ", "
                 + ChangePlan.count(minutes, "minute") + " ago. Acknowledged commits after that will be lost.");
-        return agreed
-                ? ""
-                : "recovery loses acknowledged commits. To accept that, add " + AGREEMENT + ".";
+        return agreed ? "" : "recovery loses acknowledged commits. To accept that, add " + AGREEMENT + ".";
     }
 }

@@ -35,9 +35,8 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Option(
             names = "--replace",
-            description =
-                    "Restore even if the node's directory is not empty. Its data is kept as "
-                            + "identity.lost-N and raft.lost-N.")
+            description = "Restore even if the node's directory is not empty. Its data is kept as "
+                    + "identity.lost-N and raft.lost-N.")
     private boolean replace;
 
     public RestoreCommand(Terminal terminal) {

@@ -73,9 +73,8 @@ final class OffsetsExportCommand implements Callable<Integer> {
     @Option(
             names = "--broker",
             paramLabel = "BROKER",
-            description =
-                    "Export only this broker's offsets. Default: all brokers, or the default broker for"
-                            + " the rocketmq format.")
+            description = "Export only this broker's offsets. Default: all brokers, or the default broker for"
+                    + " the rocketmq format.")
     private Optional<String> broker = Optional.empty();
 
     @Option(names = "--overwrite", description = "Replace an existing file.")

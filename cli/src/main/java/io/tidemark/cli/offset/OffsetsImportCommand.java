@@ -59,9 +59,8 @@ final class OffsetsImportCommand implements Callable<Integer> {
     @Option(
             names = "--broker",
             paramLabel = "BROKER",
-            description =
-                    "The broker for a RocketMQ broker's file, and for CSV lines that name none. "
-                            + "Default: the cluster's default broker.")
+            description = "The broker for a RocketMQ broker's file, and for CSV lines that name none. "
+                    + "Default: the cluster's default broker.")
     private String broker = "";
 
     @Option(names = "--group", paramLabel = "GROUP", description = "Import only this group's positions.")

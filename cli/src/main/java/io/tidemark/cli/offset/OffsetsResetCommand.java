@@ -86,7 +86,8 @@ final class OffsetsResetCommand implements Callable<Integer> {
             }
             if (plans.approves(terminal, plan)) {
                 ChangeAnswer answer = client.reset(plan.wanted());
-                terminal.say("Reset at revision " + answer.revision() + ". The positions are held until a consumer reads them.");
+                terminal.say("Reset at revision " + answer.revision()
+                        + ". The positions are held until a consumer reads them.");
             }
         }
         return ExitCode.DONE;
@@ -160,8 +161,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                 .readForSelection(path, names.broker().orElse(""));
         file.messages(path).forEach(terminal::say);
         if (file.refused().count() > 0) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED, path + " has invalid entries. Nothing was changed.");
+            throw new CommandFailedException(ExitCode.FAILED, path + " has invalid entries. Nothing was changed.");
         }
         return file;
     }

@@ -11,8 +11,7 @@ public final class OutputOption {
             names = {"-o", "--output"},
             defaultValue = "table",
             paramLabel = "FORMAT",
-            description =
-                    "table, json or csv. Field names in json and csv are stable. Default: ${DEFAULT-VALUE}.")
+            description = "table, json or csv. Field names in json and csv are stable. Default: ${DEFAULT-VALUE}.")
     private OutputFormat format = OutputFormat.table;
 
     public OutputFormat format() {

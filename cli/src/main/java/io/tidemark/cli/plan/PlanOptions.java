@@ -24,7 +24,9 @@ public final class PlanOptions {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Option(names = "--execute", description = "Apply the change. Without this option, only the plan is shown (dry run).")
+    @Option(
+            names = "--execute",
+            description = "Apply the change. Without this option, only the plan is shown (dry run).")
     private boolean execute;
 
     /** Prints a plan and returns whether to execute it. */

@@ -104,7 +104,8 @@ class ForeignFilesTest {
 
     @Test
     void ignoresAColumnWithTheBrokersOffset() throws Exception {
-        assertThat(read("topic,group,queueId,brokerOffset,offset\nt,g,0,90,70\n").positions())
+        assertThat(read("topic,group,queueId,brokerOffset,offset\nt,g,0,90,70\n")
+                        .positions())
                 .singleElement()
                 .satisfies(position -> assertThat(position.offset()).isEqualTo(70));
     }

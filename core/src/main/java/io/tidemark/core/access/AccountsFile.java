@@ -238,7 +238,10 @@ final class AccountsFile {
         }
         if (topic.start().indexOf('.') >= 0) {
             // The same line could be left over from a removed account whose name contains the dot.
-            warn(line, "this entry is read as account " + name + " and topic " + topic + "; remove it if it belongs to a removed account");
+            warn(
+                    line,
+                    "this entry is read as account " + name + " and topic " + topic
+                            + "; remove it if it belongs to a removed account");
         }
         Arrays.stream(Permission.values())
                 .filter(known -> known.name().equals(permission))

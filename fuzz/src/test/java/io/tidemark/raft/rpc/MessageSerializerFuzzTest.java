@@ -40,7 +40,8 @@ class MessageSerializerFuzzTest {
                 ForwardReply.refused("BUSY", "too much"),
                 ForwardReply.refusedInPart("HELD", "some"),
                 new PeerStateRequest("tidemark-7f0d"),
-                new PeerStateReply("g", "n1", "127.0.0.1:10922", "127.0.0.1:10921", 17, false, "LEADER", 3, "", 2))) {
+                new PeerStateReply(
+                        "g", "n1", "127.0.0.1:10922", "127.0.0.1:10921", 17, false, "LEADER", 3, "", 2, 2))) {
             messages.add(MESSAGES.serialize(message));
         }
         return messages.build();

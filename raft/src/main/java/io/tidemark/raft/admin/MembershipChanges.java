@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -33,7 +32,7 @@ final class MembershipChanges {
     private final LearnerPromotion promotion;
     private final LearnerPromotion.HandOver handOver;
 
-    private final IntSupplier formatLevel;
+    private final FormatCompatibility formats;
     private final LongSupplier term;
 
     /**
@@ -45,7 +44,6 @@ final class MembershipChanges {
 
     /**
      * @param askPeer requests a node's state, blocking for a bounded time; empty if the node does not respond
-     * @param formatLevel the cluster's current format level
      * @param term the current Raft term
      */
     MembershipChanges(
@@ -54,14 +52,14 @@ final class MembershipChanges {
             Function<PeerId, Optional<PeerStateReply>> askPeer,
             LearnerPromotion promotion,
             LearnerPromotion.HandOver handOver,
-            IntSupplier formatLevel,
+            FormatCompatibility formats,
             LongSupplier term) {
         this.members = members;
         this.group = group;
         this.askPeer = askPeer;
         this.promotion = promotion;
         this.handOver = handOver;
-        this.formatLevel = formatLevel;
+        this.formats = formats;
         this.term = term;
     }
 
@@ -97,8 +95,9 @@ final class MembershipChanges {
             return AdminResult.refused("the node at " + peer.getEndpoint() + " is " + ownName
                     + " according to its own settings; add it with that name and address");
         }
-        if (isTooOld(state.get())) {
-            return tooOld(nodeId, state.get());
+        Optional<AdminResult> incompatible = formats.rejection(nodeId, state.get());
+        if (incompatible.isPresent()) {
+            return incompatible.get();
         }
         Status added = group.addLearner(peer);
         return added.isOk()
@@ -121,8 +120,9 @@ final class MembershipChanges {
         if (state.isEmpty()) {
             return ifSilent.take(nodeId, peer);
         }
-        if (isTooOld(state.get())) {
-            return tooOld(nodeId, state.get());
+        Optional<AdminResult> incompatible = formats.rejection(nodeId, state.get());
+        if (incompatible.isPresent()) {
+            return incompatible.get();
         }
         if (members.inForce().getLearners().contains(peer)) {
             inTransit.put(peer, term.getAsLong());
@@ -133,16 +133,6 @@ final class MembershipChanges {
         }
         // An interrupted promotion leaves the node outside the configuration. Add it again if it still has this name.
         return members.isCalled(peer, nodeId) ? putBack(nodeId, peer) : noMember(nodeId, peer);
-    }
-
-    private boolean isTooOld(PeerStateReply state) {
-        return state.formatLevelMax() < formatLevel.getAsInt();
-    }
-
-    private AdminResult tooOld(String nodeId, PeerStateReply state) {
-        return AdminResult.refused("node=" + nodeId + " supports format levels up to " + state.formatLevelMax()
-                + ", but the cluster is at level " + formatLevel.getAsInt()
-                + "; install the release that the other nodes run");
     }
 
     private AdminResult awaitAnswer(String nodeId, PeerId peer) {

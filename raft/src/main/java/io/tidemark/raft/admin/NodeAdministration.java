@@ -29,7 +29,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -60,7 +59,6 @@ public final class NodeAdministration implements AutoCloseable {
      * Creates the administration and its parts.
      *
      * @param askPeer requests a node's state, blocking for a bounded time; empty if the node does not respond
-     * @param formatLevel the cluster's current format level
      * @param electionTimeout the election timeout including its jitter
      */
     public static NodeAdministration of(
@@ -69,7 +67,7 @@ public final class NodeAdministration implements AutoCloseable {
             Leadership leadership,
             OffsetCommitBatcher batcher,
             Function<PeerId, Optional<PeerStateReply>> askPeer,
-            IntSupplier formatLevel,
+            FormatCompatibility formats,
             Duration electionTimeout) {
         GroupConfiguration group = new NodeConfiguration(node);
         LeadershipTransfer transfer =
@@ -81,12 +79,12 @@ public final class NodeAdministration implements AutoCloseable {
                 askPeer,
                 promotion,
                 transfer::handOver,
-                formatLevel,
+                formats,
                 () -> leadership.view().term());
         ClusterUpgrade upgrade = new ClusterUpgrade(
                 members,
                 askPeer,
-                formatLevel,
+                formats.currentLevel(),
                 (change, listener) -> batcher.submit(PendingChange.of(change, listener, batcher.deadlineFromNow())));
         return new NodeAdministration(leadership, membership, transfer, upgrade);
     }

@@ -63,7 +63,7 @@ public final class NodeState {
     }
 
     /** Returns the state for another member. */
-    public PeerStateReply peerState(String groupId, boolean lacksElectionTimer) {
+    public PeerStateReply peerState(String groupId, boolean lacksElectionTimer, int formatLevel) {
         return new PeerStateReply(
                 groupId,
                 settings.nodeId(),
@@ -74,7 +74,8 @@ public final class NodeState {
                 replica.role().name(),
                 leadership.view().term(),
                 String.join("\n", warnings.get()),
-                FormatLevel.NEWEST);
+                FormatLevel.NEWEST,
+                formatLevel);
     }
 
     /** Returns a member's client address, or "" until the member has reported it. */

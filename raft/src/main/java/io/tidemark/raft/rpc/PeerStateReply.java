@@ -24,6 +24,9 @@ public final class PeerStateReply {
     /** The first release does not send this field. */
     private int formatLevelMax = FormatLevel.OLDEST;
 
+    /** The first release does not send this field. */
+    private int formatLevel = FormatLevel.OLDEST;
+
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
 
@@ -40,6 +43,7 @@ public final class PeerStateReply {
      * @param term the term of its last known leader
      * @param troubles its active warnings, one line each
      * @param formatLevelMax the highest format level that its build supports
+     * @param formatLevel the format level of its table
      */
     public PeerStateReply(
             String groupId,
@@ -51,7 +55,8 @@ public final class PeerStateReply {
             String role,
             long term,
             String troubles,
-            int formatLevelMax) {
+            int formatLevelMax,
+            int formatLevel) {
         this.groupId = groupId;
         this.nodeId = nodeId;
         this.raftAddress = raftAddress;
@@ -62,6 +67,7 @@ public final class PeerStateReply {
         this.term = term;
         this.troubles = troubles;
         this.formatLevelMax = formatLevelMax;
+        this.formatLevel = formatLevel;
     }
 
     public String groupId() {
@@ -102,5 +108,9 @@ public final class PeerStateReply {
 
     public int formatLevelMax() {
         return formatLevelMax;
+    }
+
+    public int formatLevel() {
+        return formatLevel;
     }
 }

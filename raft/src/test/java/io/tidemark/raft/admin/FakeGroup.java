@@ -80,7 +80,8 @@ public final class FakeGroup implements GroupConfiguration {
                         "FOLLOWER",
                         1,
                         "",
-                        FormatLevel.NEWEST));
+                        FormatLevel.NEWEST,
+                        FormatLevel.OLDEST));
     }
 
     /** The node runs a build that supports only the oldest format level. */
@@ -99,6 +100,7 @@ public final class FakeGroup implements GroupConfiguration {
                         "FOLLOWER",
                         1,
                         "",
+                        FormatLevel.OLDEST,
                         FormatLevel.OLDEST));
     }
 

@@ -18,6 +18,7 @@ class MembershipChangesTest {
     private int handOvers;
 
     private int formatLevel = FormatLevel.NEWEST;
+    private int initialFormatLevel = FormatLevel.OLDEST;
     private long term = 1;
 
     private final MembershipChanges changes = leader();
@@ -29,7 +30,7 @@ class MembershipChangesTest {
                 group::ask,
                 new LearnerPromotion(group.members, group, this::handOver),
                 this::handOver,
-                () -> formatLevel,
+                new FormatCompatibility(initialFormatLevel, () -> formatLevel),
                 () -> term);
     }
 
@@ -222,6 +223,16 @@ class MembershipChangesTest {
         formatLevel = FormatLevel.NEWEST;
         requireRefused(changes.promote("n4"), "supports format levels up to 1");
         requireRefused(changes.replace("n4"), "supports format levels up to 1");
+    }
+
+    @Test
+    void aDirectoryThatAnOldBuildCreatedCannotJoinAClusterThatStartedAtANewerLevel() throws InterruptedException {
+        initialFormatLevel = FormatLevel.NEWEST;
+        group.runs(4);
+
+        requireRefused(leader().add(member("n4", 4)), "node=n4", "empty data directory");
+        group.addLearner(FakeGroup.peer(4));
+        requireRefused(leader().promote("n4"), "empty data directory");
     }
 
     @Test

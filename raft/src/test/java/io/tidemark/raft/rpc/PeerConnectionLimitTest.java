@@ -73,7 +73,7 @@ class PeerConnectionLimitTest {
                     PeerStateReply.class,
                     Runnable::run,
                     (request, reply) ->
-                            reply.accept(new PeerStateReply("group", "n1", "", "", 0, false, "", 0, "", 1)));
+                            reply.accept(new PeerStateReply("group", "n1", "", "", 0, false, "", 0, "", 1, 1)));
             server.start();
             early.start();
             late.start();

@@ -122,7 +122,7 @@ class PeerTlsTest {
             server.admit(() -> members);
             server.serve(PeerStateRequest.class, PeerStateReply.class, executor, (request, reply) -> {
                 served.incrementAndGet();
-                reply.accept(new PeerStateReply("group", "n1", "", "", 0, false, "", 0, "", 1));
+                reply.accept(new PeerStateReply("group", "n1", "", "", 0, false, "", 0, "", 1, 1));
             });
             await().ignoreExceptions().until(() -> ask(server, client), "n1"::equals);
             served.set(0);
