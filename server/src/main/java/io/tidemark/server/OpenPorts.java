@@ -50,7 +50,7 @@ final class OpenPorts {
         if (!ports.isEmpty()) {
             warnings.add("ANYBODY WHO REACHES THIS NODE CAN READ AND CHANGE ALL OFFSETS: it listens for "
                     + String.join(", and for ", ports)
-                    + ". docs/security.md explains how to require accounts and certificates");
+                    + ". docs/operating/tls.md explains how to require accounts and certificates");
         }
         warnings.addAll(httpWarnings(settings, anonymousAllowed));
         return warnings;

@@ -2,7 +2,8 @@ package io.tidemark.core.offset;
 
 /**
  * The format levels. A level determines what a cluster may write to its log and snapshots, so that every member can
- * read it. A cluster's level is replicated state and only rises; {@code docs/format-levels.md} lists what each adds.
+ * read it. A cluster's level is replicated state and only rises; {@code docs/reference/format-levels.md} lists
+ * what each adds.
  */
 public final class FormatLevel {
 

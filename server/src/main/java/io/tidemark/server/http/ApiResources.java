@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** All below {@code /api/v1/}, see docs/http.md. */
+/** All below {@code /api/v1/}, see docs/reference/http.md. */
 public final class ApiResources {
 
     private final OffsetStore store;

@@ -85,7 +85,7 @@ final class HttpRouter {
         if (parent != null) {
             parent.get(request.named(path.substring(nameAt)), reply);
         } else {
-            reply.error(404, "there is no such path; docs/http.md lists them");
+            reply.error(404, "there is no such path; docs/reference/http.md lists them");
         }
     }
 }

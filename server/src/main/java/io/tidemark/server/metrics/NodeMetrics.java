@@ -13,7 +13,7 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All metrics of a node, which Prometheus scrapes at {@code /metrics}; docs/metrics.md has a line for each.
+ * All metrics of a node, which Prometheus scrapes at {@code /metrics}; docs/reference/metrics.md has a line for each.
  * Thread-safe.
  *
  * <p>Two observers count events as they happen, a batch of requests at a time. Gauges are sampled once per scrape.

@@ -163,7 +163,7 @@ class AccessControlTest {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
     }
 
-    /** Another file in its place, as docs/security.md has it: it never looks the same. */
+    /** Another file in its place, as docs/operating/accounts.md has it: it never looks the same. */
     private void replace(String text) throws IOException {
         Path next = Files.writeString(directory.resolve("next"), text);
         Files.setPosixFilePermissions(next, PosixFilePermissions.fromString("rw-------"));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What docs/http.md promises of the API. */
+/** What docs/reference/http.md promises of the API. */
 class ApiResourcesTest {
 
     ServedStore served;
