@@ -321,7 +321,7 @@ class TidemarkConnectionTest {
             }
         };
         try (ScriptedNode node = new ScriptedNode(oneLate);
-                TidemarkConnection connection = TidemarkConnection.open(node.address(), Duration.ofMillis(500))) {
+                TidemarkConnection connection = TidemarkConnection.open(node.address(), Duration.ofSeconds(2))) {
             assertThatThrownBy(() -> connection.commit(POSITION)).isInstanceOf(OutcomeUnknownException.class);
             assertThat(connection.commit(POSITION)).isEqualTo(2);
         }

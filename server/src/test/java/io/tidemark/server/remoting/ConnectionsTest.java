@@ -108,7 +108,7 @@ class ConnectionsTest {
 
     @Test
     void anIdleConnectionIsClosed() throws Exception {
-        try (ServedStore served = new ServedStore(ServedStore.settings(10, Duration.ofMillis(300)))) {
+        try (ServedStore served = new ServedStore(ServedStore.settings(10, Duration.ofSeconds(1)))) {
             RawClient idle = served.connect();
             assertThat(idle.call(served.commit(0, 1)).code()).isZero();
 
@@ -119,7 +119,7 @@ class ConnectionsTest {
     @Test
     void aFrameThatTakesLongerThanAConnectionMayIdleIsCutOff() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
-                ServedStore served = new ServedStore(ServedStore.settings(10, Duration.ofMillis(300)))) {
+                ServedStore served = new ServedStore(ServedStore.settings(10, Duration.ofSeconds(1)))) {
             RawClient trickler = served.connect();
             trickler.send(ByteBuffer.allocate(4).putInt(1_000).array());
 

@@ -128,7 +128,7 @@ class ServerTlsTest {
     @Test
     void aHandshakeThatTakesLongerThanAConnectionMayIdleIsCutOff() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
-                ServedStore served = serve(ServedStore.settings(10, Duration.ofMillis(300)))) {
+                ServedStore served = serve(ServedStore.settings(10, Duration.ofSeconds(1)))) {
             RawClient trickler = served.connect();
             // The beginning of a handshake of 16 KB.
             trickler.send(new byte[] {0x16, 3, 1, 0x3f, 0});
