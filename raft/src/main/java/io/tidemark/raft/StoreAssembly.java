@@ -230,7 +230,7 @@ final class StoreAssembly {
                 .start();
         resources
                 .add(new LogStallWatch(
-                        snapshots.serviceFactory()::logWriteUnderWay,
+                        snapshots.serviceFactory()::logWriteInFlight,
                         administration::handOverForStall,
                         host.troubles(),
                         directory.log()))

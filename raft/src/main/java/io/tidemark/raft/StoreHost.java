@@ -6,14 +6,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 /**
- * What a store has of the process that it runs in.
+ * The services that a store needs from the process that it runs in.
  *
- * @param troubles told what the store waits for while it opens, and what needs a person's eye later
- * @param observer hears what the store does
- * @param onFault told when the store cannot go on; the process should then exit, on another thread
- * @param afterBurst runs a task soon, when the calling thread has brought all commits that it has at hand, so that they
- *     are proposed together; at once ({@code Runnable::run}) where nobody knows. A task that is handed over several times
- *     until then may run once
+ * @param troubles receives the store's active warnings, including what it waits for while it opens
+ * @param observer receives the store's events, for metrics
+ * @param onFault called when the store cannot continue; the process should then exit, on another thread
+ * @param afterBurst runs a task once the calling thread has submitted all commits that it has read, so that they share a
+ *     log entry. A task that is submitted several times before then may run only once. {@code Runnable::run} is valid
  * @param timer the node's shared scheduler, for periodic tasks that never block
  */
 public record StoreHost(

@@ -12,16 +12,20 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the batcher goes by: the commits that wait, the batches under way, who leads, and whose turn it is to propose. Any
- * thread brings commits and settles batches; one at a time has the turn, and alone looks into the queue's backlog meanwhile.
+ * The batcher's shared state: the queued writes, the batches in flight, and the current leader. Any thread may add
+ * writes and settle batches. Batches are built and proposed in <em>turns</em>, outside the lock. Only the thread that has
+ * the turn accesses the queue's backlog during it.
  */
 final class BatcherState {
 
-    /** How long to leave a route alone that returned a batch: it is between two leaders. */
+    /** Delay before a returned batch is retried, in nanoseconds. A return usually means a leader change. */
     private static final long RETURNED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
-    /** Of how many positions at most a thread that brings them makes an entry itself: it may have clients to serve. */
-    private static final int QUICK_POSITIONS_MAX = 64;
+    /**
+     * Largest batch, in positions, that a submitting thread proposes inline. Kept small because
+     * that thread may be an event loop.
+     */
+    private static final int INLINE_POSITIONS_MAX = 64;
 
     private final WriteQueue queue;
     private final ProposalWindow window;
@@ -33,49 +37,52 @@ final class BatcherState {
     private final Condition changed = lock.newCondition();
 
     /**
-     * Written under the lock, as is all that follows. Invariant: while nobody has the turn there is nothing to do before {@link
-     * #wakesAtNanos}, but for commits that were brought since, and who brings them looks again after his last.
+     * This field and those below are written under the lock. Invariant: while no thread has the turn, no work is due before
+     * {@link #wakesAtNanos}, except for writes that were added since. Their submitter checks for work after its last write.
      */
-    private volatile Holder holder = Holder.CALLED;
+    private volatile Holder holder = Holder.SIGNALLED;
 
-    /** When the batcher's thread wakes up by itself. */
+    /** The time at which the batcher's thread wakes up without a signal. */
     private long wakesAtNanos;
 
     private Leadership.View leadership;
 
-    /** Whether what waits has not been looked through since. */
+    /** Whether the leader has changed since the queued writes were last checked against it. */
     private boolean leadershipMoved;
 
-    /** Of how many commits a batch may be made; fewer than all while it is sought out for which of them one was refused. */
+    /**
+     * Maximum number of writes per batch. Halved when the leader rejects part of a batch, to isolate the rejected write,
+     * and doubled after each success.
+     */
     private int writesMax = Integer.MAX_VALUE;
 
-    private long routeRestsUntilNanos;
+    private long retryAtNanos;
     private boolean paused;
     private boolean refusing;
     private boolean closed;
 
-    /** Set when the last look was taken at what was returned. */
+    /** Set when the final turn has collected the returned batches. */
     private boolean ended;
 
-    /** Who has the turn. */
+    /** The thread that has the turn. */
     private enum Holder {
-        /** Nobody: the batcher's thread sleeps. */
-        NOBODY,
-        /** The batcher's thread, as soon as it is awake. */
-        CALLED,
-        /** Some thread, which may have commits in its hands that are neither in the queue nor in the window. */
+        /** No thread; the batcher's thread is asleep. */
+        NONE,
+        /** The batcher's thread, which was signalled and is not yet awake. */
+        SIGNALLED,
+        /** A running thread. It may hold writes that are neither in the queue nor in the window. */
         TAKEN
     }
 
     /**
-     * What is to be done in a turn.
+     * The work of one turn.
      *
-     * @param view who leads
-     * @param writesMax of how many commits a batch may be proposed; 0 when none may be
-     * @param overdue what has been under way for too long
-     * @param returned what goes back to the head of the queue
-     * @param leadershipMoved whether some of what waits may not be proposed any more
-     * @param last whether the batcher ends: nothing is proposed, and everything is overdue
+     * @param view the current leadership
+     * @param writesMax maximum number of writes in the next batch; 0 if nothing may be proposed
+     * @param overdue batches in flight whose deadline has passed
+     * @param returned batches that go back to the head of the queue
+     * @param leadershipMoved whether queued writes must be checked against a new leader
+     * @param last whether the batcher is closing: nothing is proposed, and every batch is overdue
      */
     record Turn(
             Leadership.View view,
@@ -100,13 +107,13 @@ final class BatcherState {
         this.nanoTime = nanoTime;
     }
 
-    /** Takes a commit that has its place in the queue; false when none is taken any more. */
+    /** Adds a write whose capacity is reserved. Returns false if the batcher is draining or closed. */
     boolean add(PendingWrite write) {
         lock.lock();
         try {
             if (refusing || closed) {
                 queue.release(write);
-                changed.signalAll(); // who drains waits until nobody has a place
+                changed.signalAll(); // drain() waits until no capacity is reserved
                 return false;
             }
             queue.add(write);
@@ -116,9 +123,9 @@ final class BatcherState {
         }
     }
 
-    /** Whether nobody will look at what was just added unless he is told. */
+    /** Whether the batcher's thread is asleep, so that a new write needs a wake-up. */
     boolean isIdle() {
-        return holder == Holder.NOBODY;
+        return holder == Holder.NONE;
     }
 
     int entriesUnderWay() {
@@ -132,7 +139,7 @@ final class BatcherState {
 
     // --- turns ----------------------------------------------------------------------------------------------------
 
-    /** On the batcher's thread: waits until there is something to do, and nobody else at it. */
+    /** Blocks the batcher's thread until work is due and the turn is free, then takes the turn. */
     Turn awaitTurn() {
         lock.lock();
         try {
@@ -144,13 +151,13 @@ final class BatcherState {
                     if (isWorkDue(now)) {
                         return take(now);
                     }
-                    holder = Holder.NOBODY;
+                    holder = Holder.NONE;
                     wakesAtNanos = nextWorkNanos(now);
                 }
                 try {
                     changed.awaitNanos(wakesAtNanos == Long.MAX_VALUE ? Long.MAX_VALUE : wakesAtNanos - now);
                 } catch (InterruptedException e) {
-                    closed = true; // nothing interrupts this thread but the end of its process
+                    closed = true; // only process shutdown interrupts this thread
                 }
             }
         } finally {
@@ -159,14 +166,14 @@ final class BatcherState {
     }
 
     /**
-     * On a thread that has brought all commits that it had at hand: takes the turn when that is quick. Otherwise the batcher's
-     * thread is woken up if it has something to do, and null returned.
+     * Takes the turn for a submitting thread if the work is short. Otherwise returns null, and wakes
+     * the batcher's thread if work is due.
      */
     @Nullable
-    Turn takeQuickTurn() {
+    Turn takeInlineTurn() {
         lock.lock();
         try {
-            if (holder != Holder.NOBODY) {
+            if (holder != Holder.NONE) {
                 return null;
             }
             queue.collect();
@@ -174,8 +181,8 @@ final class BatcherState {
             boolean quick = !queue.isEmpty()
                     && leadership.isLeader()
                     && mayPropose(now)
-                    && queue.positions() <= QUICK_POSITIONS_MAX
-                    && !builder.looksIntoTable(queue.head());
+                    && queue.positions() <= INLINE_POSITIONS_MAX
+                    && !builder.needsTableLookup(queue.head());
             if (quick) {
                 return take(now);
             }
@@ -186,7 +193,7 @@ final class BatcherState {
         }
     }
 
-    /** Ends a turn that was not the last. */
+    /** Ends a turn. */
     void endTurn() {
         lock.lock();
         try {
@@ -196,24 +203,24 @@ final class BatcherState {
         }
     }
 
-    /** Wakes the batcher's thread up where there is something to do before it does so by itself. */
+    /** Releases the turn, and wakes the batcher's thread if work is due before its next wake-up. */
     private void leaveTurn() {
-        holder = Holder.NOBODY;
+        holder = Holder.NONE;
         queue.collect();
         long now = nanoTime.getAsLong();
         if (refusing || isWorkDue(now) || nextWorkNanos(now) < wakesAtNanos) {
-            call();
+            signal();
         }
     }
 
-    private void call() {
-        if (holder == Holder.NOBODY) {
-            holder = Holder.CALLED;
+    private void signal() {
+        if (holder == Holder.NONE) {
+            holder = Holder.SIGNALLED;
         }
         changed.signalAll();
     }
 
-    /** Whether there is something to do; after {@link WriteQueue#collect}. */
+    /** Whether work is due. Call {@link WriteQueue#collect} first. */
     private boolean isWorkDue(long now) {
         return closed
                 || leadershipMoved
@@ -222,14 +229,14 @@ final class BatcherState {
                 || Math.min(window.deadlineNanos(), queue.deadlineNanos()) <= now;
     }
 
-    /** When there will be something to do though nothing happens until then. */
+    /** Returns the time at which work becomes due without any further event. */
     private long nextWorkNanos(long now) {
         long deadline = Math.min(window.deadlineNanos(), queue.deadlineNanos());
-        return queue.isEmpty() || routeRestsUntilNanos <= now ? deadline : Math.min(deadline, routeRestsUntilNanos);
+        return queue.isEmpty() || retryAtNanos <= now ? deadline : Math.min(deadline, retryAtNanos);
     }
 
     private boolean mayPropose(long now) {
-        return !paused && !closed && leadership.hasLeader() && window.hasRoom() && now >= routeRestsUntilNanos;
+        return !paused && !closed && leadership.hasLeader() && window.hasCapacity() && now >= retryAtNanos;
     }
 
     private Turn take(long now) {
@@ -249,24 +256,24 @@ final class BatcherState {
         return new Turn(leadership, mayPropose(now) ? writesMax : 0, overdue, returned, moved, closed);
     }
 
-    /** Whether what comes next may be proposed only while nothing else is under way. */
+    /** Whether the next write may be proposed only while no other batch is in flight. */
     private boolean mustBeAlone(PendingWrite next) {
-        return next.isExclusive() || (leadership.isLeader() && builder.nearsBound(next, window.positionsUnderWay()));
+        return next.isExclusive() || (leadership.isLeader() && builder.nearsBound(next, window.positionsInFlight()));
     }
 
     // --- batches --------------------------------------------------------------------------------------------------
 
     /**
-     * In one's turn: puts a batch under way, unless another node leads by now, or nothing may be proposed any more since
-     * something else came back.
+     * Adds a batch to the window. Returns false if the leader has changed during the turn, or if proposing has been
+     * suspended.
      *
-     * @param view who leads, as the turn had it
-     * @param alone whether nothing else may be under way until it is settled
+     * @param view the leadership at the start of the turn
+     * @param alone whether no other batch may be in flight until this one is settled
      */
     boolean begin(ProposedBatch batch, Leadership.View view, boolean alone) {
         lock.lock();
         try {
-            if (!leadership.equals(view) || paused || closed || !window.hasRoom()) {
+            if (!leadership.equals(view) || paused || closed || !window.hasCapacity()) {
                 return false;
             }
             window.add(batch);
@@ -289,21 +296,21 @@ final class BatcherState {
         }
     }
 
-    /** Takes note of what became of a batch; false when its commits wait again, and nobody will look at them any more. */
+    /** Records a batch's outcome. Returns false if the batch needs a retry but the batcher has closed. */
     boolean settled(ProposedBatch batch, ProposedBatch.Outcome outcome) {
         lock.lock();
         try {
             window.settled(batch, outcome);
             switch (outcome) {
-                case RETURNED -> routeRestsUntilNanos = nanoTime.getAsLong() + RETURNED_PAUSE_NANOS;
+                case RETURNED -> retryAtNanos = nanoTime.getAsLong() + RETURNED_PAUSE_NANOS;
                 case REFUSED_IN_PART -> writesMax = batch.writes().size() / 2;
                 case APPLIED -> writesMax = writesMax > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : 2 * writesMax;
                 case FAILED, UNKNOWN -> {}
             }
-            // Otherwise there is nothing to do, and the answer that goes out now needs the processor.
+            // Avoid a needless wake-up, which would compete with the response for a CPU.
             boolean awaited = (paused || refusing) && window.isEmpty();
             if (awaited || window.hasDrained() || (isIdle() && !queue.nothingWaits())) {
-                call();
+                signal();
             }
             return !ended || !outcome.isProposedAgain();
         } finally {
@@ -311,7 +318,7 @@ final class BatcherState {
         }
     }
 
-    /** In the last turn: what has come back, in its order, whatever is still under way. Nobody looks again. */
+    /** Removes all returned batches, in order, even if others are in flight. Called in the final turn. */
     List<ProposedBatch> end() {
         lock.lock();
         try {
@@ -328,17 +335,17 @@ final class BatcherState {
         try {
             if (!next.equals(leadership)) {
                 if (leadership.isFollower()) {
-                    // What went to the old leader can only be appended in the old term, before anything of the next
-                    // leader's; so it is safe, and quicker than its timeout, to give it up early. But a leader that
-                    // handed over is alive and sends back what it did not propose: nobody has to hear of the move.
+                    // The old leader can append a forwarded batch only in its own term, before any entry of the new
+                    // leader. So giving up on the batch early preserves order. The short wait is for a leadership
+                    // transfer: the old leader then returns the batch, and its clients see no error.
                     window.orphan(orphanTimeout.toNanos());
                 }
-                // What is under way on one route must be settled before anything takes another.
+                // Batches on the old route must be settled before any batch takes the new one.
                 window.drain();
             }
             leadership = next;
             leadershipMoved = true;
-            call();
+            signal();
         } finally {
             lock.unlock();
         }
@@ -361,7 +368,7 @@ final class BatcherState {
         lock.lock();
         try {
             paused = false;
-            call();
+            signal();
         } finally {
             lock.unlock();
         }
@@ -393,7 +400,7 @@ final class BatcherState {
         lock.lock();
         try {
             closed = true;
-            call();
+            signal();
         } finally {
             lock.unlock();
         }

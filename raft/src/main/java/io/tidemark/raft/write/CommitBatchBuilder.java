@@ -116,12 +116,12 @@ public final class CommitBatchBuilder {
      *
      * @param head the first write of the next entry
      */
-    boolean nearsBound(PendingWrite head, long positionsUnderWay) {
-        return capacity.isNearlyFull(positionsUnderWay + Math.max(positionsPerEntry, head.positions()));
+    boolean nearsBound(PendingWrite head, long positionsInFlight) {
+        return capacity.isNearlyFull(positionsInFlight + Math.max(positionsPerEntry, head.positions()));
     }
 
     /** Whether validating this write requires reading the table, which may block on the state machine. */
-    boolean looksIntoTable(PendingWrite next) {
+    boolean needsTableLookup(PendingWrite next) {
         return next instanceof PendingChange || table.held() > 0 || nearsBound(next, 0) || capacity.isOutOfMemory();
     }
 

@@ -17,25 +17,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes log entries of commits. One thread at a time takes what has queued up while the {@link ProposalWindow} was full,
- * lets the last of equal positions count, and proposes it as one command along the route that fits: into this node's log
- * when it leads, to the leader when it follows. Without a leader commits wait until their deadline.
+ * Batches commits into log entries. Commits queue up while the {@link ProposalWindow} is full. When a slot is free, the
+ * batcher combines the queued commits into one command and proposes it: to this node's log on the leader, or to the
+ * leader on a follower. Without a leader, commits wait until their deadline.
  *
- * <p>That is the batcher's own thread, or one that brings a few commits while it sleeps: waking it up would take longer than
- * proposing them.
+ * <p>The batcher preserves order. Commits are proposed in arrival order, and a returned batch goes back to the head of
+ * the queue. After any outcome other than success, nothing is proposed until all batches in flight are settled. So one
+ * connection's commits to one position are applied in order, even across leader changes.
  *
- * <p>Order: commits leave in the order in which they came, a batch that was returned goes back to the head, and after
- * anything but success nothing is proposed until everything under way is settled. So one connection's commits to one
- * position are applied in the order in which they arrived, across leader changes.
- *
- * <p>A {@link PendingChange} keeps its place among the commits, and is under way alone when it is exclusive: a commit behind
- * it is proposed only when the table shows what the change has done, however long that takes.
+ * <p>A {@link PendingChange} keeps its place among the commits. An exclusive change is in flight alone: later commits are
+ * proposed only after the change is applied, however long that takes.
  */
 public final class OffsetCommitBatcher implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(OffsetCommitBatcher.class);
 
-    /** What a commit gets at least to come back from the log, however long it waited for a leader. */
+    /** Minimum time that a proposed batch gets for its result, however long it has waited for a leader. */
     private static final long IN_FLIGHT_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(400);
 
     private static final StoreFailure STOPPING =
@@ -53,25 +50,25 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     private final BatcherState state;
     private final Thread thread;
 
-    /** One object, by which a burst is known to have it already. */
+    /** A single instance, so that {@code afterBurst} can recognize a repeated submission. */
     private final Runnable burstEnded = this::burstEnded;
 
-    /** Of who has the turn. */
+    /** Sequence number of the next batch. Accessed only during a turn. */
     private long nextSequence;
 
     /**
-     * The bounds of a batcher.
+     * The limits of a batcher.
      *
-     * @param windowEntries how many entries may be under way
-     * @param queuedPositionsMax beyond how many waiting positions a commit is refused as busy
-     * @param queuedBytesMax the same in bytes of entry
-     * @param park how long a commit waits for a leader before it is refused
-     * @param orphanTimeout for how long a leader that leads no longer may have been silent and still be waited for
+     * @param windowEntries maximum number of entries in flight
+     * @param queuedPositionsMax number of queued positions at which further writes are rejected as busy
+     * @param queuedBytesMax the same limit in encoded bytes
+     * @param park how long a write waits for a leader before it is rejected
+     * @param orphanTimeout how long to wait for responses from a former leader
      */
     public record BatchLimits(
             int windowEntries, long queuedPositionsMax, long queuedBytesMax, Duration park, Duration orphanTimeout) {}
 
-    /** @param afterBurst when to look at what the calling thread brings, see {@code StoreHost} */
+    /** Creates a batcher; {@link io.tidemark.raft.StoreHost} describes {@code afterBurst}. */
     public OffsetCommitBatcher(
             BatchLimits limits,
             CommitBatchBuilder builder,
@@ -106,32 +103,32 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         thread.start();
     }
 
-    /** When a commit that arrives now gives up. */
+    /** Returns the deadline for a write that arrives now. */
     public long deadlineFromNow() {
         return nanoTime.getAsLong() + limits.park().toNanos();
     }
 
-    /** How many positions wait to be proposed. */
+    /** Returns the number of positions that wait to be proposed. */
     public long queuedPositions() {
         return queue.positions();
     }
 
-    /** How many bytes of entry they take. */
+    /** Returns the encoded size of the writes that wait to be proposed. */
     public long queuedBytes() {
         return queue.bytes();
     }
 
-    /** How many entries are proposed and not settled. */
+    /** Returns the number of entries in flight. */
     public int entriesUnderWay() {
         return state.entriesUnderWay();
     }
 
-    /** Queues a commit or a change, or refuses it at once when a bound is reached, and says which. Any thread. */
+    /** Queues a write and returns true, or rejects it immediately and returns false. Thread-safe. */
     public boolean submit(PendingWrite commit) {
         if (!queue.reserve(commit)) {
             commit.refuse(new StoreFailure(
                     FailureKind.BUSY,
-                    "positions waiting reached queuedCommitsMax=" + limits.queuedPositionsMax() + " or queuedBytesMax="
+                    "the write queue reached queuedCommitsMax=" + limits.queuedPositionsMax() + " or queuedBytesMax="
                             + limits.queuedBytesMax() + ", nothing was proposed; send fewer at a time and try again"));
             return false;
         }
@@ -146,10 +143,10 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     }
 
     /**
-     * Stops proposing, and waits until nothing is under way or the time is up: before leadership is handed over, so
-     * that no entry is caught between two leaders. Commits go on queueing.
+     * Stops proposing, and waits until no batch is in flight or the timeout expires. Called before a leadership transfer,
+     * so that no entry gets an unknown outcome. Commits continue to queue.
      *
-     * @return whether the window is empty
+     * @return whether no batch is in flight
      */
     public boolean pause(Duration timeout) throws InterruptedException {
         return state.pause(timeout);
@@ -160,15 +157,14 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     }
 
     /**
-     * Refuses what comes from now on, and waits until every commit that came before is answered, or the time is up.
-     * Otherwise clients that go on would have some under way whenever this is closed, and be told that the outcome of
-     * those is unknown.
+     * Rejects new writes, and waits until all earlier writes have a result or the timeout expires. Without this step, busy
+     * clients would always have commits in flight at {@link #close}, and their outcome would be unknown.
      */
     public boolean drain(Duration timeout) throws InterruptedException {
         return state.drain(timeout);
     }
 
-    /** Refuses what waits, tells what is under way that its outcome is unknown, and ends the thread. */
+    /** Rejects queued writes, reports an unknown outcome for those in flight, and stops the thread. */
     @Override
     public void close() {
         state.close();
@@ -184,13 +180,13 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     }
 
     private void burstEnded() {
-        BatcherState.Turn turn = state.takeQuickTurn();
+        BatcherState.Turn turn = state.takeInlineTurn();
         if (turn != null) {
             carryOut(turn);
         }
     }
 
-    /** Proposes one batch, and settles what its time has come for. */
+    /** Runs one turn: settles expired work and proposes at most one batch. */
     private void carryOut(BatcherState.Turn turn) {
         try {
             if (turn.last()) {
@@ -199,7 +195,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
                 settleAndPropose(turn);
             }
         } catch (RuntimeException | Error fault) {
-            LOG.error("The batcher failed", fault);
+            LOG.error("the batcher failed", fault);
             onFault.accept(fault);
             state.close();
         } finally {
@@ -210,7 +206,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     private void settleAndPropose(BatcherState.Turn turn) {
         turn.overdue().forEach(ProposedBatch::overdue);
         if (turn.leadershipMoved()) {
-            // At once, also while this node is paused or knows no leader: who sent them waits for it.
+            // Return forwarded writes immediately, even while paused or without a leader: their followers are waiting.
             queue.takeOut(commit -> !commit.origin().mayBeProposedIn(turn.view()))
                     .forEach(commit -> commit.refuse(CommitBatchBuilder.OTHER_TERM));
         }
@@ -226,7 +222,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         for (ProposedBatch batch : returned) {
             if (state.wasOvertaken(batch)) {
                 batch.refuse(new StoreFailure(
-                        FailureKind.BUSY, "the log refused the commit for a moment, nothing was proposed; try again"));
+                        FailureKind.BUSY, "the log temporarily rejected the commit, nothing was proposed; try again"));
             } else if (batch.isAwaited()) {
                 again.addAll(batch.writes());
             }
@@ -236,7 +232,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
 
     private void expire(Leadership.View view) {
         long now = nanoTime.getAsLong();
-        String why = view.hasLeader() ? "the log took no commit" : "no leader or no quorum";
+        String why = view.hasLeader() ? "the log accepted no commit" : "no leader or no quorum";
         while (!queue.isEmpty() && queue.head().deadlineNanos() <= now) {
             queue.take()
                     .refuse(new StoreFailure(
@@ -249,7 +245,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         Leadership.View view = turn.view();
         boolean alone = queue.head().isExclusive();
         if (alone && state.entriesUnderWay() > 0) {
-            return; // it came to the head in this turn; the next one drains
+            return; // it reached the head during this turn, so the next turn drains the window
         }
         CommitBatchBuilder.Batch made = builder.take(queue, view, turn.writesMax());
         if (made == null) {
@@ -282,10 +278,10 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         }
     }
 
-    /** Tells the observer of a whole batch at once: the clock is read here and nowhere for a single commit. */
+    /** Reports a whole batch to the observer, so that the clock is not read for each commit. */
     private void observe(ProposedBatch batch, boolean applied) {
         long proposedNanos = batch.proposedNanos();
-        // Its deadline tells when the first one came.
+        // The first write's arrival time follows from its deadline.
         long arrivedNanos =
                 batch.writes().get(0).deadlineNanos() - limits.park().toNanos();
         observer.answered(

@@ -34,12 +34,12 @@ final class ProposalWindow {
         this.entriesMax = entriesMax;
     }
 
-    boolean hasRoom() {
+    boolean hasCapacity() {
         return !draining && inFlight.size() < entriesMax;
     }
 
     /** Returns an upper bound on the positions that the batches in flight add to the table. */
-    long positionsUnderWay() {
+    long positionsInFlight() {
         long positions = 0;
         for (ProposedBatch batch : inFlight.values()) {
             positions += batch.positions();
