@@ -18,6 +18,9 @@ interface BrokerOffsets {
     /** Returns the offset after the master's newest message. */
     long end(MessageQueue mq) throws MQClientException;
 
+    /** Returns whether the consumer starts at this queue's end if it finds no offset. */
+    boolean startsAtEnd(MessageQueue mq);
+
     /** Commits an offset oneway. Waits only for a connection to the broker. */
     void commit(MessageQueue mq, long offset) throws MQClientException, InterruptedException;
 }

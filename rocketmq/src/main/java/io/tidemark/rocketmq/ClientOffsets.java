@@ -20,8 +20,17 @@ record ClientOffsets(TidemarkClient client) implements ClusterOffsets {
     }
 
     @Override
+    public Optional<Long> read(PositionKey key) throws TidemarkException {
+        return fetch(key, ReadOptions.linearizable());
+    }
+
+    @Override
     public Optional<Long> takeOver(PositionKey key) throws TidemarkException {
-        OffsetAnswer answer = client.fetch(key, RESUME_READ);
+        return fetch(key, RESUME_READ);
+    }
+
+    private Optional<Long> fetch(PositionKey key, ReadOptions how) throws TidemarkException {
+        OffsetAnswer answer = client.fetch(key, how);
         if (answer.stale()) {
             throw new IllegalStateException("a stale response to a linearizable read of " + key + ": " + answer);
         }

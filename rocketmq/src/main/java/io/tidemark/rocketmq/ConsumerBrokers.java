@@ -5,7 +5,11 @@ import org.apache.rocketmq.client.consumer.store.ReadOffsetType;
 import org.apache.rocketmq.client.consumer.store.RemoteBrokerOffsetStore;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.impl.consumer.DefaultLitePullConsumerImpl;
+import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
+import org.apache.rocketmq.client.impl.consumer.MQConsumerInner;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
+import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 
@@ -32,6 +36,21 @@ record ConsumerBrokers(MQClientInstance instance, String group) implements Broke
     @Override
     public long end(MessageQueue mq) throws MQClientException {
         return instance.getMQAdminImpl().maxOffset(mq);
+    }
+
+    /** Follows {@code computePullFromWhereWithException} of RocketMQ's push and lite pull consumers. */
+    @Override
+    public boolean startsAtEnd(MessageQueue mq) {
+        MQConsumerInner consumer = instance.selectConsumer(group);
+        if (!(consumer instanceof DefaultMQPushConsumerImpl || consumer instanceof DefaultLitePullConsumerImpl)) {
+            return false; // a pull consumer's application chooses its own start
+        }
+        boolean retryTopic = mq.getTopic().startsWith(MixAll.RETRY_GROUP_TOPIC_PREFIX);
+        return switch (consumer.consumeFromWhere()) {
+            case CONSUME_FROM_FIRST_OFFSET -> false;
+            case CONSUME_FROM_TIMESTAMP -> retryTopic;
+            default -> !retryTopic;
+        };
     }
 
     @Override

@@ -19,8 +19,23 @@ final class LocalOffsets {
     /** Any change that may add or remove an entry runs inside {@code compute}, so that no concurrent update is lost. */
     private final ConcurrentMap<MessageQueue, QueueOffset> queues = new ConcurrentHashMap<>();
 
+    /** Queues that were removed and that no persist has named since. Another consumer may own them. */
+    private final Set<MessageQueue> released = ConcurrentHashMap.newKeySet();
+
     void update(MessageQueue mq, long offset, boolean increaseOnly) {
-        change(mq, queue -> queue.update(offset, increaseOnly));
+        change(mq, queue -> {
+            synchronized (queue) {
+                queue.update(offset, increaseOnly);
+                if (released.contains(mq)) {
+                    queue.disown();
+                }
+            }
+        });
+    }
+
+    /** Records that a persist names these queues, so the consumer owns them. */
+    void own(Set<MessageQueue> named) {
+        released.removeAll(named);
     }
 
     void freeze(MessageQueue mq, long offset) {
@@ -72,6 +87,7 @@ final class LocalOffsets {
 
     @Nullable
     QueueOffset remove(MessageQueue mq) {
+        released.add(mq);
         return queues.remove(mq);
     }
 
@@ -107,6 +123,7 @@ final class LocalOffsets {
 
     void clear() {
         queues.clear();
+        released.clear();
     }
 
     /** Returns a copy of the offsets of this topic's queues, or of all queues if the topic is null or blank. */

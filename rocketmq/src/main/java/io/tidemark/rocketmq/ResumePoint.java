@@ -17,7 +17,10 @@ record ResumePoint(long offset, Origin origin) {
         SUBSTITUTE,
         /** Tidemark has no offset. The next persist commits this one. */
         ADOPTED,
-        /** Tidemark's offset is beyond the queue's end. This one is committed at once, before the queue grows past the old one. */
+        /**
+         * This offset is committed at once, before the queue grows. Either Tidemark's is beyond the queue's end, or there is
+         * none and this was the end when an outage delayed the consumer's start.
+         */
         CORRECTED
     }
 

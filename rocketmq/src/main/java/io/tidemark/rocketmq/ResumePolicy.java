@@ -8,10 +8,13 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.rocketmq.ResumePoint.Origin;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.message.MessageQueue;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,21 @@ final class ResumePolicy {
     private final ClusterOffsets cluster;
     private final Supplier<Optional<BrokerOffsets>> brokers;
 
+    /** For each queue without an offset whose consumer starts at the end: the end when Tidemark first could not be read. */
+    private final Map<MessageQueue, Long> firstEnds = new ConcurrentHashMap<>();
+
+    /**
+     * Tidemark's offset before a take-over that has not succeeded. The take-over may still have released a reset, which a
+     * later offset from the broker would undo.
+     */
+    private final Map<MessageQueue, Long> failedTakeOvers = new ConcurrentHashMap<>();
+
+    /**
+     * Why the latest read failed, or null. RocketMQ reads queues one by one, so waiting for Tidemark again before the next
+     * queue's end is recorded would skip the messages produced meanwhile.
+     */
+    private volatile @Nullable TidemarkException outage;
+
     ResumePolicy(String group, ClusterOffsets cluster, Supplier<Optional<BrokerOffsets>> brokers) {
         this.group = group;
         this.cluster = cluster;
@@ -34,7 +52,7 @@ final class ResumePolicy {
     }
 
     /**
-     * Reads the position, which releases a reset's hold, and chooses the offset.
+     * Chooses the offset. Releases a reset's hold only if Tidemark's offset decides the result.
      *
      * @throws TidemarkException if Tidemark's offset cannot be read and the broker's cannot stand in for it
      * @throws MQClientException if the broker cannot be reached
@@ -44,39 +62,90 @@ final class ResumePolicy {
         if (broker == null) {
             return new ResumePoint(cluster.takeOver(key).orElse(NONE), Origin.STORED);
         }
-        // Read the broker first: reading Tidemark releases a reset's hold, which must stay if the consumer cannot start
-        // anyway.
         long copy = broker.offset(mq);
-        Optional<Long> stored;
+        if (copy != NONE) {
+            firstEnds.remove(mq);
+        } else if (!firstEnds.containsKey(mq) && broker.startsAtEnd(mq)) {
+            return chooseRecordingEnd(broker, mq, key);
+        }
+        return choose(broker, mq, key, copy);
+    }
+
+    /** Records where RocketMQ's own store would start now, in case Tidemark cannot be read. */
+    private ResumePoint chooseRecordingEnd(BrokerOffsets broker, MessageQueue mq, PositionKey key)
+            throws TidemarkException, MQClientException {
+        long end = endOrNone(broker, mq);
+        if (end == NONE) {
+            return choose(broker, mq, key, NONE);
+        }
+        TidemarkException failure = outage;
+        if (failure == null) {
+            try {
+                return choose(broker, mq, key, NONE);
+            } catch (TidemarkException e) {
+                failure = e;
+            }
+        }
+        firstEnds.putIfAbsent(mq, end);
+        throw failure;
+    }
+
+    private ResumePoint choose(BrokerOffsets broker, MessageQueue mq, PositionKey key, long copy)
+            throws TidemarkException, MQClientException {
+        long seen;
         try {
-            stored = cluster.takeOver(key);
+            seen = cluster.read(key).orElse(NONE);
+            outage = null;
         } catch (UnavailableException | OutcomeUnknownException | BusyException e) {
+            outage = e;
             if (copy == NONE) {
                 throw e;
             }
-            long offset = withinQueue(broker, mq, copy);
+            long offset = Math.min(withinQueue(broker, mq, copy), failedTakeOvers.getOrDefault(mq, Long.MAX_VALUE));
             LOG.warn(
-                    "group={} {}: cannot read Tidemark's offset, resuming at offset={} from the broker: {}",
+                    "group={} {}: cannot read Tidemark's offset, resuming at offset={}; the broker has offset={}: {}",
                     group,
                     mq,
                     offset,
+                    copy,
                     e.toString());
             return new ResumePoint(offset, Origin.SUBSTITUTE);
         }
-        if (stored.isPresent()) {
-            return checked(broker, mq, stored.get(), copy);
-        }
-        return copy == NONE ? ResumePoint.NONE : new ResumePoint(withinQueue(broker, mq, copy), Origin.ADOPTED);
-    }
-
-    private ResumePoint checked(BrokerOffsets broker, MessageQueue mq, long stored, long copy)
-            throws MQClientException {
         // The end is read after the offset. In the other order, a former owner's commit could appear to be beyond the
         // end.
-        long end = endOrNone(broker, mq);
-        if (end == NONE && copy != NONE && copy < stored) {
+        long end = seen == NONE ? NONE : endOrNone(broker, mq);
+        if (end == NONE && copy != NONE && copy < seen) {
             return new ResumePoint(copy, Origin.SUBSTITUTE);
         }
+        long stored = takeOver(mq, key, seen);
+        if (stored == NONE) {
+            return withoutStoredOffset(broker, mq, copy);
+        }
+        firstEnds.remove(mq);
+        return checked(broker, mq, stored, copy, stored > seen && stored > end ? broker.end(mq) : end);
+    }
+
+    private long takeOver(MessageQueue mq, PositionKey key, long seen) throws TidemarkException {
+        if (seen != NONE) {
+            failedTakeOvers.put(mq, seen);
+        }
+        long stored = cluster.takeOver(key).orElse(NONE);
+        failedTakeOvers.remove(mq);
+        return stored;
+    }
+
+    private ResumePoint withoutStoredOffset(BrokerOffsets broker, MessageQueue mq, long copy) throws MQClientException {
+        if (copy != NONE) {
+            return new ResumePoint(withinQueue(broker, mq, copy), Origin.ADOPTED);
+        }
+        Long firstEnd = firstEnds.get(mq);
+        return firstEnd == null
+                ? ResumePoint.NONE
+                : new ResumePoint(withinQueue(broker, mq, firstEnd), Origin.CORRECTED);
+    }
+
+    private ResumePoint checked(BrokerOffsets broker, MessageQueue mq, long stored, long copy, long end)
+            throws MQClientException {
         if (end != NONE && stored > end) {
             // Not the end itself: the messages before it may have been written after the loss.
             long resumed = copy != NONE && copy <= end ? copy : broker.start(mq);

@@ -258,6 +258,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
     @Override
     public void persistAll(@Nullable Set<MessageQueue> mqs) {
         Set<MessageQueue> kept = mqs == null ? Set.of() : mqs;
+        offsets.own(kept);
         Map<MessageQueue, Long> persisted = kept.isEmpty() ? Map.of() : offsets.persistedBy(kept);
         if (shuttingDown.getAsBoolean()) {
             finalPersist.run(kept);

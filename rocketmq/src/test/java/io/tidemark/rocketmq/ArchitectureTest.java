@@ -23,6 +23,7 @@ class ArchitectureTest {
                     "io.tidemark.client",
                     "io.tidemark.core.offset..",
                     "org.apache.rocketmq.client..",
+                    "org.apache.rocketmq.common.consumer",
                     "org.apache.rocketmq.common.message..",
                     "org.apache.rocketmq.remoting.exception",
                     "java..",

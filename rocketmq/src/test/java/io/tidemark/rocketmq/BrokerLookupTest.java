@@ -12,9 +12,13 @@ import org.apache.rocketmq.client.consumer.store.OffsetStore;
 import org.apache.rocketmq.client.impl.MQClientManager;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
+import org.apache.rocketmq.common.consumer.ConsumeFromWhere;
+import org.apache.rocketmq.common.message.MessageQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Uses consumers that are registered but never started, so that nothing connects. */
 class BrokerLookupTest {
@@ -55,6 +59,24 @@ class BrokerLookupTest {
         assertThat(lookup.brokersOf(store)).isEmpty();
         assertThat(lookup.brokersOf(store)).isEmpty();
         assertThat(log.warnings("group=lookup", "no running consumer")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONSUME_FROM_LAST_OFFSET, orders, true",
+        "CONSUME_FROM_LAST_OFFSET, %RETRY%lookup, false",
+        "CONSUME_FROM_FIRST_OFFSET, orders, false",
+        "CONSUME_FROM_FIRST_OFFSET, %RETRY%lookup, false",
+        "CONSUME_FROM_TIMESTAMP, orders, false",
+        "CONSUME_FROM_TIMESTAMP, %RETRY%lookup, true"
+    })
+    void reportsWhetherAPushConsumerStartsAtTheEnd(ConsumeFromWhere where, String topic, boolean expected) {
+        MQClientInstance own = register(store, "127.0.0.1:1");
+        ((DefaultMQPushConsumerImpl) own.selectConsumer(GROUP))
+                .getDefaultMQPushConsumer()
+                .setConsumeFromWhere(where);
+        assertThat(new ConsumerBrokers(own, GROUP).startsAtEnd(new MessageQueue(topic, "broker-a", 0)))
+                .isEqualTo(expected);
     }
 
     private MQClientInstance register(OffsetStore used, String nameServer) {

@@ -15,6 +15,7 @@ import org.apache.rocketmq.client.consumer.listener.ConsumeConcurrentlyStatus;
 import org.apache.rocketmq.client.consumer.listener.MessageListenerConcurrently;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
+import org.apache.rocketmq.client.consumer.store.ReadOffsetType;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.impl.consumer.DefaultMQPushConsumerImpl;
 import org.apache.rocketmq.client.impl.factory.MQClientInstance;
@@ -85,6 +86,15 @@ final class PushGroup implements AutoCloseable {
                 .getOffsetStore()
                 .cloneOffsetTable(topic)
                 .containsKey(queue);
+    }
+
+    /** Returns the in-memory offsets of the members that own the queue. */
+    List<Long> ownersOffsets(MessageQueue queue) {
+        return members.values().stream()
+                .filter(consumer ->
+                        impl(consumer).getRebalanceImpl().getProcessQueueTable().containsKey(queue))
+                .map(consumer -> consumer.getOffsetStore().readOffset(queue, ReadOffsetType.READ_FROM_MEMORY))
+                .toList();
     }
 
     /** Returns whether every member owns exactly its share of the queues. Triggers a rebalance of each member that does not. */

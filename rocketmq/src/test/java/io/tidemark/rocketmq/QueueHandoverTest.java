@@ -102,6 +102,30 @@ class QueueHandoverTest {
         assertThat(consumer.memory(Q0)).isEqualTo(-1);
     }
 
+    /** A pull consumer's application stores the result of a long poll, even if the queue was lost meanwhile. */
+    @Test
+    void applicationsOffsetOfALostQueueIsSentNeitherToTidemarkNorToTheBroker() {
+        ScriptedBrokers brokers = new ScriptedBrokers();
+        TidemarkOffsetStore pulling = brokers.store(cluster, false);
+        pulling.removeOffset(Q0);
+        cluster.table.put(KEY0, 510L);
+        for (int poll = 0; poll < 2; poll++) {
+            pulling.updateOffset(Q0, 10, false);
+            pulling.persistAll(Set.of(Q1));
+        }
+        assertThat(cluster.table).containsEntry(KEY0, 510L);
+        assertThat(brokers.attempts).isEmpty();
+    }
+
+    @Test
+    void applicationsOffsetIsSentUnnamedOnceTheLostQueueHasBeenNamedAgain() {
+        store.removeOffset(Q0);
+        store.persistAll(Set.of(Q0, Q1));
+        store.updateOffset(Q0, 10, false);
+        store.persistAll(Set.of(Q1));
+        assertThat(cluster.asked()).containsExactly(COMMIT0 + 10);
+    }
+
     @Test
     void updateAfterTheQueueWasLostIsNotLoggedWhenTheQueueReturns() {
         store.updateOffset(Q0, 10, true);
@@ -174,8 +198,7 @@ class QueueHandoverTest {
             commits.awaitLast(mq, Objects.requireNonNull(offsets.remove(mq)));
         }
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT1 + 10);
-        assertThat(log.warnings("released before its last commit completed"))
-                .hasSize(1);
+        assertThat(log.warnings("released before its last commit completed")).hasSize(1);
     }
 
     /** The next owner of a queue goes on from there, and a commit may fail for what passes at once. */

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Operations in random order on a stock group and a Tidemark group, each with unconsumed messages in the queues. Both groups
- * must consume every message. Replay the operations with {@code -Dtidemark.test.seed=N}.
+ * must consume every message, and the Tidemark group must never be rewound past a checkpoint.
+ * Replay the operations with {@code -Dtidemark.test.seed=N}.
  */
 @Tag("slow")
 @ExtendWith(Deployment.Shared.class)
@@ -31,6 +32,7 @@ class RandomDifferentialTest {
         RESTART,
         ADD_QUEUE,
         PERSIST,
+        CHECKPOINT,
         KILL_LEADER
     }
 
@@ -38,6 +40,10 @@ class RandomDifferentialTest {
     private final Random random = new Random(seed);
     private final List<String> running = new ArrayList<>();
     private final List<String> stopped = new ArrayList<>(List.of("a", "b", "c", "d", "e"));
+
+    /** The Tidemark group's deliveries up to the last checkpoint, with duplicates. */
+    private List<String> committed = List.of();
+
     private final Deployment deployment;
     private final TwinGroups groups;
 
@@ -66,14 +72,7 @@ class RandomDifferentialTest {
                 scaleOut();
             }
             sendToEveryQueue();
-            groups.awaitAllConsumed();
-            for (MessageQueue queue : groups.queues()) {
-                long end = deployment.rocketMq().end(queue);
-                TwinGroups.await("Tidemark has the end of " + queue).untilAsserted(() -> {
-                    groups.tidemark().persist();
-                    assertThat(groups.stored(queue)).contains(end);
-                });
-            }
+            checkpoint();
         } finally {
             deployment.nodes().start();
         }
@@ -98,12 +97,41 @@ class RandomDifferentialTest {
                 groups.rebalance();
             }
             case PERSIST -> groups.both().forEach(PushGroup::persist);
+            case CHECKPOINT -> {
+                if (!running.isEmpty()) {
+                    checkpoint();
+                }
+            }
             case KILL_LEADER -> {
                 // The next operation runs during the election.
                 deployment.nodes().start();
                 deployment.nodes().killLeader();
             }
         }
+    }
+
+    /**
+     * Waits until everything is consumed and committed, and asserts that no message from before the previous checkpoint was
+     * delivered again. Between checkpoints, a queue that changes owner may cause duplicates with either store.
+     */
+    private void checkpoint() throws Exception {
+        groups.awaitAllConsumed();
+        PushGroup group = groups.tidemark();
+        for (MessageQueue queue : groups.queues()) {
+            long end = deployment.rocketMq().end(queue);
+            TwinGroups.await("Tidemark and the broker have the end of " + queue).untilAsserted(() -> {
+                assertThat(group.ownersOffsets(queue)).containsExactly(end);
+                group.persist();
+                assertThat(groups.stored(queue)).contains(end);
+                assertThat(deployment.rocketMq().brokerOffset(group.name(), queue))
+                        .isEqualTo(end);
+            });
+        }
+        List<String> delivered = group.consumed().all();
+        assertThat(delivered.subList(committed.size(), delivered.size()))
+                .as("deliveries since the previous checkpoint")
+                .noneMatch(committed::contains);
+        committed = delivered;
     }
 
     private void scaleOut() throws Exception {

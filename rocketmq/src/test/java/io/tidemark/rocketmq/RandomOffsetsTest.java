@@ -83,6 +83,11 @@ class RandomOffsetsTest {
         }
 
         @Override
+        public Optional<Long> read(PositionKey key) {
+            return takeOver(key);
+        }
+
+        @Override
         public Optional<Long> takeOver(PositionKey key) {
             return Optional.ofNullable(table.get(key));
         }

@@ -3,6 +3,7 @@ package io.tidemark.rocketmq;
 import static io.tidemark.rocketmq.BillingConsumer.COMMIT0;
 import static io.tidemark.rocketmq.BillingConsumer.KEY0;
 import static io.tidemark.rocketmq.BillingConsumer.Q0;
+import static io.tidemark.rocketmq.BillingConsumer.Q1;
 import static io.tidemark.rocketmq.BillingConsumer.READ0;
 import static org.apache.rocketmq.client.consumer.store.ReadOffsetType.READ_FROM_STORE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -122,6 +123,63 @@ class ResumePolicyTest {
         given(40L, 30L);
         cluster.readsFail(Refusals.refused());
         assertThat(read()).isEqualTo(-2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, , 100", "false, , -1", "true, 40, 40"})
+    void newGroupSkipsNothingThatWasProducedDuringAnOutage(boolean startsAtEnd, @Nullable Long stored, long expected) {
+        given(stored, null);
+        brokers.startsAtEnd = startsAtEnd;
+        brokers.end = 100;
+        cluster.duringRead(() -> brokers.end += 10);
+        cluster.readsFail(Refusals.unavailable());
+        assertThat(read()).isEqualTo(-2);
+        assertThat(read()).isEqualTo(-2);
+
+        cluster.readsFail(null);
+        assertThat(read()).isEqualTo(expected);
+        assertThat(cluster.table.getOrDefault(KEY0, -1L)).isEqualTo(expected);
+        assertThat(read()).isEqualTo(expected);
+    }
+
+    @Test
+    void newGroupRecordsTheEndsOfFurtherQueuesWithoutWaitingForTidemark() {
+        brokers.startsAtEnd = true;
+        brokers.end = 100;
+        cluster.duringRead(() -> brokers.end += 10);
+        cluster.readsFail(Refusals.unavailable());
+        read();
+        assertThat(store.readOffset(Q1, READ_FROM_STORE)).isEqualTo(-2);
+        assertThat(brokers.end).as("end after one slow read").isEqualTo(110);
+
+        cluster.readsFail(null);
+        assertThat(store.readOffset(Q1, READ_FROM_STORE)).isEqualTo(110);
+    }
+
+    @Test
+    void resetSurvivesATakeOverWithUnknownOutcome() {
+        given(0L, 1_000L);
+        cluster.takeOversFail(Refusals.outcomeUnknown());
+        assertThat(read()).isEqualTo(-2);
+        cluster.takeOversFail(null);
+        assertThat(read()).isZero();
+    }
+
+    @Test
+    void resetSurvivesAnOutageThatBeginsDuringTheTakeOver() {
+        given(0L, 1_000L);
+        cluster.takeOversFail(Refusals.outcomeUnknown());
+        read();
+        cluster.readsFail(Refusals.unavailable());
+        assertThat(read()).isZero();
+    }
+
+    @Test
+    void holdIsNotReleasedWhenTheBrokersOffsetIsUsed() {
+        given(900L, 30L);
+        brokers.masterDown = true;
+        assertThat(read()).isEqualTo(30);
+        assertThat(cluster.asked()).isEmpty();
     }
 
     private void given(@Nullable Long stored, @Nullable Long copy) {

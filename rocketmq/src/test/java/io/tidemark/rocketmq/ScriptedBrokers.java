@@ -23,6 +23,7 @@ final class ScriptedBrokers implements BrokerOffsets {
     long start;
     long end = 1_000;
     boolean masterDown;
+    boolean startsAtEnd;
 
     /** Creates a store of the group {@code billing} that uses these brokers. */
     TidemarkOffsetStore store(ClusterOffsets cluster, boolean shuttingDown) {
@@ -51,6 +52,11 @@ final class ScriptedBrokers implements BrokerOffsets {
     public long end(MessageQueue mq) throws MQClientException {
         failIf(masterDown);
         return end;
+    }
+
+    @Override
+    public boolean startsAtEnd(MessageQueue mq) {
+        return startsAtEnd;
     }
 
     @Override

@@ -28,6 +28,7 @@ final class ScriptedOffsets implements ClusterOffsets {
     private final List<Exception> refusals = new ArrayList<>();
     private boolean keepWaiting;
     private @Nullable TidemarkException unreadable;
+    private @Nullable TidemarkException takeOverFailure;
     private Runnable duringRead = () -> {};
     private final AtomicReference<Runnable> beforeNextCommit = new AtomicReference<>(() -> {});
 
@@ -56,13 +57,22 @@ final class ScriptedOffsets implements ClusterOffsets {
     }
 
     @Override
-    public Optional<Long> takeOver(PositionKey key) throws TidemarkException {
-        asked.add("read " + key.row() + " " + key.queueId());
+    public Optional<Long> read(PositionKey key) throws TidemarkException {
         duringRead.run();
         if (unreadable != null) {
             throw unreadable;
         }
         return Optional.ofNullable(table.get(key));
+    }
+
+    @Override
+    public Optional<Long> takeOver(PositionKey key) throws TidemarkException {
+        asked.add("read " + key.row() + " " + key.queueId());
+        Optional<Long> offset = read(key);
+        if (takeOverFailure != null) {
+            throw takeOverFailure;
+        }
+        return offset;
     }
 
     /** Refuses the next commits at once, one each; what no cluster answers is thrown. */
@@ -106,6 +116,10 @@ final class ScriptedOffsets implements ClusterOffsets {
 
     void readsFail(@Nullable TidemarkException why) {
         unreadable = why;
+    }
+
+    void takeOversFail(@Nullable TidemarkException why) {
+        takeOverFailure = why;
     }
 
     void duringRead(Runnable action) {
