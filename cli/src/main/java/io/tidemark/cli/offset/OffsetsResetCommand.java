@@ -86,7 +86,8 @@ final class OffsetsResetCommand implements Callable<Integer> {
             }
             if (plans.approves(terminal, plan)) {
                 ChangeAnswer answer = client.reset(plan.wanted());
-                terminal.say("Reset at revision " + answer.revision() + ". The positions are held until a consumer reads them.");
+                terminal.say("Reset at revision " + answer.revision()
+                        + ". The positions are held until a consumer reads them.");
             }
         }
         return ExitCode.DONE;
@@ -111,7 +112,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
         PositionChoice choice = choiceOf(allBrokers.chosen(names, servers));
         List<PlannedMove> moves = movesToTarget(present, choice);
         if (allBrokers.isDefaulted(names)) {
-            ShadowCheck.require(moves, present, servers);
+            ShadowCheck.require(moves, present, servers, true);
             OtherBrokers.read(present, choice).report(terminal, OtherBrokers.INCLUDE);
         }
         return moves;
@@ -126,7 +127,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                 .filter(position -> choice.matches(position.key()))
                 .toList());
         if (!file.namesBrokers() && names.broker().isEmpty()) {
-            ShadowCheck.require(moves, present, servers);
+            ShadowCheck.require(moves, present, servers, true);
             terminal.say(path + " names no brokers, so it applies to the default broker only."
                     + " Use --broker NAME for another broker.");
         }
@@ -160,8 +161,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                 .readForSelection(path, names.broker().orElse(""));
         file.messages(path).forEach(terminal::say);
         if (file.refused().count() > 0) {
-            throw new CommandFailedException(
-                    ExitCode.FAILED, path + " has entries that no table can hold. Nothing was changed.");
+            throw new CommandFailedException(ExitCode.FAILED, path + " has invalid entries. Nothing was changed.");
         }
         return file;
     }
