@@ -63,6 +63,9 @@ final class ResumePolicy {
             return new ResumePoint(cluster.takeOver(key).orElse(NONE), Origin.STORED);
         }
         long copy = broker.offset(mq);
+        if (copy == firstEnds.getOrDefault(mq, NONE)) {
+            copy = NONE; // this consumer wrote it below, and can still wait for Tidemark's offset
+        }
         if (copy != NONE) {
             firstEnds.remove(mq);
         } else if (!firstEnds.containsKey(mq) && broker.startsAtEnd(mq)) {
@@ -87,6 +90,13 @@ final class ResumePolicy {
             }
         }
         firstEnds.putIfAbsent(mq, end);
+        try {
+            // The queue's next owner, or this consumer after a restart, must not start at a later end.
+            broker.commit(mq, end);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            failure.addSuppressed(e);
+        }
         throw failure;
     }
 

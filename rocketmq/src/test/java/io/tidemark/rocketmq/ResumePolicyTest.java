@@ -143,6 +143,18 @@ class ResumePolicyTest {
     }
 
     @Test
+    void newGroupSkipsNothingIfItsConsumerRestartsDuringAnOutage() {
+        brokers.startsAtEnd = true;
+        brokers.end = 100;
+        cluster.readsFail(Refusals.unavailable());
+        assertThat(read()).isEqualTo(-2);
+        brokers.end = 150;
+        cluster.readsFail(null);
+
+        assertThat(brokers.store(cluster).readOffset(Q0, READ_FROM_STORE)).isEqualTo(100);
+    }
+
+    @Test
     void newGroupRecordsTheEndsOfFurtherQueuesWithoutWaitingForTidemark() {
         brokers.startsAtEnd = true;
         brokers.end = 100;
