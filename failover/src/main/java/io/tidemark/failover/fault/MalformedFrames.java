@@ -1,5 +1,6 @@
 package io.tidemark.failover.fault;
 
+import java.util.regex.Pattern;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.SerializeType;
@@ -22,6 +23,9 @@ import java.util.Optional;
  * lengths, headers and serializations close their connection; and so does a frame of which a byte comes each second.
  */
 final class MalformedFrames implements Fault {
+
+    /** Matches the loggers of the server packages that a request passes through. */
+    private static final Pattern REQUEST_PATH = Pattern.compile("\\.(remoting|routing|request|scan|limit|handler)\\.");
 
     private static final int IDLE_SECONDS = 4;
     private static final int TRICKLES = 20;
@@ -99,7 +103,7 @@ final class MalformedFrames implements Fault {
             round.require(
                     lines <= seconds + 2,
                     "%s wrote %d lines of closed connections in %d s".formatted(log.node(), lines, seconds));
-            List<String> errors = log.lines(line -> line.contains(" ERROR ") && line.contains(".remoting."));
+            List<String> errors = log.lines(line -> line.contains(" ERROR ") && REQUEST_PATH.matcher(line).find());
             round.require(errors.isEmpty(), "%s: errors: %s".formatted(log.node(), errors));
         }
     }
