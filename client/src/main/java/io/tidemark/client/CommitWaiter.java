@@ -79,11 +79,10 @@ final class CommitWaiter {
         if (commit().isInFlight() || commit().isSentForOthers(this)) {
             fail(new OutcomeUnknownException("no response within the deadline; it may still be committed"));
         } else if (last != null) {
-            String message = "not committed within the deadline, and will not be: " + last.getMessage();
+            String message = "not committed within the deadline, and not applied: " + last.getMessage();
             fail(last instanceof BusyException ? new BusyException(message) : new UnavailableException(message, last));
         } else {
-            fail(new UnavailableException(
-                    "not sent within the deadline, and will not be: " + "earlier commits were not settled"));
+            fail(new UnavailableException("not sent within the deadline, because earlier commits were not settled"));
         }
     }
 }

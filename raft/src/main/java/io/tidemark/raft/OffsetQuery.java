@@ -22,7 +22,7 @@ public record OffsetQuery(List<PositionKey> keys, ReadConsistency consistency, b
             throw new IllegalArgumentException("keys is empty, expected at least one");
         }
         if (takeOver && consistency == ReadConsistency.STALE) {
-            throw new IllegalArgumentException("a stale read cannot take positions over");
+            throw new IllegalArgumentException("takeOver requires a linearizable read");
         }
     }
 }

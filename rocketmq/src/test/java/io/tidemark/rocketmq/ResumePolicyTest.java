@@ -151,7 +151,8 @@ class ResumePolicyTest {
         brokers.end = 150;
         cluster.readsFail(null);
 
-        assertThat(brokers.store(cluster).readOffset(Q0, READ_FROM_STORE)).isEqualTo(100);
+        assertThat(brokers.store(cluster, false).readOffset(Q0, READ_FROM_STORE))
+                .isEqualTo(100);
     }
 
     @Test

@@ -96,7 +96,7 @@ final class NodeProcess {
             code = NodeExitCode.UNEXPECTED;
         }
         ended.complete(code);
-        LOG.info("the node has ended, exit code {} {}", code.code(), code);
+        LOG.info("the node has stopped, exit code {} {}", code.code(), code);
         return code;
     }
 

@@ -48,7 +48,7 @@ final class OpenPorts {
                     .forEach(self -> ports.add("other nodes at " + self.host() + " with tls.raft.enable=false"));
         }
         if (!ports.isEmpty()) {
-            warnings.add("ANYBODY WHO REACHES THIS NODE CAN READ AND CHANGE ALL OFFSETS: it listens for "
+            warnings.add("ANY CLIENT THAT REACHES THIS NODE CAN READ AND CHANGE ALL OFFSETS: it listens for "
                     + String.join(", and for ", ports)
                     + ". docs/operating/tls.md explains how to require accounts and certificates");
         }
@@ -71,7 +71,7 @@ final class OpenPorts {
         if (exposed && (anonymousAllowed || !settings.httpAuthentication())) {
             whyReadable(http.tls())
                     .ifPresent(why -> warnings.add(
-                            "anybody who reaches httpAddress=" + http.address() + " can read all offsets: " + why));
+                            "any client that reaches httpAddress=" + http.address() + " can read all offsets: " + why));
         }
         return warnings;
     }

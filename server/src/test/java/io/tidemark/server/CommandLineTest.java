@@ -29,7 +29,7 @@ class CommandLineTest {
                     --config a --set              | --set needs a value
                     --config a --set key          | --set key, expected key=value
                     --config a --set =value       | --set =value, expected key=value
-                    --config a --colour           | --colour is no option
+                    --config a --colour           | unknown option --colour
                     """)
     void namesWhatIsWrongAndTellsTheUsage(String arguments, String problem) {
         assertThatThrownBy(() -> CommandLine.parse(List.of(arguments.split(" "))))

@@ -38,7 +38,7 @@ class MainTest {
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
         assertThat(process.exitValue()).isEqualTo(2);
-        assertThat(output).contains(config + ":1: listenport=1", "nearest is listenPort", "nodeId is missing");
+        assertThat(output).contains(config + ":1: listenport=1", "closest is listenPort", "nodeId is missing");
     }
 
     @Test

@@ -65,7 +65,7 @@ class OpenPortsTest {
         assertThat(warnings("127.0.0.1", "127.0.0.1", encrypted))
                 .singleElement()
                 .asString()
-                .startsWith("anybody who reaches httpAddress=0.0.0.0 can read all offsets");
+                .startsWith("any client that reaches httpAddress=0.0.0.0 can read all offsets");
         assertThat(warnings("127.0.0.1", "127.0.0.1", encrypted + certified)).isEmpty();
     }
 

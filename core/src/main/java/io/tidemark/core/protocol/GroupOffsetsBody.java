@@ -82,7 +82,7 @@ public final class GroupOffsetsBody {
             int place = in.index(HELD, offsets.length);
             if (place <= previous) {
                 throw new InvalidFieldException(
-                        FieldName.BODY, "body: held=" + place + ", expected more than " + previous);
+                        FieldName.BODY, "body: the held indexes must increase, but " + place + " follows " + previous);
             }
             held.set(place);
             previous = place;

@@ -114,10 +114,8 @@ class GroupBodiesTest {
                 () -> GroupOffsetsBody.builder().add("", "T", "G", 0, -1, false),
                 "positions[0].offset",
                 "expected 0 or more");
-        assertInvalid(
-                () -> GroupOffsetsBody.decode(bytes(heldEnding("020201"))), "body", "held=1, expected more than 2");
-        assertInvalid(
-                () -> GroupOffsetsBody.decode(bytes(heldEnding("020101"))), "body", "held=1, expected more than 1");
+        assertInvalid(() -> GroupOffsetsBody.decode(bytes(heldEnding("020201"))), "body", "1 follows 2");
+        assertInvalid(() -> GroupOffsetsBody.decode(bytes(heldEnding("020101"))), "body", "1 follows 1");
         assertInvalid(() -> GroupOffsetsBody.decode(bytes(heldEnding("0103"))), "body", "held=3, expected less than 3");
         assertInvalid(() -> GroupOffsetsBody.decode(bytes("02")), "body", "version=2");
     }

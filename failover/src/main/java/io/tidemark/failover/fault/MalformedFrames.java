@@ -1,6 +1,5 @@
 package io.tidemark.failover.fault;
 
-import java.util.regex.Pattern;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.SerializeType;
@@ -17,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * F27: bytes that are no frames. Every byte of a good frame is changed once on every node, in both serializations; wrong
@@ -103,7 +103,8 @@ final class MalformedFrames implements Fault {
             round.require(
                     lines <= seconds + 2,
                     "%s wrote %d lines of closed connections in %d s".formatted(log.node(), lines, seconds));
-            List<String> errors = log.lines(line -> line.contains(" ERROR ") && REQUEST_PATH.matcher(line).find());
+            List<String> errors = log.lines(line ->
+                    line.contains(" ERROR ") && REQUEST_PATH.matcher(line).find());
             round.require(errors.isEmpty(), "%s: errors: %s".formatted(log.node(), errors));
         }
     }

@@ -159,7 +159,7 @@ public final class PeerTls {
         contexts.problem()
                 .or(() -> contexts.current().own().expiry(Instant.now()))
                 .ifPresentOrElse(
-                        problem -> troubles.report(SUBJECT, "TLS between nodes: " + problem),
+                        problem -> troubles.report(SUBJECT, "TLS for the Raft port: " + problem),
                         () -> troubles.withdraw(SUBJECT));
     }
 

@@ -9,7 +9,7 @@ public final class ForeignClusterException extends StoreStartException {
 
     public ForeignClusterException(
             Path identityFile, String ownClusterId, String peer, String peerClusterId, Relation relation) {
-        super("foreign cluster: file=" + identityFile + " says clusterId=" + ownClusterId + ", but peer=" + peer
+        super("foreign cluster: file=" + identityFile + " has clusterId=" + ownClusterId + ", but peer=" + peer
                 + " belongs to clusterId=" + peerClusterId + relation.advice);
     }
 

@@ -12,6 +12,6 @@ public final class NodeWipedException extends StoreStartException {
     public NodeWipedException(String nodeId, String clusterId, String loss) {
         super("node was wiped: nodeId=" + nodeId + " is a voter of clusterId=" + clusterId + ", but " + loss
                 + ". It must not vote without its data. Run: tidemark member replace " + nodeId
-                + " --execute, and start the node when that command says so.");
+                + " --execute, and start the node when that command asks you to.");
     }
 }

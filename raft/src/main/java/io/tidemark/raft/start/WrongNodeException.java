@@ -8,7 +8,7 @@ public final class WrongNodeException extends StoreStartException {
     private static final long serialVersionUID = 1L;
 
     public WrongNodeException(Path identityFile, String ownNodeId, String settingsNodeId) {
-        super("wrong node: file=" + identityFile + " says nodeId=" + ownNodeId + ", but the settings say nodeId="
+        super("wrong node: file=" + identityFile + " has nodeId=" + ownNodeId + ", but the settings have nodeId="
                 + settingsNodeId + ". Correct the settings, or give this node its own directory.");
     }
 }

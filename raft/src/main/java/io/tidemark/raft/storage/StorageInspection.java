@@ -26,7 +26,7 @@ public final class StorageInspection {
 
     static final String REMEDY =
             "It was not used and not changed. If this node is a voter, run: tidemark member replace NODE"
-                    + " --execute, and start the node when that command says so; it will begin empty and keep the old files as raft.lost-N.";
+                    + " --execute, and start the node when that command asks you to; it will begin empty and keep the old files as raft.lost-N.";
 
     private StorageInspection() {}
 

@@ -335,9 +335,9 @@ final class BatcherState {
         try {
             if (!next.equals(leadership)) {
                 if (leadership.isFollower()) {
-                    // The old leader can append a forwarded batch only in its own term, before any entry of the new
-                    // leader. So giving up on the batch early preserves order. The short wait is for a leadership
-                    // transfer: the old leader then returns the batch, and its clients see no error.
+                    // Abandoning a forwarded batch cannot reorder writes: the old leader can append it only in its own
+                    // term, before any entry of the new leader. Still wait for orphanTimeout, because after a
+                    // leadership transfer the old leader returns the batch, and a retry causes no client error.
                     window.orphan(orphanTimeout.toNanos());
                 }
                 // Batches on the old route must be settled before any batch takes the new one.

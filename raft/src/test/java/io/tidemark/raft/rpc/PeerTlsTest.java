@@ -82,7 +82,7 @@ class PeerTlsTest {
         Troubles troubles = new Troubles();
         PeerTls tls = PeerTls.load(authority.issueExpired("old", "IP:127.0.0.1"), troubles);
         tls.refresh();
-        assertThat(troubles.lines()).singleElement().asString().contains("TLS between nodes", "CN=old expired on");
+        assertThat(troubles.lines()).singleElement().asString().contains("TLS for the Raft port", "CN=old expired on");
 
         TlsFiles files = authority.issue("old", "IP:127.0.0.1");
         tls.refresh();

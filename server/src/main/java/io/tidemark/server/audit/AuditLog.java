@@ -44,8 +44,8 @@ public final class AuditLog implements AutoCloseable {
     /** Most distinct no-change events per minute that get their own line. Further ones share one line. */
     private static final int DIFFERENT_MAX = 100;
 
-    private static final AuditEvent OTHERS =
-            new AuditEvent(Caller.at(null), "", Map.of(), "", Map.of("remark", "other events, too many to tell each"));
+    private static final AuditEvent OTHERS = new AuditEvent(
+            Caller.at(null), "", Map.of(), "", Map.of("remark", "other events, too many to log individually"));
 
     /** Most events waiting to be written. Bounds the heap, because one event may hold a hundred positions. */
     private static final int WAITING_MAX = 1_000;
@@ -108,7 +108,8 @@ public final class AuditLog implements AutoCloseable {
     }
 
     private void writeMissingCount() {
-        String remark = missing.getAndSet(0) + " events are missing here, they came faster than they could be written";
+        String remark =
+                missing.getAndSet(0) + " events were dropped because they arrived faster than they could be written";
         AuditEvent gap = new AuditEvent(Caller.at(null), "", Map.of(), "", Map.of("remark", remark));
         write(Instant.now(), gap, AnswerHeader.NO_REVISION, 0);
     }

@@ -42,8 +42,8 @@ class AuditLogTest {
 
             assertThat(written.lines()).hasSize(102);
             assertThat(written.lines().get(99)).contains("\"address\":\"10.0.0.99\"");
-            assertThat(written.lines().get(100)).contains("too many to tell each");
-            assertThat(written.lines().get(101)).contains("too many to tell each", "\"again\":899");
+            assertThat(written.lines().get(100)).contains("too many to log individually");
+            assertThat(written.lines().get(101)).contains("too many to log individually", "\"again\":899");
         }
     }
 
@@ -133,7 +133,7 @@ class AuditLogTest {
 
             assertThat(written.lines()).hasSize(1_003);
             assertThat(written.lines().get(written.lines().size() - 2))
-                    .containsPattern("\"remark\":\"2000 events are missing here");
+                    .containsPattern("\"remark\":\"2000 events were dropped");
             assertThat(written.lines().get(written.lines().size() - 1)).contains("\"address\":\"10.0.0.7\"");
         } finally {
             logger.detachAppender(slow);

@@ -134,7 +134,7 @@ class ClusterIdentityTest {
         node.start();
         assertThat(node.awaitExit()).isEqualTo(DATA_REFUSED);
         assertThat(node.output())
-                .contains("wrong node: file=" + identity(node) + " says nodeId=n2, but the settings say nodeId=n1");
+                .contains("wrong node: file=" + identity(node) + " has nodeId=n2, but the settings have nodeId=n1");
 
         node.wipe();
         Files.move(own, node.data());

@@ -61,7 +61,7 @@ class HungDiskTest {
                 assertThat(cluster.leader()).contains(leader);
                 assertThat(ofFollower.begun()).isPositive();
             }
-            leader.awaitOutput("Leadership was handed over");
+            leader.awaitOutput("transferred leadership because");
             assertThat(cluster.awaitLeader()).isNotEqualTo(leader);
             assertThat(ofLeader.begun()).isPositive();
         }
@@ -85,7 +85,7 @@ class HungDiskTest {
                     "too slow to fill the queue before leadership moves");
             assertThat(committed).isBetween(QUEUED_COMMITS_MIN, QUEUED_WRITES_MAX);
 
-            leader.awaitOutput("Leadership was handed over");
+            leader.awaitOutput("transferred leadership because");
             try (TidemarkConnection next =
                     cluster.awaitLeaderAmong(cluster.others(leader)).connect()) {
                 assertThat(Patience.untilAnswered(() -> next.commit(POSITION))).isPositive();

@@ -204,7 +204,7 @@ class NameServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "a@b", "top.ic", "to pic"})
+    @ValueSource(strings = {"", "a@b", "top+ic", "to pic"})
     void thereIsNoTopicOfANameThatBreaksTheRules(String topic) throws Exception {
         for (int code : new int[] {GET_ROUTEINFO_BY_TOPIC, GET_TOPIC_CONFIG}) {
             assertThat(ask(code, "topic", topic).code()).isEqualTo(17);

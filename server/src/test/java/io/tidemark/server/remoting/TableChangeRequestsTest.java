@@ -271,7 +271,7 @@ class TableChangeRequestsTest {
                 .isZero();
         assertThat(ask(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, "configType=topics")
                         .remark())
-                .contains("configType=topics, expected consumerOffsets");
+                .contains("configType=topics, expected a list that includes consumerOffsets");
     }
 
     @ParameterizedTest
