@@ -9,7 +9,7 @@ import io.tidemark.core.offset.RowSelection;
  *
  * <pre>
  * source                     see {@link RowSelectionCodec}
- * destinationLength, destination   ASCII, the other group
+ * destinationLength, destination   ASCII, the group that receives the positions
  * </pre>
  */
 final class CloneGroupCodec implements BodyCodec<CloneGroup> {

@@ -19,7 +19,7 @@ public sealed interface Command
     /** Returns the lowest {@link FormatLevel} at which every member can read this command. */
     int formatLevel();
 
-    /** Applies the change. Commands are validated on construction, so this method cannot fail on invalid content. */
+    /** Applies the change. Commands are validated on construction, so this method never encounters invalid content. */
     void applyTo(OffsetEditor editor);
 
     /**

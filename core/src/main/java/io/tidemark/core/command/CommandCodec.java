@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
  *       3      1  type        1 = CommitOffsets, 2 = ResetOffsets, 3 = ReleaseOffsets, 4 = DeleteOffsets,
  *                          5 = CloneGroup, 6 = NoOp, 7 = RaiseFormatLevel
  *       4      8  timeMillis  the leader's clock, milliseconds since the epoch, at least 0
- *      12    n-16 body        drawn on the type's own codec
+ *      12    n-16 body        layout documented in the codec of each type
  *     n-4      4  CRC32C      over all bytes before it
  * </pre>
  *

@@ -110,7 +110,10 @@ public final class CommitOffsets implements Command {
     /** Builds a batch. If a position is put more than once, the last offset wins. Not thread-safe. */
     public static final class Builder {
 
-        /** Bits for a position's number in the packed sort key. A log entry cannot hold 2^20 positions. */
+        /**
+         * Number of bits that a position's number takes in the packed sort key. This is enough, because a log entry
+         * always holds fewer than 2^20 positions.
+         */
         private static final int POSITION_BITS = 20;
 
         private static final int QUEUE_ID_BITS = 16;

@@ -7,16 +7,17 @@ import io.tidemark.core.offset.PositionKey;
  *
  * <pre>
  * rows
- * positions                  of all rows together
+ * positions                  the total over all rows
  * for each row:
  *   keyLength, key           ASCII: topic@group or topic@group@broker
  *   rowPositions             at least 1
  *   for each position, in ascending order of the queue ids:
- *     queueIdStep            the first queue id; afterwards: queueId - the one before - 1
+ *     queueIdStep            first position: queueId; later positions: queueId - previous queueId - 1
  *     offset
  * </pre>
  *
- * <p>The encoder writes each row once, in insertion order. The decoder relies on neither property.
+ * <p>The encoder writes each row once, in insertion order. The decoder also accepts repeated rows, and rows in any
+ * order.
  */
 final class CommitOffsetsCodec implements BodyCodec<CommitOffsets> {
 

@@ -39,7 +39,10 @@ final class EntryReader {
         throw damaged("varint has more than 63 bits");
     }
 
-    /** Reads a varint from {@code least} to {@code most}. Error messages call the field {@code what}. */
+    /**
+     * Reads a varint and checks that its value is between {@code least} and {@code most}, inclusive. {@code what} is
+     * the field's name in error messages.
+     */
     int readVarint(String what, int least, int most) throws DamagedCommandException {
         long value = readVarint();
         if (value < least || value > most) {
@@ -49,7 +52,8 @@ final class EntryReader {
     }
 
     /**
-     * Reads a length-prefixed ASCII string of {@code least} to {@code most} bytes; {@code what} names the length field.
+     * Reads a length-prefixed ASCII string of {@code least} to {@code most} bytes. {@code what} is the length field's
+     * name in error messages.
      */
     String readAscii(String what, int least, int most) throws DamagedCommandException {
         int length = readVarint(what, least, most);

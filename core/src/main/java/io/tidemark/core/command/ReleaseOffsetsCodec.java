@@ -9,10 +9,10 @@ import java.util.List;
  *
  * <pre>
  * positions                  at least 1
- * until there were so many, for each run of positions of one row:
- *   keyLength, key           ASCII: topic@group or topic@group@broker; another one than the run's before
+ * for each run (consecutive positions of the same row), until the runs add up to positions:
+ *   keyLength, key           ASCII: topic@group or topic@group@broker; differs from the previous run's key
  *   runPositions             at least 1
- *   queueId                  of each
+ *   queueId                  one for each position in the run
  * </pre>
  */
 final class ReleaseOffsetsCodec implements BodyCodec<ReleaseOffsets> {

@@ -3,8 +3,9 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.OffsetEditor;
 
 /**
- * Sets offsets on behalf of an operator and marks the positions as held. The leader proposes no commit to a held
- * position until {@link ReleaseOffsets} releases it, so a consumer that is unaware of the reset cannot undo it.
+ * Sets offsets on behalf of an operator and marks the positions as held. The leader rejects commits to a held position
+ * until {@link ReleaseOffsets} releases the position. A consumer that is unaware of the reset therefore cannot undo the
+ * reset.
  *
  * @param positions the positions, their new offsets and the command's timestamp
  */

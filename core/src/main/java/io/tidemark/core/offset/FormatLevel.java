@@ -1,16 +1,19 @@
 package io.tidemark.core.offset;
 
 /**
- * The format levels. A level determines what a cluster may write to its log and snapshots, so that every member can
- * read it. A cluster's level is replicated state and only rises; {@code docs/reference/format-levels.md} lists
- * what each adds.
+ * The format levels. A level restricts what a cluster writes to its log and snapshots, so that every member can read
+ * them. A cluster's level is replicated state and never decreases. {@code docs/reference/format-levels.md} lists what
+ * each level adds.
  */
 public final class FormatLevel {
 
     /** The level of the first release. */
     public static final int OLDEST = 1;
 
-    /** Adds '.' in topics, '+' in retry topics, groups above 120 characters and derived topics above 255. */
+    /**
+     * The level that allows more names: topics that contain '.', retry topics that contain '+', group names longer than
+     * 120 characters, and retry or dead-letter topics longer than 255 characters.
+     */
     public static final int EXTENDED_NAMES = 2;
 
     /** The highest level that this build reads and writes. */
@@ -26,7 +29,7 @@ public final class FormatLevel {
         return ofNames(RowKey.topic(row), RowKey.group(row));
     }
 
-    /** Returns the lowest level that can store a valid topic and group; either may be empty. */
+    /** Returns the lowest level that can store the given topic and group. Each name must be valid or empty. */
     public static int ofNames(String topic, String group) {
         boolean extended = topic.length() > OLDEST_TOPIC_LENGTH_MAX
                 || group.length() > OLDEST_GROUP_LENGTH_MAX
@@ -39,7 +42,7 @@ public final class FormatLevel {
      * Checks that this build supports a level.
      *
      * @return the level
-     * @throws IllegalArgumentException if it does not
+     * @throws IllegalArgumentException if this build does not support the level
      */
     public static int requireSupported(int level) {
         if (level < OLDEST || level > NEWEST) {

@@ -2,7 +2,7 @@ package io.tidemark.core.offset;
 
 /**
  * An immutable view of the table at one applied index, used for snapshots and scans. Later commands do not affect it.
- * Any single thread may read it.
+ * The view can be read from any thread, by one thread at a time.
  */
 public interface FrozenOffsets {
 
@@ -16,7 +16,8 @@ public interface FrozenOffsets {
      * Visits rows in the unsigned order of their {@linkplain TableHash#rowHash hashes} until the visitor returns false.
      * The order is the same on every replica. The cost depends on the rows visited, not on the starting point.
      *
-     * @param after the row key to start after, which need not exist, or "" to start at the first row
+     * @param after the row key to start after, or "" to start at the first row. The key does not have to be in the
+     *     table
      */
     void forEachRowAfter(String after, RowTaker taker);
 

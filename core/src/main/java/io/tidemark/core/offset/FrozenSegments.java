@@ -1,6 +1,9 @@
 package io.tidemark.core.offset;
 
-/** A frozen view over the segments of one generation, which the writer never modifies again. */
+/**
+ * A frozen view over the segments that the table had when it was frozen. The writer never modifies these segments
+ * again.
+ */
 final class FrozenSegments implements FrozenOffsets {
 
     private final TableSummary summary;

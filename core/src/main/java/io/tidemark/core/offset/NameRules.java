@@ -3,15 +3,16 @@ package io.tidemark.core.offset;
 import io.tidemark.core.offset.InvalidPositionException.Field;
 
 /**
- * The valid names of topics, groups and brokers: those that a RocketMQ 4.9 or 5.x broker stores offsets under. That is
- * more than {@code TopicValidator} allows, because a broker derives topics from the names of groups, brokers and
- * clusters, and the last two may contain dots. {@link FormatLevel} defines which of these names a cluster can store.
+ * Validates the names of topics, groups and brokers. A name is valid if a RocketMQ 4.9 or 5.x broker can store offsets
+ * under that name. These rules allow more names than RocketMQ's {@code TopicValidator} does: a broker derives topic
+ * names from the names of groups, brokers and clusters, and broker and cluster names can contain dots.
+ * {@link FormatLevel} defines which of these names a cluster can store.
  */
 final class NameRules {
 
     static final int TOPIC_LENGTH_MAX = 127;
 
-    /** The limit of RocketMQ up to 5.3.3. */
+    /** Maximum length of a group name, in characters. This is the limit in RocketMQ up to version 5.3.3. */
     static final int GROUP_LENGTH_MAX = 255;
 
     static final int BROKER_LENGTH_MAX = 127;

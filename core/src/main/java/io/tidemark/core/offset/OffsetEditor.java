@@ -26,8 +26,8 @@ public interface OffsetEditor {
 
     /**
      * Copies the selected rows to another group. Each copy replaces the destination group's row for the same topic and
-     * broker, and none of its positions is held. The source group's retry and dead-letter topics belong to that group
-     * alone and are skipped.
+     * broker, and none of its positions is held. Rows of the source group's retry and dead-letter topics are not
+     * copied, because those topics belong to the source group alone.
      *
      * @param source the rows to copy, all of one group
      * @param destination the group that receives the copies

@@ -1,6 +1,6 @@
 package io.tidemark.core.offset;
 
-/** The offsets of one topic@group of one broker, in ascending order of their queue ids. */
+/** The offsets of one consumer group for one topic on one broker, in ascending order of queue id. */
 public interface OffsetRow {
 
     /** Returns the number of positions in the row, at least 1. */
@@ -17,7 +17,7 @@ public interface OffsetRow {
 
     /**
      * Returns when an offset in the row was last added or changed, in seconds since the epoch by the leader's clock.
-     * Returns 0 if that happened before the table was loaded.
+     * Returns 0 if no offset in the row has been added or changed since the table was loaded.
      */
     default long movedSeconds() {
         return 0;

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OffsetTable {
 
-    /** Not reentrant: change and reader callbacks must not call back into the table, except to get its summary. */
+    /**
+     * This lock is not reentrant. The callbacks passed to {@link #apply} and {@link #read} must therefore not call back
+     * into the table, except to get its summary.
+     */
     private final StampedLock lock = new StampedLock();
 
     private final OffsetView view = new View();
@@ -87,7 +90,8 @@ public final class OffsetTable {
     }
 
     /**
-     * Runs {@code reader} on a consistent view of the table. It blocks the writer, so it must be fast.
+     * Runs {@code reader} on a consistent view of the table. The writer is blocked while {@code reader} runs, so
+     * {@code reader} must be fast.
      *
      * @param reader must neither keep the view nor call back into the table
      */
@@ -103,7 +107,8 @@ public final class OffsetTable {
 
     /**
      * Returns an immutable view of the current state, which can be read while later commands are applied. The writer is
-     * blocked only while the segment array is copied. Afterwards it copies each segment and row on first write.
+     * blocked only while the segment array is copied. Afterwards, the writer copies each segment and each row before it
+     * first modifies that segment or row.
      */
     public FrozenOffsets freeze() {
         long stamp = lock.writeLock();
@@ -240,7 +245,8 @@ public final class OffsetTable {
         /**
          * Marks a previously added position as held.
          *
-         * @return false, with no change, if no such position has this offset or if it is already held
+         * @return false if the position is missing, has a different offset, or is already held. Nothing is changed in
+         *     these cases
          */
         public boolean hold(String row, int queueId, long offset) {
             RowDirectory content = requireUnbuilt();

@@ -8,7 +8,7 @@ public interface OffsetView {
     /** Returned by {@link #offset} for a position that does not exist. */
     long NONE = -1;
 
-    /** Where in the log this view stands, and what it holds. */
+    /** Returns the log index, position count and hash of this view. */
     TableSummary summary();
 
     /** Returns the offset at {@code key} (the next message to read, at least 0), or {@link #NONE}. */

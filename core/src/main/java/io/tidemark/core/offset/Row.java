@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The stored form of a row: one primitive array of offsets, sorted by queue id. Only the table's writer modifies a row,
- * and only while a current segment owns it. Otherwise a frozen view may be reading it.
+ * and only while a segment of the current generation owns the row (see {@link RowDirectory}). Any other row must stay
+ * unchanged, because a frozen view might be reading it.
  *
  * <p>Each position is stored as a <i>word</i>: the offset, with the sign bit set if the position is held. The held flag
  * therefore needs no extra memory and is copied and hashed with the offset.
@@ -28,8 +29,9 @@ final class Row implements OffsetRow {
     private final long hash;
 
     /**
-     * One word per position. Invariant: an array of up to {@link #EXACT_MAX} words is full. A longer array may have
-     * spare capacity, and its last word holds the position count. A separate size field would add 8 bytes to every row.
+     * One word per position. Invariant: an array of up to {@link #EXACT_MAX} words has no spare capacity, so its length
+     * is the position count. A longer array can have spare capacity, and its last word holds the position count. The
+     * count is stored this way because a separate size field would add 8 bytes to every row.
      */
     private long[] words;
 
@@ -39,7 +41,7 @@ final class Row implements OffsetRow {
      */
     private char @Nullable [] queueIds;
 
-    /** Value of {@link #movedSeconds}, unsigned, which lasts until 2106. */
+    /** Value of {@link #movedSeconds}. It is stored unsigned, so it does not overflow until the year 2106. */
     private int moved;
 
     /** Value of {@link #committedSeconds}, also unsigned. */
@@ -136,7 +138,10 @@ final class Row implements OffsetRow {
         return words[at];
     }
 
-    /** Returns the index of the queue id or, if it is absent, the bitwise complement of its insertion point. */
+    /**
+     * Returns the index of the queue id. If the row does not have the queue id, returns the bitwise complement of the
+     * index at which it would be inserted.
+     */
     int find(int queueId) {
         char[] ids = queueIds;
         int size = size();

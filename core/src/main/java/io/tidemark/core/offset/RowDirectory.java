@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * tracks the log index.
  *
  * <p>Frozen views use copy-on-write. A freeze returns a copy of the segment array and starts a new generation. Segments
- * and rows of earlier generations are immutable: the writer copies a segment's slots, or a row, before first modifying
- * it. A freeze therefore copies one small array regardless of table size, and the remaining cost is spread over later
- * commits.
+ * and rows of earlier generations are immutable: before the writer modifies such a segment or row, it makes a copy and
+ * modifies the copy instead. A freeze therefore copies one small array regardless of table size, and the remaining cost
+ * is spread over later commits.
  */
 final class RowDirectory implements OffsetEditor {
 
@@ -46,7 +46,10 @@ final class RowDirectory implements OffsetEditor {
     /** Time of the current change, in unsigned seconds since the epoch; 0 while loading a file. */
     private int changeSeconds;
 
-    /** Cached row of the last put, or null after a freeze or removal. A command's positions arrive grouped by row. */
+    /**
+     * The row of the last put, or null after a freeze or a removal. Caching this row saves lookups, because a command's
+     * positions arrive grouped by row.
+     */
     private @Nullable Row lastRow;
 
     RowDirectory() {

@@ -100,10 +100,7 @@ public final class RowKey {
         return afterGroup == row.length() ? "" : row.substring(afterGroup + 1);
     }
 
-    /**
-     * Returns whether the topic of a valid key is one that RocketMQ derives from the group: for retries or dead
-     * letters.
-     */
+    /** Returns whether the topic of a valid key is a retry topic or the dead-letter topic of the key's group. */
     public static boolean isOfDerivedTopic(String row) {
         return isDerivedTopic(topic(row), group(row));
     }
@@ -115,7 +112,7 @@ public final class RowKey {
                 || topic.equals(NameRules.DEAD_LETTER_PREFIX + group);
     }
 
-    /** Returns the topic whose messages a POP retry topic of this group holds; empty for any other topic. */
+    /** Returns the original topic, if {@code topic} is a POP retry topic of this group. Otherwise returns empty. */
     public static Optional<String> retriedTopic(String topic, String group) {
         String prefix = NameRules.RETRY_PREFIX + group + NameRules.POP_RETRY_SEPARATOR;
         return topic.startsWith(prefix) ? Optional.of(topic.substring(prefix.length())) : Optional.empty();

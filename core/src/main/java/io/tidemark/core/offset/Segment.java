@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One hash table of rows. Each segment grows independently, so a resize never rehashes the whole offset table. Only the
- * table's writer modifies a segment, and only while it belongs to the current generation. Afterwards a frozen view may
- * be reading it.
+ * table's writer modifies a segment, and only while the segment belongs to the current generation (see
+ * {@link RowDirectory}). An older segment must stay unchanged, because a frozen view might be reading it.
  */
 final class Segment {
 
@@ -29,7 +29,10 @@ final class Segment {
     /** Open addressing with linear probing. Invariant: the length is a power of two, and at least one slot is null. */
     private @Nullable Row[] slots;
 
-    /** Slots whose rows this segment owns. A frozen view may share any other row, so it is copied before a write. */
+    /**
+     * Slots whose rows this segment owns. A row in any other slot might be shared with a frozen view, so the writer
+     * copies that row before modifying it.
+     */
     private BitSet own = new BitSet();
 
     private int rows;

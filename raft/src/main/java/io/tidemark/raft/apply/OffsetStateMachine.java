@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
  * Applies committed entries to the offset table, saves and loads snapshots, and publishes leadership changes. Runs on
  * JRaft's state machine thread. The table starts empty and is rebuilt from the snapshot and the log.
  *
- * <p>{@link #onApply} never throws, because JRaft would halt the node, and the same entry would halt every other node.
- * This node stops only if an entry has a bad checksum (its copy is corrupt), has an unknown version (this build is too
- * old), or was only partly applied.
+ * <p>{@link #onApply} never throws, because an exception would make JRaft halt this node, and the same entry would then
+ * halt every other node. An entry stops this node in only three cases: the entry has a bad checksum (this node's copy
+ * is corrupt), the entry has an unknown version (this build is too old), or the entry was only partly applied.
  */
 public final class OffsetStateMachine extends StateMachineAdapter {
 
@@ -47,8 +47,8 @@ public final class OffsetStateMachine extends StateMachineAdapter {
     private final long startedMillis = System.currentTimeMillis();
 
     /**
-     * Whether an entry created after this process started has been applied. Earlier entries are replay or catch-up, and
-     * are not counted in the statistics.
+     * Whether this node has applied an entry that was created after this process started. Until then, the node is
+     * replaying its log or catching up, and does not count the entries in {@link #changedPositions}.
      */
     private boolean isCurrent;
 
@@ -131,7 +131,8 @@ public final class OffsetStateMachine extends StateMachineAdapter {
     }
 
     /**
-     * Copies an entry's data without moving the buffer's position, because JRaft may still be sending or storing it.
+     * Copies an entry's data without moving the buffer's position, because JRaft may still be sending or storing the
+     * same buffer.
      */
     private static byte[] bytes(ByteBuffer data) {
         ByteBuffer view = data.duplicate();
@@ -158,7 +159,7 @@ public final class OffsetStateMachine extends StateMachineAdapter {
 
     @Override
     public void onLeaderStop(Status status) {
-        leadership.lose(); // before logging, because the logger may block on the same stalled disk
+        leadership.lose(); // do this first: if the disk has stalled, logging can block
         LOG.info("this node stopped leading: {}", status.getErrorMsg());
     }
 

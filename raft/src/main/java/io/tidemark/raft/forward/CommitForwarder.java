@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The follower's route: sends each batch to the leader on an ordered stream. Only the batcher's thread proposes.
  *
  * <p>A stream is identified by the leader's term and an epoch, and its batches are numbered. Any outcome other than
- * success ends the stream. The leader rejects the remaining batches by their numbers, and the batcher sends nothing
- * until all of them are settled. The next batch opens a stream with a higher epoch, after which the leader rejects all
- * lower epochs. So a batch that was delayed in the network cannot be applied after a later batch.
+ * success ends the stream. The leader then rejects the stream's remaining batches, which it recognizes by their
+ * numbers. The batcher sends nothing more until each of those batches has an outcome. The next batch opens a stream
+ * with a higher epoch, and from then on the leader rejects all batches with a lower epoch. As a result, a batch that
+ * was delayed in the network cannot be applied after a later batch.
  */
 public final class CommitForwarder implements ProposalRoute {
 
@@ -51,8 +52,8 @@ public final class CommitForwarder implements ProposalRoute {
     }
 
     /**
-     * Creates a forwarder. {@code firstEpoch} should exceed every epoch that this node used before a restart; if it
-     * does not, the leader's response corrects it.
+     * Creates a forwarder. {@code firstEpoch} should exceed every epoch that this node used before a restart. If
+     * {@code firstEpoch} is too low, the forwarder learns from the leader's response which epoch it has to exceed.
      */
     public CommitForwarder(
             String groupId, String nodeId, Link link, Supplier<Leadership.View> leadership, long firstEpoch) {

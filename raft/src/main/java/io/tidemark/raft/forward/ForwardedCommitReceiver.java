@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Receives forwarded batches on the leader and submits them to the batcher. A single thread calls it, so each
+ * Receives forwarded batches on the leader and submits them to the batcher. A single thread calls the receiver, so each
  * follower's batches enter the queue in sequence.
  *
  * <p>A batch is accepted only if it was sent for the current term, belongs to the sender's highest epoch, and is the
@@ -26,7 +26,10 @@ import java.util.function.Supplier;
  */
 public final class ForwardedCommitReceiver {
 
-    /** The follower has already counted the change's full weight against its own queue. */
+    /**
+     * Queue weight of a forwarded change, in positions. The weight is minimal because the follower has already counted
+     * the change's full weight against the follower's own queue limit.
+     */
     private static final int FORWARDED_CHANGE_WEIGHT = 1;
 
     private final String groupId;

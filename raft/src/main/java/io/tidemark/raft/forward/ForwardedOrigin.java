@@ -7,7 +7,10 @@ import io.tidemark.raft.rpc.ForwardReply;
 import io.tidemark.raft.write.WriteOrigin;
 import java.util.function.Consumer;
 
-/** A follower that forwarded a write to this node as the leader of one term. Such a write is never forwarded again. */
+/**
+ * The origin of a write that a follower forwarded to this node. The follower addressed the write to the leader of a
+ * specific term. This node never forwards the write to another node.
+ */
 public final class ForwardedOrigin implements WriteOrigin {
 
     private final ForwardedStream stream;
@@ -21,7 +24,10 @@ public final class ForwardedOrigin implements WriteOrigin {
         this.reply = reply;
     }
 
-    /** Whether this node leads in that term, and has returned no earlier write of the stream. */
+    /**
+     * Returns true if this node is the leader in the term for which the write was forwarded, and has not sent an
+     * earlier write of the same stream back to the follower.
+     */
     @Override
     public boolean mayBeProposedIn(Leadership.View view) {
         return view.isLeader() && view.term() == term && !stream.isOver();
@@ -37,7 +43,10 @@ public final class ForwardedOrigin implements WriteOrigin {
         reply.accept(ForwardReply.applied(revision, changed));
     }
 
-    /** Returns the write for a retry if this node could not propose it as the leader. Every other failure is final. */
+    /**
+     * Reports a failure to the follower. If this node could not propose the write as the leader, it sends the write
+     * back so that the follower can retry. Every other failure is final.
+     */
     @Override
     public void failed(StoreFailure failure) {
         if (failure.kind() == FailureKind.UNAVAILABLE) {
@@ -48,7 +57,10 @@ public final class ForwardedOrigin implements WriteOrigin {
         }
     }
 
-    /** Returns the batch to the follower, which finds the rejected commits by resending smaller batches. */
+    /**
+     * Sends the batch back to the follower. The follower then identifies the rejected commits by resending smaller
+     * batches.
+     */
     @Override
     public void failedForSome(StoreFailure failure) {
         stream.end();

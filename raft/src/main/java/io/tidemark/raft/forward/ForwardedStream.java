@@ -1,8 +1,9 @@
 package io.tidemark.raft.forward;
 
 /**
- * The leader's state for one follower's ordered stream of batches. The stream ends when the leader returns a batch. All
- * later batches are returned too, so the follower can retry them in their original order.
+ * The leader's state for one follower's ordered stream of batches. The stream ends when the leader returns a batch,
+ * that is, sends it back to the follower without appending it to the log. The leader then returns all later batches of
+ * the stream too, so the follower can retry them in their original order.
  */
 public final class ForwardedStream {
 

@@ -72,7 +72,10 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
         }
     }
 
-    /** A read of the whole table. It counts as one position, because freezing the table is as cheap as reading one. */
+    /**
+     * A read of the whole table. It counts as one position, because freezing the table is as cheap as reading one
+     * position.
+     */
     record OfTable(TableListener listener, long deadlineNanos) implements PendingRead {
 
         @Override
@@ -82,7 +85,8 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
 
         @Override
         public void read(OffsetView view) {
-            // Nothing to do: answer() freezes the table, which by then can only be newer.
+            // Nothing to read yet: answer() freezes the table. Freezing later is safe, because the table can only
+            // become newer.
         }
 
         @Override

@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Delays linearizable reads until the table includes every write acknowledged before they arrived (Raft dissertation,
  * section 6.4). One thread sends a single ReadIndex request for all waiting reads and then serves them together. Reads
- * that arrive meanwhile wait for the next request. Without a leader, a read waits until its deadline and then fails. It
- * is never served from a table that may be stale.
+ * that arrive meanwhile wait for the next request. Without a leader, a read waits until its deadline and then fails. A
+ * read is never served from a table that may be stale.
  */
 public final class ReadIndexGate implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadIndexGate.class);
 
-    /** Timeout of one ReadIndex request, after which another is sent for the same reads. */
+    /** Timeout of one ReadIndex request. When it expires, the gate sends another request for the same reads. */
     private static final long READ_INDEX_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
     /** The maximum number of positions in a small read. Small and large reads have separate queue limits. */
@@ -52,7 +52,7 @@ public final class ReadIndexGate implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition wakeUp = lock.newCondition();
 
-    /** The reads whose ReadIndex has been requested. Accessed only by the gate's thread. */
+    /** The current round: the reads for which a ReadIndex request has been sent. Accessed only by the gate's thread. */
     private ReadRound asked = new ReadRound();
 
     // Guarded by lock.
@@ -218,7 +218,8 @@ public final class ReadIndexGate implements AutoCloseable {
     }
 
     /**
-     * Requests a ReadIndex and serves the current round. Returns false if there is no leader, or on failure or timeout.
+     * Requests a ReadIndex and serves the current round. Returns false if there is no leader. Also returns false if the
+     * request fails or times out.
      */
     private boolean serveRound() throws InterruptedException {
         if (!leadership.view().hasLeader()) {
@@ -271,7 +272,10 @@ public final class ReadIndexGate implements AutoCloseable {
         }
     }
 
-    /** Waits until any of the round's ReadIndex requests completes. Returns whether its reads may be served. */
+    /**
+     * Waits until any of the round's ReadIndex requests completes. Also stops waiting on a timeout or when the gate
+     * closes. Returns true if it is now safe to serve the round's reads.
+     */
     private boolean passes(ReadRound round) throws InterruptedException {
         lock.lock();
         try {
@@ -287,7 +291,10 @@ public final class ReadIndexGate implements AutoCloseable {
         }
     }
 
-    /** Waits for a leader or, if there is one, for the retry delay. Returns by the oldest read's deadline. */
+    /**
+     * Waits before the next ReadIndex attempt. If there is no leader, waits until there is a leader. Otherwise waits
+     * for the retry delay. Never waits past the oldest read's deadline.
+     */
     private void awaitRetry() throws InterruptedException {
         lock.lock();
         try {

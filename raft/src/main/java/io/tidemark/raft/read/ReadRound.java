@@ -9,25 +9,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A group of reads that share ReadIndex requests. Any request sent after the round started can complete it. Each
- * request's listener refers to its round, so a late response cannot complete newer reads. One thread at a time accesses
- * the reads; any thread may report a ReadIndex result.
+ * A group of reads that share ReadIndex requests. The round is complete as soon as any request that was sent after the
+ * round started succeeds. Each request's listener refers to its round, so a late response cannot complete newer reads.
+ * One thread at a time accesses the reads; any thread may report a ReadIndex result.
  */
 final class ReadRound {
 
-    /** The rejection reason when no more specific one is known. */
+    /** The rejection reason that is used when the exact cause is unknown. */
     static final String NO_QUORUM = "no leader or no quorum";
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadRound.class);
 
-    /** The number of positions to read per acquisition of the table's lock, which blocks the state machine. */
+    /**
+     * The number of positions to read each time the table's lock is acquired. The number is limited because holding the
+     * lock blocks the state machine.
+     */
     private static final int POSITIONS_AT_ONCE = 4096;
 
     private final List<PendingRead> reads = new ArrayList<>();
 
     private volatile boolean passed;
 
-    /** Whether a ReadIndex has failed since the last one was sent. */
+    /** Whether any ReadIndex request has failed since the most recent request was sent. */
     private volatile boolean failed;
 
     private volatile String hindrance = NO_QUORUM;

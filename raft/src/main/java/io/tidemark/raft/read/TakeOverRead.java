@@ -14,13 +14,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A read by a consumer that will continue from the offsets it gets. If a reset holds some of the positions, the read
- * releases them and then reads again. The second read waits until this node has applied the release, so the consumer's
- * next commit is not rejected as held. After the release, any failure is reported as "outcome unknown".
+ * A read by a consumer that will continue from the offsets it gets. If some of the positions are held after a reset,
+ * the read releases those positions and then reads again. The second read waits until this node has applied the
+ * release, so the consumer's next commit is not rejected as held. After the release, any failure is reported as
+ * "outcome unknown".
  */
 public final class TakeOverRead implements PendingRead {
 
-    /** Extra time for the second read, because the first may have used up the deadline waiting for a leader. */
+    /**
+     * Extra time for the second read, which follows the release. The first read might have used up all the time until
+     * the deadline while waiting for a leader.
+     */
     private static final long READ_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final List<PositionKey> keys;
@@ -37,7 +41,7 @@ public final class TakeOverRead implements PendingRead {
     /** The store operations that this read needs. */
     public interface Store {
 
-        /** Releases held positions, or fails by the deadline. */
+        /** Releases held positions. If the release does not succeed by the deadline, the listener gets a failure. */
         void release(TableChange release, ChangeListener listener, long deadlineNanos);
 
         /** Queues a read for another ReadIndex, ignoring the queue limit. */

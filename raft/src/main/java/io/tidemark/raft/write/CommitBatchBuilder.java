@@ -23,8 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the next log entry from the head of the queue: either a batch of commits or one change. Rejects writes that
- * must not be proposed. Used only by the thread that is proposing for the batcher.
+ * Builds the next log entry from the head of the queue: either a batch of commits or one change (any other write, such
+ * as a reset or a delete). Rejects writes that must not be proposed. Used only by the thread that is proposing for the
+ * batcher.
  */
 public final class CommitBatchBuilder {
 
@@ -93,7 +94,7 @@ public final class CommitBatchBuilder {
      * @param capacity the table's capacity for new positions
      * @param clockMillis the clock for entry timestamps
      * @param logDiskLow whether the log's disk is nearly full, in which case a leader proposes nothing
-     * @param logDiskFull the rejection for that case
+     * @param logDiskFull the rejection that writes get while the log's disk is nearly full
      */
     public CommitBatchBuilder(
             int positionsPerEntry,
@@ -111,8 +112,8 @@ public final class CommitBatchBuilder {
     }
 
     /**
-     * Whether the entries in flight plus one more could fill the table. If so, the leader proposes one entry at a time,
-     * so that it can count new positions exactly.
+     * Whether the entries in flight and the next entry could together fill the table. If so, the leader proposes one
+     * entry at a time, so that it can count new positions exactly.
      *
      * @param head the first write of the next entry
      */
@@ -120,7 +121,10 @@ public final class CommitBatchBuilder {
         return capacity.isNearlyFull(positionsInFlight + Math.max(positionsPerEntry, head.positions()));
     }
 
-    /** Whether validating this write requires reading the table, which may block on the state machine. */
+    /**
+     * Whether validating this write requires reading the table. Reading the table can block while the state machine
+     * applies an entry.
+     */
     boolean needsTableLookup(PendingWrite next) {
         return next instanceof PendingChange || table.held() > 0 || nearsBound(next, 0) || capacity.isOutOfMemory();
     }
@@ -140,8 +144,8 @@ public final class CommitBatchBuilder {
         CommitOffsets.Builder entry = new CommitOffsets.Builder();
         List<PendingWrite> commits = new ArrayList<>();
         long deadlineNanos = Long.MAX_VALUE;
-        // Followers check capacity too. Otherwise one new position would make the leader reject a whole forwarded
-        // batch.
+        // Followers check capacity too. Otherwise, when the table is full, a single new position would make the leader
+        // reject the whole forwarded batch that contains it.
         boolean countNewKeys = nearsBound(queue.head(), 0) || capacity.isOutOfMemory();
         boolean diskLow = view.isLeader() && logDiskLow.getAsBoolean();
         boolean someHeld = table.held() > 0;
@@ -153,8 +157,9 @@ public final class CommitBatchBuilder {
                 && queue.head() instanceof PendingCommit commit
                 && fits(entry, commit)) {
             boolean held = someHeld && table.read(commit::isHeld);
-            // A follower's table may not show a recent release yet. So it forwards this commit alone, and the leader
-            // decides.
+            // A follower's table can still show a position as held after the position was released. A follower
+            // therefore does not reject a commit to a held position. It forwards the commit in a batch of its own, and
+            // the leader decides.
             alone = held && !view.isLeader();
             if (alone && !commits.isEmpty()) {
                 break;
@@ -232,7 +237,10 @@ public final class CommitBatchBuilder {
                         && entry.encodedBytes() + next.encodedBytes() <= ENTRY_BYTES_GOAL);
     }
 
-    /** Encodes the entry and checks that it decodes. An undecodable entry in the log would stop every node. */
+    /**
+     * Encodes the entry and checks that it decodes. The check is needed because an undecodable entry in the log would
+     * stop every node.
+     */
     private @Nullable Batch encode(Command command, List<PendingWrite> writes, long deadlineNanos) {
         byte[] encoded = CommandCodec.encode(command);
         try {

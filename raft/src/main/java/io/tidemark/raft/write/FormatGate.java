@@ -11,10 +11,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects requests whose names the cluster's {@link FormatLevel} cannot store. Thread-safe.
+ * Rejects requests that contain a name which cannot be stored at the cluster's current {@link FormatLevel}.
+ * Thread-safe.
  *
  * <p>The node that receives a request checks it, and the leader does not check again. That is safe because the level
- * only rises: if this node's table has reached a level, the entry that raised it is committed.
+ * only rises: if this node's table has reached a level, the entry that raised the level is committed, so the request's
+ * entry will follow it in the log.
  */
 public final class FormatGate {
 
@@ -24,7 +26,7 @@ public final class FormatGate {
         this.table = table;
     }
 
-    /** Returns why a command must not be proposed, or null if it may be. */
+    /** Returns why a command must not be proposed, or null if the command is allowed. */
     public @Nullable StoreFailure rejection(Command command) {
         int level = table.summary().formatLevel();
         return level == FormatLevel.NEWEST || command.formatLevel() <= level

@@ -7,15 +7,16 @@ import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.TableChange;
 
 /**
- * A write other than a commit, such as a reset or a delete. It gets a log entry of its own. An exclusive change is in flight
- * alone: all earlier entries are settled first, and later writes are checked against a table that includes it.
+ * A write other than a commit, such as a reset or a delete. It gets a log entry of its own. Every change except a
+ * release is exclusive, which means that no other entry is in flight at the same time. All earlier entries have an
+ * outcome before the change is proposed, and later writes are checked against a table that already includes the change.
  */
 public final class PendingChange extends PendingWrite {
 
     private final Command command;
     private final int weight;
 
-    /** @param weight the change's weight in the queue, in positions */
+    /** @param weight the number of positions that the change counts as against the queue limit */
     public PendingChange(Command command, int weight, WriteOrigin origin, long deadlineNanos) {
         super(origin, CommandCodec.encodedBytes(command), deadlineNanos);
         this.command = command;
@@ -27,7 +28,7 @@ public final class PendingChange extends PendingWrite {
         return new PendingChange(change.command(), change.weight(), WriteOrigin.ofChange(listener), deadlineNanos);
     }
 
-    /** Returns the command. The proposer replaces its timestamp. */
+    /** Returns the command. The command's timestamp is replaced when the command is proposed. */
     Command command() {
         return command;
     }
@@ -38,8 +39,9 @@ public final class PendingChange extends PendingWrite {
     }
 
     /**
-     * A release is not exclusive. Many releases arrive when a group's consumers start after a reset, and it does no harm if
-     * other writes see a position as held a moment longer.
+     * Returns true for every change except a release. Many releases arrive together when a group's consumers start
+     * after a reset. They can safely overlap with other writes: at worst, those writes see a position as held a moment
+     * longer.
      */
     @Override
     boolean isExclusive() {

@@ -10,7 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** A client's commit, or a follower's batch of commits. It shares a log entry with other commits and is never split. */
+/**
+ * A client's commit, or a follower's batch of commits. It can share a log entry with other commits, but is never split
+ * across entries.
+ */
 public final class PendingCommit extends PendingWrite {
 
     private final List<Position> positions;
@@ -62,12 +65,15 @@ public final class PendingCommit extends PendingWrite {
         return true;
     }
 
-    /** Whether a reset holds any of its positions. */
+    /** Whether any position of this commit is held after a reset. */
     boolean isHeld(OffsetView table) {
         return positions.stream().anyMatch(position -> table.held(position.key()));
     }
 
-    /** Rejects the commit because of some of its positions. A follower then resends the commits of its batch separately. */
+    /**
+     * Rejects the commit when the reason applies to only some of its positions. If the commit is a forwarded batch with
+     * several positions, the follower then resends the batch's commits in smaller batches.
+     */
     void refuseForSome(StoreFailure failure) {
         if (positions.size() == 1 || origin().isClient()) {
             refuse(failure);

@@ -4,7 +4,10 @@ import io.tidemark.raft.StoreFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A commit or a change that passes through the batcher. The thread that settles it reports the result to its origin, once. */
+/**
+ * A commit or a change that passes through the batcher. The thread that determines the write's outcome reports it to
+ * the write's {@link WriteOrigin}, exactly once.
+ */
 public abstract sealed class PendingWrite permits PendingCommit, PendingChange {
 
     private static final Logger LOG = LoggerFactory.getLogger(PendingWrite.class);
@@ -33,10 +36,10 @@ public abstract sealed class PendingWrite permits PendingCommit, PendingChange {
         return origin;
     }
 
-    /** Returns the write's weight in the queue, in positions. */
+    /** Returns the number of positions that the write counts as against the queue limit. */
     abstract int positions();
 
-    /** Whether no other entry may be in flight together with this write. */
+    /** Whether this write's entry must be the only entry in flight. */
     abstract boolean isExclusive();
 
     /** Reports success. Never throws, so that one failing listener does not block the results of the others. */

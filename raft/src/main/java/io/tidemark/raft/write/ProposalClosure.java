@@ -33,14 +33,15 @@ public final class ProposalClosure implements Closure {
         batch.applied(index, changed);
     }
 
-    /** Reports that the state machine could not apply the command. It fails in the same way on every node. */
+    /** Reports that the state machine could not apply the command. The command fails in the same way on every node. */
     public void failed(StoreFailure failure) {
         batch.failed(failure);
     }
 
     /**
-     * Handles an entry that JRaft failed before it reached the state machine. EBUSY means that the entry was not
-     * appended, so it can be retried. With any other status it may be in the log, so the outcome is unknown.
+     * Handles a failure that JRaft reports before the entry reaches the state machine. EBUSY means that the entry was
+     * not appended, so the entry can be retried. With any other status, the entry might be in the log, so the outcome
+     * is unknown.
      */
     @Override
     public void run(Status status) {

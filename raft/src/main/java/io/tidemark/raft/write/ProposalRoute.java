@@ -1,13 +1,14 @@
 package io.tidemark.raft.write;
 
 /**
- * A path from the batcher to the Raft log: the local Raft node on a leader, or the leader's batcher on a follower.
- * Called by one thread at a time.
+ * A path from the batcher to the Raft log. On a leader, the route leads to the local Raft node. On a follower, it leads
+ * to the leader's batcher. Called by one thread at a time.
  */
 public interface ProposalRoute {
 
     /**
-     * Sends the batch without waiting. The batch is settled exactly once, possibly before this returns. Never throws.
+     * Sends the batch without waiting. The batch's outcome is set exactly once, possibly before this method returns.
+     * Never throws.
      */
     void propose(ProposedBatch batch);
 }

@@ -8,12 +8,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The batches in flight, oldest first, at most {@code entriesMax}. While the window is full, commits queue up and the
- * next batch grows. This is the only batching mechanism: there is no linger timer. Guarded by the batcher's lock.
+ * The batches in flight, oldest first. The window holds at most {@code entriesMax} batches. While the window is full,
+ * commits queue up and the next batch grows. This is the only batching mechanism: there is no linger timer. Guarded by
+ * the batcher's lock.
  *
- * <p>After any outcome other than success, the window drains before it accepts another batch. A returned batch can then
- * go back to the head of the queue without reordering, and a new stream to the leader starts with no batch of the old
- * stream in flight.
+ * <p>After any outcome other than success, the window drains: it accepts no new batch until every batch in flight has
+ * an outcome. Draining has two purposes. First, a returned batch (a batch that was not appended and can be retried) can
+ * go back to the head of the queue without reordering writes. Second, a follower opens a new stream to the leader only
+ * when no batch of the old stream is in flight.
  */
 final class ProposalWindow {
 
@@ -25,8 +27,8 @@ final class ProposalWindow {
     private boolean draining;
 
     /**
-     * The highest sequence number that is, or may be, in the log. A returned batch with a lower number must not be
-     * retried, because it would be applied after a later batch.
+     * The highest sequence number of any batch that is in the log or might be in the log. A returned batch with a lower
+     * number must not be retried, because it would be applied after a later batch.
      */
     private long possiblyAppendedSequence = -1;
 
@@ -54,9 +56,10 @@ final class ProposalWindow {
 
     /**
      * Shortens the deadlines of the batches in flight, because the leader that they were sent to has lost leadership.
-     * Responses arrive in order, so that leader has been silent at most since the oldest batch was proposed.
+     * Every deadline is capped at the same time, which is measured from when the oldest batch was proposed. Responses
+     * arrive in order, so that is the earliest time at which the former leader can have stopped responding.
      *
-     * @param timeoutNanos how long after that proposal to stop waiting for responses
+     * @param timeoutNanos how long to wait for responses, measured from when the oldest batch was proposed
      */
     void orphan(long timeoutNanos) {
         if (!inFlight.isEmpty()) {
@@ -103,7 +106,8 @@ final class ProposalWindow {
     }
 
     /**
-     * Reopens a drained window and removes its returned batches, oldest first. Returns no batches while it is draining.
+     * Reopens a drained window and removes its returned batches, oldest first. Returns an empty list while the window
+     * is still draining.
      */
     List<ProposedBatch> takeReturned() {
         if (!hasDrained()) {
@@ -113,7 +117,10 @@ final class ProposalWindow {
         return takeAllReturned();
     }
 
-    /** Removes the returned batches, oldest first, even if other batches are in flight, as shutdown requires. */
+    /**
+     * Removes the returned batches, oldest first, even if other batches are still in flight. Shutdown needs this,
+     * because it cannot wait for the window to drain.
+     */
     List<ProposedBatch> takeAllReturned() {
         List<ProposedBatch> taken = new ArrayList<>(returned);
         taken.sort(Comparator.comparingLong(ProposedBatch::sequence));

@@ -26,7 +26,10 @@ public final class ProposedBatch {
     /** Whether the clients have received a result. This can happen before the batch is settled, on a timeout. */
     private final AtomicBoolean notified = new AtomicBoolean();
 
-    /** Whether the batch stays in flight until the log reports its outcome, even after its clients have timed out. */
+    /**
+     * Whether the batch stays in flight after its clients have timed out. If so, it is settled only when Raft reports
+     * the outcome of its entry.
+     */
     private final boolean awaitsLog;
 
     private volatile long deadlineNanos;
@@ -40,7 +43,8 @@ public final class ProposedBatch {
         /** Not appended to the log. Its commits can be retried in their original order. */
         RETURNED,
         /**
-         * Not appended, because the leader rejected some of its commits. Retrying in smaller batches finds out which.
+         * Not appended, because the leader rejected some of its commits. The commits are retried in smaller batches to
+         * identify the rejected commits.
          */
         REFUSED_IN_PART,
         /** Permanently rejected. The clients have been notified. */
@@ -97,8 +101,8 @@ public final class ProposedBatch {
     }
 
     /**
-     * Returns an upper bound on the positions that the batch adds to the table. Returns 0 for a change, which is either
-     * alone in flight or adds no positions.
+     * Returns an upper bound on the positions that the batch adds to the table. Returns 0 for a change. A change does
+     * not need to be counted: either it is the only entry in flight, or it adds no positions.
      */
     int positions() {
         return command instanceof CommitOffsets commits ? commits.positions() : 0;
@@ -125,7 +129,8 @@ public final class ProposedBatch {
     }
 
     /**
-     * Moves the deadline to {@code atNanos} at the latest, because the node that the batch was sent to lost leadership.
+     * Shortens the deadline to {@code atNanos}, unless the deadline is already earlier. Called when the node that the
+     * batch was sent to has lost leadership.
      */
     void orphan(long atNanos) {
         deadlineNanos = Math.min(deadlineNanos, atNanos);
@@ -165,8 +170,9 @@ public final class ProposedBatch {
     }
 
     /**
-     * Handles a rejection that only some positions caused. A single commit fails. A batch of several commits is retried
-     * in smaller batches, because the leader does not report which commits it rejected.
+     * Handles a rejection whose reason applies to only some of the batch's positions. If the batch holds a single
+     * commit, that commit fails. A batch of several commits is retried in smaller batches, because the leader does not
+     * report which commits it rejected.
      */
     public void refusedForSome(StoreFailure failure) {
         if (writes.size() == 1) {
@@ -176,7 +182,10 @@ public final class ProposedBatch {
         }
     }
 
-    /** Settles the batch as permanently rejected or, with {@link FailureKind#OUTCOME_UNKNOWN}, as unknown. */
+    /**
+     * Settles the batch as permanently rejected. If the failure's kind is {@link FailureKind#OUTCOME_UNKNOWN}, settles
+     * the batch as unknown instead.
+     */
     public void failed(StoreFailure failure) {
         if (settled.compareAndSet(false, true)) {
             refuse(failure);

@@ -6,14 +6,17 @@ import io.tidemark.raft.StoreFailure;
 
 /**
  * Limits the table by number of positions and by heap use. Every node applies the same entries, so a table that
- * outgrows the heap would crash all nodes, and again at the same entry after every restart.
+ * outgrows the heap would crash all nodes. After every restart, they would crash again at the same entry.
  */
 public final class TableCapacity {
 
     /** Heap that a node needs in addition to its table. */
     private static final long OTHER_HEAP_BYTES = 256L << 20;
 
-    /** Upper bound on the heap for a new position that also creates a row, unless its names are very long. */
+    /**
+     * Heap that one new position needs at most, in bytes, including a new row for the position. A row with very long
+     * names can need more.
+     */
     private static final long POSITION_BYTES = 256;
 
     private final OffsetTable table;
@@ -28,15 +31,18 @@ public final class TableCapacity {
     }
 
     /**
-     * Returns the heap that a table may use in this JVM. Allows for a second copy of rows that change during a
-     * snapshot.
+     * Returns how many bytes of this JVM's heap a table is allowed to use. The limit leaves space for the second copy
+     * that is made of each row that changes during a snapshot.
      */
     public static long heapBytesMax() {
         long heap = Runtime.getRuntime().maxMemory();
         return Math.max(heap / 8, (heap - OTHER_HEAP_BYTES) / 2);
     }
 
-    /** Whether {@code more} new positions could exceed positionsMax, or reach a heap limit that is not reached yet. */
+    /**
+     * Whether adding {@code more} new positions could exceed positionsMax or reach the heap limit for commits. The heap
+     * limit is ignored here if the table has already reached it.
+     */
     boolean isNearlyFull(long more) {
         return table.positions() + more > positionsMax
                 || (!isOutOfMemory() && table.heapBytes() + more * POSITION_BYTES >= commitBytesMax());
@@ -70,14 +76,14 @@ public final class TableCapacity {
     }
 
     /**
-     * Returns the used fraction of the position or heap limit, whichever is higher. At 1, commits cannot create
-     * positions.
+     * Returns how full the table is: the used fraction of the position limit or the used fraction of the heap limit,
+     * whichever is higher. At 1, commits cannot create positions.
      */
     public double filled() {
         return Math.max((double) table.positions() / positionsMax, (double) table.heapBytes() / commitBytesMax());
     }
 
-    /** Returns the rejection of a new position that exceeds either limit. */
+    /** Returns the rejection of a new position that exceeds the position limit or the heap limit. */
     StoreFailure exhausted() {
         return isOutOfMemory()
                 ? outOfMemory()

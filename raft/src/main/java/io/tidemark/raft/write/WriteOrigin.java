@@ -6,8 +6,8 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.cluster.Leadership;
 
 /**
- * The sender of a write, which receives its result: a client of this node, or a follower that forwarded the write. Exactly
- * one of the result methods is called, on any thread.
+ * The sender of a write: a client of this node, or a follower that forwarded the write. The origin receives the write's
+ * result. Exactly one of the result methods is called, on any thread.
  */
 public interface WriteOrigin {
 
@@ -21,12 +21,12 @@ public interface WriteOrigin {
     /** Reports a definite rejection or an unknown outcome. */
     void failed(StoreFailure failure);
 
-    /** Reports a rejection that only some of the write's positions caused. */
+    /** Reports that the whole write was rejected for a reason that applies to only some of its positions. */
     default void failedForSome(StoreFailure failure) {
         failed(failure);
     }
 
-    /** Whether this node may propose the write under this leadership. */
+    /** Returns whether this node is allowed to propose the write, given the leader and term in {@code view}. */
     default boolean mayBeProposedIn(Leadership.View view) {
         return true;
     }

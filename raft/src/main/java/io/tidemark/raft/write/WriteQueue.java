@@ -22,8 +22,8 @@ final class WriteQueue {
     private List<PendingWrite> incoming = new ArrayList<>();
 
     /**
-     * Writes moved from {@link #incoming}, oldest first. Accessed only by the proposing thread or, while no thread is
-     * proposing, under the batcher's lock.
+     * Writes moved from {@link #incoming}, oldest first. While a thread is proposing, only that thread accesses the
+     * backlog. At other times, access requires the batcher's lock.
      */
     private final ArrayDeque<PendingWrite> backlog = new ArrayDeque<>();
 
@@ -56,7 +56,10 @@ final class WriteQueue {
         incoming.add(commit);
     }
 
-    /** Moves incoming writes to the backlog. Requires the batcher's lock, and that no other thread is proposing. */
+    /**
+     * Moves incoming writes to the backlog. The caller must hold the batcher's lock, and no other thread must be
+     * proposing.
+     */
     void collect() {
         if (!incoming.isEmpty()) {
             backlog.addAll(incoming);
@@ -69,7 +72,9 @@ final class WriteQueue {
         return backlog.isEmpty();
     }
 
-    /** Whether no write is reserved, incoming or in the backlog. Thread-safe. */
+    /**
+     * Whether the whole queue is empty. A write counts as queued as soon as capacity is reserved for it. Thread-safe.
+     */
     boolean nothingWaits() {
         return positions() == 0;
     }

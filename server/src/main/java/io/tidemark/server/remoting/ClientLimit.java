@@ -17,7 +17,10 @@ public enum ClientLimit {
         this.setting = setting;
     }
 
-    /** Returns the key in {@code tidemark.conf}, or in the accounts file for a limit that only accounts have. */
+    /**
+     * Returns this limit's key in {@code tidemark.conf}. For an account-only limit, returns its key in the accounts
+     * file.
+     */
     public String setting() {
         return setting;
     }

@@ -48,7 +48,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     /** Approximate size of the buffers in which responses are written, in bytes. */
     private static final int WRITE_BYTES = 64 << 10;
 
-    /** Write timeout, in seconds, for a response that holds a permit until it is written, as in {@code TableScans}. */
+    /**
+     * Timeout for writing a response that holds a permit, in seconds. For example, the response to a table scan holds a
+     * permit of {@code TableScans} until the response is written.
+     */
     private static final int WRITE_SECONDS_MAX = 30;
 
     private final Channel channel;
@@ -64,7 +67,10 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     private final StalledBytes.Share stalled;
     private final RateLimitedLog faultLog;
 
-    /** Requests that completed on the event loop during the current read; written when that read ends. */
+    /**
+     * Requests that completed on the event loop during the current socket read. Their responses are written when that
+     * read ends.
+     */
     private final Queue<RequestExchange> answeredAtOnce = new ArrayDeque<>();
 
     /** When the first entry of {@link #answeredAtOnce} was added; meaningless while that queue is empty. */
@@ -78,10 +84,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     /** Whether a {@link #drain} task is scheduled. Set by the thread that schedules it. */
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
-    /** When the drain task was scheduled. Written by the thread that sets the flag, and read before it is cleared. */
+    /**
+     * When the drain task was scheduled. Written by the thread that sets {@link #drainScheduled}, and read before that
+     * flag is cleared.
+     */
     private long readyNanos;
 
-    /** Requests in flight, including oneway ones; the next field is the total size of their frames. */
+    /**
+     * Number of requests in flight, including oneway requests. {@link #openRequestBytes} is the total size of their
+     * frames.
+     */
     private int openRequests;
 
     private long openRequestBytes;
@@ -120,14 +132,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         openRequestBytes += frame.bytes();
         router.route(
                 frame.command(), caller, new RequestExchange(this, quota, frame.command(), frame.bytes()), barrier);
-        // Check after every request, because one wake-up of the event loop may read the socket many times. Requests
-        // that were already read are processed even if this pauses reading.
+        // Check the connection's limits after every request, because one wake-up of the event loop may read the socket
+        // many times. Requests that were already read are processed even if this pauses reading.
         readOrPause();
     }
 
     /**
-     * Writes the responses that completed during this read. A scheduled task would run only after all other connections
-     * were read, so the responses of all connections would pile up.
+     * Writes the responses that completed during this socket read. They are written here, not in a scheduled task,
+     * because a task would run only after all other connections were read, so the responses of all connections would
+     * pile up.
      */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
@@ -219,7 +232,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
 
     /**
      * Returns the response in a form that the client cannot misinterpret (see {@link ErrorDelivery}). Returns null for
-     * a oneway request, and when the client must be disconnected instead.
+     * a oneway request. Also returns null if the client must be disconnected instead.
      */
     private @Nullable RemotingCommand deliverable(RequestExchange exchange) {
         RemotingCommand request = exchange.request();
@@ -242,8 +255,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     }
 
     /**
-     * Encodes a response into {@code buffer}, or into a new buffer if that is null, and returns the buffer. If direct
-     * memory is exhausted, closes the connection and returns null.
+     * Encodes a response into {@code buffer} and returns the buffer. If {@code buffer} is null, allocates a new buffer
+     * first. If direct memory is exhausted, closes the connection and returns null.
      */
     private @Nullable ByteBuf add(RemotingCommand request, RemotingCommand response, @Nullable ByteBuf buffer) {
         ByteBuf target = buffer;
@@ -254,9 +267,9 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             encode(request, response, target);
             return target;
         } catch (OutOfMemoryError e) {
-            // Netty's direct memory limit was reached because other connections hold the memory; the JVM's own
-            // OutOfMemoryError would terminate the process. The response is lost, so close the connection instead of
-            // letting the client wait for it.
+            // Netty's direct memory limit was reached because other connections hold the memory. The error must come
+            // from Netty: an OutOfMemoryError from the JVM itself would have terminated the process. The response is
+            // lost, so close the connection instead of letting the client wait for it.
             if (target != null) {
                 target.release();
             }
@@ -288,8 +301,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     }
 
     /**
-     * Disconnects a client that does not read a response. If the client keeps sending requests, the idle timeout never
-     * fires, and the response would hold its permit forever.
+     * Disconnects a client that does not read a response. The idle timeout is not enough: it never fires while the
+     * client keeps sending requests, so the response would hold its permit forever.
      */
     private void closeOnWriteTimeout() {
         faultLog.warn("closing connection remote=" + channel.remoteAddress() + ": the client did not read a response"

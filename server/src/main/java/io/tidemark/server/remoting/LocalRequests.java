@@ -16,7 +16,10 @@ import java.util.concurrent.TimeoutException;
  */
 public final class LocalRequests {
 
-    /** Timeout in seconds. The store responds within 3 s; the remainder covers table scans queued earlier. */
+    /**
+     * Timeout in seconds. The store responds within 3 s; the remaining time allows for waiting behind table scans that
+     * were queued earlier.
+     */
     private static final int ANSWER_SECONDS_MAX = 10;
 
     private final RequestRouter router;
@@ -25,7 +28,10 @@ public final class LocalRequests {
         this.router = router;
     }
 
-    /** A response. It counts as unwritten, and keeps any permit that it holds, until it is closed. */
+    /**
+     * A response to a local request. Until the caller closes it, the response counts as not yet written and keeps any
+     * permit that it holds, such as the permit for a table scan.
+     */
     public static final class Answer implements AutoCloseable {
 
         private final RequestExchange exchange;
@@ -50,8 +56,8 @@ public final class LocalRequests {
     /**
      * Sends a request and waits for the response, which may be an error.
      *
-     * @param connection {@link Caller#NODE} to skip the permission checks; otherwise the client on whose behalf the
-     *     request is made, which is then authenticated by the request's signature
+     * @param connection {@link Caller#NODE} to skip the permission checks. Otherwise, the client on whose behalf the
+     *     request is made; that client is authenticated by the request's signature
      * @throws TimeoutException if there is no response after {@value #ANSWER_SECONDS_MAX} s
      * @throws InterruptedException if the process is shutting down
      */

@@ -34,7 +34,8 @@ record OpenFileLimit(long files, int reserved) {
     }
 
     /**
-     * Returns how many client connections fit, up to {@code connectionsMax}. Logs a warning if that is fewer.
+     * Returns how many client connections fit, up to {@code connectionsMax}. Logs a warning if fewer than
+     * {@code connectionsMax} fit.
      *
      * @throws ListenException if no connection fits
      */

@@ -29,7 +29,10 @@ public final class RateLimitedLog {
         noted++;
     }
 
-    /** Logs the latest warning since the previous call, with the number of suppressed ones. May block on the disk. */
+    /**
+     * Logs the latest warning since the previous call, together with the number of earlier warnings that were
+     * suppressed. May block on the disk.
+     */
     public void write() {
         String message;
         long before;

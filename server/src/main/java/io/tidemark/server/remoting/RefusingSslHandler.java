@@ -18,7 +18,7 @@ import javax.net.ssl.SSLException;
  * <p>With TLS 1.3, a client sends its first requests before the server has validated its certificate. If those bytes
  * arrive after the socket is closed, the kernel sends a TCP reset. The client's writes then fail, and it may never read
  * the TLS alert, so it cannot know that none of its requests was processed. This handler therefore shuts down only its
- * output, and discards input until the client closes the connection or the linger time expires.
+ * output, and discards input until the client closes the connection or {@link #LINGER_MILLIS_MAX} has passed.
  */
 final class RefusingSslHandler extends SslHandler {
 
@@ -34,7 +34,7 @@ final class RefusingSslHandler extends SslHandler {
         super.handlerAdded(context);
     }
 
-    /** Returns whether the handshake failed with an alert. None is sent if the client disconnected or timed out. */
+    /** Returns whether the handshake failed with an alert. No alert is sent if the client disconnected or timed out. */
     private boolean hasRefused() {
         Throwable cause = handshakeFuture().cause();
         return cause instanceof SSLException && !(cause instanceof SslHandshakeTimeoutException);

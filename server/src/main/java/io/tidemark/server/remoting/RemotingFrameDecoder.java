@@ -18,7 +18,10 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
 
     private static final int LENGTH_BYTES = Integer.BYTES;
 
-    /** Partial frames below this size do not count as stalled; the connection limit already bounds their total. */
+    /**
+     * Smallest partial frame that counts toward {@link StalledBytes}, in bytes. Smaller frames need no accounting,
+     * because the connection limit already bounds their total size.
+     */
     private static final int STALLED_BYTES_MIN = 4 << 10;
 
     private final int frameBytesMax;

@@ -241,7 +241,10 @@ public final class RemotingListener implements AutoCloseable {
         });
     }
 
-    /** Evicts disconnected clients and reloads changed accounts and certificates. Delays accepts while it runs. */
+    /**
+     * Removes the limit state of disconnected clients. Also reloads accounts and certificates if they have changed. No
+     * new connection is accepted while this method runs.
+     */
     private void runMaintenance() {
         limits.tidy();
         access.refresh();

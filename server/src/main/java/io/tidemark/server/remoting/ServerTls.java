@@ -35,7 +35,10 @@ public final class ServerTls {
 
     private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
 
-    /** How long a close waits to flush close_notify, in ms. A client that does not read would delay it forever. */
+    /**
+     * How long closing a connection waits for TLS close_notify to be flushed, in ms. Without this limit, a client that
+     * does not read would delay the close forever.
+     */
     private static final long CLOSE_NOTICE_MILLIS_MAX = 100;
 
     /** Names the listener in messages, after "TLS for". */
@@ -124,12 +127,15 @@ public final class ServerTls {
                         advertised));
     }
 
-    /** Returns whether plaintext connections are closed. */
+    /** Returns whether TLS is required, in which case the listener closes plaintext connections. */
     boolean enforced() {
         return enforced;
     }
 
-    /** Returns the timeout for starting the handshake, which applies again to completing it. */
+    /**
+     * Returns the handshake timeout, in ms. A client has this long to start the handshake, and then this long again to
+     * complete it.
+     */
     long handshakeMillisMax() {
         return handshakeMillisMax;
     }

@@ -7,8 +7,8 @@ import java.util.Set;
 
 /**
  * Limits the memory that slow clients hold across all connections: partial frames and unread responses. When the total
- * exceeds the limit, the connections that have been stalled longest are closed, so that they cannot lock out new
- * clients. Thread-safe.
+ * exceeds the limit, the connections that have been stalled longest are closed, so that slow clients cannot lock out
+ * new clients. Thread-safe.
  */
 final class StalledBytes {
 

@@ -8,7 +8,8 @@ import io.tidemark.core.protocol.RemotingCommand;
 public final class BatchBounds {
 
     /**
-     * Equals the size limit of a command. A command is about as large as its body, so no larger batch fits an entry.
+     * Maximum size of a batch request's body, in bytes. It equals the size limit of a command. A command is about as
+     * large as the request body that it is built from, so a larger batch would not fit in a log entry.
      */
     static final int BODY_BYTES_MAX = 1 << 20;
 

@@ -11,8 +11,8 @@ import io.tidemark.core.protocol.FieldName;
 public record BrokerNames(String defaultBroker) {
 
     /**
-     * The default broker's name in routes when {@code brokerName} is not set. Clients send this name back in requests
-     * for that broker's queues.
+     * The default broker's name in topic routes when {@code brokerName} is not set. Clients send this name back in
+     * requests for that broker's queues.
      */
     static final String UNNAMED = "tidemark";
 

@@ -5,10 +5,11 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 
 /**
- * The brokers that a request from RocketMQ's tools covers: the one in {@code bname}, or otherwise all of them. The
- * tools name no broker because they expect each broker to have its own address, whereas a node serves all brokers.
+ * The brokers to which a request from RocketMQ's tools applies. If the request has a {@code bname} field, it applies to
+ * that broker. Otherwise it applies to all brokers. The tools name no broker because they expect each broker to have
+ * its own address, whereas a node serves all brokers.
  *
- * @param broker the broker name as in a row key; "" for the default broker, and when {@code all} is true
+ * @param broker the broker name as in a row key, where "" means the default broker. Also "" when {@code all} is true
  */
 public record BrokerScope(String broker, boolean all) {
 

@@ -31,8 +31,8 @@ public final class ClientVersions {
     }
 
     /**
-     * RocketMQ's Java consumers and tools always send their version. Only a program that uses the transport directly
-     * sends 0.
+     * Returns whether the sender is a Java program that uses RocketMQ's remoting transport directly. Only such a
+     * program sends version 0. RocketMQ's Java consumers and tools always send their real version.
      */
     private static boolean isBareTransport(RemotingCommand request) {
         return request.languageCode() == RemotingCommand.LANGUAGE_JAVA && request.version() == 0;

@@ -10,8 +10,8 @@ import io.tidemark.core.protocol.ResponseCode;
 
 /**
  * How an error is delivered to the client. RocketMQ's clients before 5.0 and its C++ client interpret any error code
- * for request 14 (offset query) as "never committed" (-1), and skip to the end of the queue. The node must make their
- * offset stores return -2, "unknown, try again", instead.
+ * for request 14 (offset query) as "never committed" (-1), and skip to the end of the queue. To prevent that, the node
+ * delivers the error in a way that makes the client's offset store return -2, which means "unknown, try again".
  */
 public enum ErrorDelivery {
     /** The response carries the error's code. */

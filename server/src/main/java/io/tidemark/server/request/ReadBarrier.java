@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * completed. The read is linearizable, so it then sees those writes on any node. Writes never wait, and a read never
  * waits for a write that arrived after it. Confined to the connection's event loop.
  *
- * <p>A rejected write is not applied, so the reads after it proceed. If a write found no leader, or its outcome is
- * unknown, the reads after it are rejected: they might miss the write, and a second wait for a leader would outlast the
- * client's timeout.
+ * <p>A rejected write is not applied, so the reads after it normally proceed. There are two exceptions: the write found
+ * no leader, or the write's outcome is unknown. The reads that wait for such a write are rejected. They might miss the
+ * write, and waiting for a leader a second time would take longer than the client's timeout.
  */
 public final class ReadBarrier {
 
@@ -34,10 +34,13 @@ public final class ReadBarrier {
     private final ScheduledExecutorService eventLoop;
     private final Semaphore nodeBytes;
 
-    /** Segments that were closed by a read, oldest first. Invariant: the first one has a write in flight. */
+    /**
+     * Segments that accept no more writes because a read arrived after them, oldest first. Invariant: the oldest
+     * segment has a write in flight.
+     */
     private final Deque<Segment> ended = new ArrayDeque<>();
 
-    /** The writes since the last waiting read. */
+    /** The writes that arrived after the most recent read that had to wait. */
     private Segment current = new Segment();
 
     /**
@@ -67,7 +70,11 @@ public final class ReadBarrier {
         write.joinSegment(current);
     }
 
-    /** Runs {@code start} once the writes in flight complete, or rejects the read. Requires {@link #hasOpenWrites}. */
+    /**
+     * Runs {@code start} once the writes in flight complete. Rejects the read instead if waiting reads already hold too
+     * much memory, if the wait times out, or in the cases that the class comment describes. Requires
+     * {@link #hasOpenWrites}.
+     */
     public void addRead(RequestExchange read, Runnable start) {
         int bytes = read.frameBytes() + READ_OVERHEAD_BYTES;
         if (!nodeBytes.tryAcquire(bytes)) {
@@ -81,7 +88,10 @@ public final class ReadBarrier {
         ended.getLast().reads.add(new WaitingRead(read, start, bytes));
     }
 
-    /** Must be called for every completed request. If it is a write, releases the reads that waited only for it. */
+    /**
+     * Records that a request has completed. Must be called for every request. If the request is a write, starts the
+     * reads that have no other write left to wait for.
+     */
     public void answered(RequestExchange exchange) {
         Segment segment = exchange.segment();
         if (segment == null) {
@@ -115,7 +125,10 @@ public final class ReadBarrier {
         private final int bytes;
         private final Future<?> timeout;
 
-        /** Holds the request's content; null when the wait is over. */
+        /**
+         * The action that starts the read. It references the request's content, so it is set to null when the wait is
+         * over.
+         */
         private @Nullable Runnable start;
 
         WaitingRead(RequestExchange exchange, Runnable start, int bytes) {

@@ -12,9 +12,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its single response. Any thread may complete the exchange; only the first call counts and returns
- * true. The response to a oneway request is dropped, but a handler must still complete the exchange, because the
- * request counts as in flight until then.
+ * One request and its single response. Any thread may complete the exchange; only the first call to a completing
+ * method, such as {@code succeed} or {@code fail}, takes effect and returns true. The response to a oneway request is
+ * dropped, but a handler must still complete the exchange, because the request counts as in flight until then.
  *
  * <p>Many exchanges can be in flight on many connections, so an exchange does not retain the request's content.
  * Otherwise large frames would pile up in memory while they wait.
@@ -92,8 +92,8 @@ public final class RequestExchange {
 
     /**
      * Rejects a reset that exceeds the sender's commit rate, and returns whether it did. Position limits do not apply,
-     * so a reset may use the reserved positions. A signed reset is exempt: its account has the ADMIN permission, and
-     * must not be throttled by commits from the same address.
+     * so a reset is allowed to use the positions that are reserved. A signed reset is also exempt from the rate limit:
+     * its account has the ADMIN permission, and must not be throttled by commits from the same address.
      */
     public boolean refuseBeyondRate(int positions) {
         return quota != null && !quota.isSigned() && quota.refuseTooFast(positions, this);
@@ -144,8 +144,9 @@ public final class RequestExchange {
     }
 
     /**
-     * Adds a callback that receives the response, even for a oneway request, and the error kind if there is one. It
-     * runs on the completing thread, which may be the one that applies log entries, so it must not block.
+     * Adds a callback that receives the response, even for a oneway request, and the error kind if the request failed.
+     * The callback must not block: it runs on the thread that completes the exchange, which can be the thread that
+     * applies log entries.
      */
     public void whenAnswered(BiConsumer<RemotingCommand, @Nullable ErrorKind> callback) {
         listener = listener == null ? callback : listener.andThen(callback);

@@ -10,9 +10,10 @@ public interface RequestHandler {
     /**
      * Completes the exchange now, or arranges for it to be completed later.
      *
-     * @param request up to 16 MiB; asynchronous work must copy what it needs and not retain the request
-     * @throws InvalidFieldException if a field is missing or invalid and nothing was done; the error response names the
-     *     field
+     * @param request the request, which can be as large as 16 MiB. Asynchronous work must therefore copy the parts that
+     *     it needs, and must not retain the request
+     * @throws InvalidFieldException if a field is missing or invalid. Thrown only before the request has had any
+     *     effect. The error response names the field
      */
     void handle(RemotingCommand request, RequestExchange exchange);
 }

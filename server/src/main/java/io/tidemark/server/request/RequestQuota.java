@@ -6,7 +6,10 @@ import io.tidemark.server.access.Caller;
 /** The limits that apply to a request's sender. Each {@code refuse} method returns whether it rejected the request. */
 public interface RequestQuota {
 
-    /** Counts the connection for the caller's account, and rejects the request if the account has too many. */
+    /**
+     * Counts the connection against the caller's account, and rejects the request if the account has too many
+     * connections.
+     */
     boolean refuse(Caller caller, RequestExchange exchange);
 
     /** Rejects a commit that exceeds the sender's rate or position limits. */

@@ -20,10 +20,16 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Creates audit events for operator requests with their outcomes, and for requests that lack a permission. */
+/**
+ * Creates audit events. An event records either an operator's request and its outcome, or a request whose sender lacks
+ * a required permission.
+ */
 public final class RequestAudit {
 
-    /** Most positions of a batch that are logged with their offsets; enough for the reset of one topic. */
+    /**
+     * Maximum number of a batch's positions that are logged with their offsets. This is enough for the reset of one
+     * topic.
+     */
     private static final int POSITIONS_LOGGED_MAX = 100;
 
     /** The request fields that are logged. Other fields may hold secrets, and a request may have thousands. */
@@ -122,7 +128,7 @@ public final class RequestAudit {
         return offsets;
     }
 
-    /** Truncates text to the maximum length of a row key, which no valid name exceeds. */
+    /** Truncates text to the maximum length of a row key. A valid name is never that long, so it is never truncated. */
     private static String bounded(String text) {
         return text.length() <= RowKey.LENGTH_MAX ? text : text.substring(0, RowKey.LENGTH_MAX) + "...";
     }

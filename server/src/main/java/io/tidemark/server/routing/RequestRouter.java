@@ -49,8 +49,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dispatches each request to the handler for its code. The router itself responds to unknown codes, missing permissions
- * and exceptions thrown by handlers.
+ * Dispatches each request to the handler for its code. The router sends an error response itself if the code is
+ * unknown, if the sender lacks a permission, or if the handler throws an exception.
  */
 public final class RequestRouter {
 
@@ -215,7 +215,8 @@ public final class RequestRouter {
             } else {
                 handle(route, request, exchange);
             }
-            // Must follow addRead: a reset with a shift both reads and writes, and must not wait for itself.
+            // addWrite must come after addRead. A reset that shifts the current offsets is both a read and a write, and
+            // must not wait for itself.
             if (barrier != null && served.writesOffsets()) {
                 barrier.addWrite(exchange);
             }

@@ -29,11 +29,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every request that nodes serve, with the permission that it requires and the topics and groups that it requires it
- * for. The {@link RequestRouter} serves only the requests listed here.
+ * Every request that nodes serve, with the permission that the request requires. Each constant also defines the topics
+ * and groups for which the sender needs that permission. The {@link RequestRouter} serves only the requests listed
+ * here.
  *
- * <p>A listing is either returned in full or rejected, never filtered down to what the account may see. A client that
- * copies a table, or plans a change from the listing, would not notice the gaps.
+ * <p>A listing is either returned in full or rejected, never filtered down to what the account may see. If listings
+ * were filtered, a client that copies a table or plans a change from a listing would not notice that entries are
+ * missing.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the functions are stateless
 public enum ServedRequest {
@@ -105,7 +107,10 @@ public enum ServedRequest {
         this.needs = needs;
     }
 
-    /** Derives the required permissions from a request's fields and body, read the same way as by its handler. */
+    /**
+     * Derives the required permissions from a request's fields and body. An implementation must interpret the fields
+     * and body in the same way as the request's handler.
+     */
     private interface Needs {
 
         /** @throws InvalidFieldException if a field that determines the permissions is missing or invalid */
@@ -137,7 +142,9 @@ public enum ServedRequest {
         return this == COMMIT_OFFSETS || this == RESET_OFFSETS;
     }
 
-    /** Returns whether the request may change offsets, so that later reads of its connection wait for it. */
+    /**
+     * Returns whether the request can change offsets. If so, later reads on the same connection wait for the request.
+     */
     boolean writesOffsets() {
         return switch (this) {
             case UPDATE_CONSUMER_OFFSET,
@@ -207,8 +214,8 @@ public enum ServedRequest {
     }
 
     /**
-     * Requires COMMIT unless the query is stale or sets {@code takeOver=false}. By default a query releases a position
-     * that a reset holds, which is a write on behalf of the consumer.
+     * Requires COMMIT unless the query is stale or sets {@code takeOver=false}. By default, a query releases its
+     * position if the position is held after a reset. That release is a write on behalf of the consumer.
      */
     private static List<Need> query(Permission permission, RemotingCommand request) {
         ExtFields fields = request.extFields();
@@ -237,7 +244,7 @@ public enum ServedRequest {
     private static List<Need> ofRows(
             Permission permission, RemotingCommand request, Function<byte[], PositionList> reader) {
         if (BatchBounds.isTooLarge(request)) {
-            return List.of(); // the handler rejects it as too large and reveals nothing else
+            return List.of(); // no permission needed: the handler only rejects the request as too large
         }
         PositionList positions = reader.apply(request.body());
         int rows = positions.rowCount();

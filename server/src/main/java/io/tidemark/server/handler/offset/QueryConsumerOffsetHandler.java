@@ -28,7 +28,8 @@ import java.util.List;
  * returns 0 if the queue's first message is still in memory. Tidemark stores no messages, so it always returns "not
  * found".
  *
- * <p>If a reset holds the position, the read releases it, unless the read is stale or sets {@code takeOver=false}.
+ * <p>If the position is held after a reset, the read releases the position. A stale read does not release it, and
+ * neither does a request with {@code takeOver=false}.
  */
 public final class QueryConsumerOffsetHandler implements RequestHandler {
 

@@ -10,8 +10,8 @@ import io.tidemark.server.request.StoreFailures;
 
 /**
  * Sends the response to request 15. A commit to a held position is rejected with code 0 (SUCCESS), as on a RocketMQ
- * broker, because RocketMQ's {@code resetOffsetByQueueId} commits before it resets and would abort on an error. A
- * client that reads {@code errorKind} still sees the rejection.
+ * broker. The reason is that RocketMQ's {@code resetOffsetByQueueId} sends a commit before it sends the reset, and
+ * would abort if that commit returned an error code. A client that reads {@code errorKind} still sees the rejection.
  */
 record UpdateConsumerOffsetResponder(RequestExchange exchange) implements CommitListener {
 
