@@ -18,6 +18,24 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatcherState {
 
+    /*
+     * Turns. At most one thread builds and proposes a batch at a time, and that thread "has the turn". Usually it is
+     * the batcher's own thread. But if that thread is asleep, a submitting thread on the leader takes the turn and
+     * proposes a small batch inline. This saves a thread wake-up, which matters when one commit is in flight at a time
+     * (docs/internals/performance.md has the figure). Under load, the batcher's thread does nearly all the work.
+     *
+     *               signal(): work is due               awaitTurn(): work is due
+     *      NONE  ------------------------>  SIGNALLED  -------------------------->  TAKEN
+     *      |  ^  <------------------------                                          ^   |
+     *      |  |   awaitTurn(): nothing due                                          |   |
+     *      |  +-------------------------------- endTurn() --------------------------|---+
+     *      +------------- takeInlineTurn(), or awaitTurn() after a timeout ---------+
+     *
+     * No wake-up is lost. A thread that adds a write in state NONE calls takeInlineTurn() afterwards. In the other two
+     * states, the holder of the turn collects the new writes under the lock before the state returns to NONE, and
+     * signals the batcher's thread if work is due.
+     */
+
     /** Delay before a returned batch is retried, in nanoseconds. A return usually means a leader change. */
     private static final long RETURNED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
