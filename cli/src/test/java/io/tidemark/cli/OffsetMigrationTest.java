@@ -93,7 +93,7 @@ class OffsetMigrationTest {
         assertThat(table.at("/orders@stayed/0").longValue()).isEqualTo(150);
         assertThat(table.at("/orders@newer/0").longValue()).isEqualTo(30);
         assertThat(table.at("/orders@moved/1").longValue()).isEqualTo(7);
-        assertThat(result.err()).contains("own offset at 2 positions (groups: newer, stayed)");
+        assertThat(result.err()).contains("for 2 positions (groups: newer, stayed)");
     }
 
     @Test

@@ -141,9 +141,10 @@ final class OffsetsExportCommand implements Callable<Integer> {
                 + ChangePlan.count(merged.changed(), "position") + " added or changed"
                 + (merged.changed() == 0 ? "" : " (groups: " + names(merged.changedGroups()) + ")") + ".");
         if (merged.kept() > 0) {
-            terminal.say("Kept the broker's own offset at " + ChangePlan.count(merged.kept(), "position")
+            terminal.say("Kept the broker's offset, which differs from Tidemark's, for "
+                    + ChangePlan.count(merged.kept(), "position")
                     + " (groups: " + names(merged.keptGroups())
-                    + "). If one of these groups consumes through Tidemark, merge it again with --group.");
+                    + "). To use Tidemark's offsets for one of these groups, run the command again with --group.");
         }
     }
 

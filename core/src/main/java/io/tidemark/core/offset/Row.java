@@ -5,9 +5,9 @@ import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stored form of a row: one primitive array of offsets, sorted by queue id. Only the table's writer modifies a row,
- * and only while a segment of the current generation owns the row (see {@link RowDirectory}). Any other row must stay
- * unchanged, because a frozen view might be reading it.
+ * The stored form of a row: one primitive array of offsets, sorted by queue id. Rows are copy-on-write: the
+ * table's writer modifies a row only if no frozen view can be reading it. {@link RowDirectory} tracks which rows are
+ * safe to modify.
  *
  * <p>Each position is stored as a <i>word</i>: the offset, with the sign bit set if the position is held. The held flag
  * therefore needs no extra memory and is copied and hashed with the offset.

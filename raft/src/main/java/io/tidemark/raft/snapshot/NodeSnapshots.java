@@ -227,7 +227,7 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
             saved = scheduler.saveRequested(wanted, REQUESTED_SNAPSHOT_TIMEOUT);
         } catch (IOException | RuntimeException e) {
             LOG.warn("a requested snapshot failed", e);
-            listener.failed(new StoreFailure(FailureKind.REFUSED, "no snapshot was taken: " + e.getMessage()));
+            listener.failed(new StoreFailure(FailureKind.REFUSED, "the snapshot request failed: " + e.getMessage()));
             return;
         } catch (InterruptedException e) {
             LOG.debug("a requested snapshot was interrupted", e);

@@ -305,7 +305,7 @@ final class VerifiedLogStorage implements LogStorage {
                 log.removeBefore(Math.min(index, firstIndex));
             }
         } catch (RocksDBException e) {
-            LOG.warn("cannot remove a dropped prefix directory={}", directory.log(), e);
+            LOG.warn("cannot delete compacted log entries: directory={}", directory.log(), e);
         } finally {
             open.readLock().unlock();
         }

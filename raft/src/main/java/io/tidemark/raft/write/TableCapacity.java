@@ -40,8 +40,8 @@ public final class TableCapacity {
     }
 
     /**
-     * Whether adding {@code more} new positions could exceed positionsMax or reach the heap limit for commits. The heap
-     * limit is ignored here if the table has already reached it.
+     * Whether adding this many positions could exceed positionsMax or reach the heap limit for commits. Once the heap
+     * limit is reached, only positionsMax is checked; callers detect that case with {@link #isOutOfMemory}.
      */
     boolean isNearlyFull(long more) {
         return table.positions() + more > positionsMax
