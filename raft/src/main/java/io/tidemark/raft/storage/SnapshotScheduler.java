@@ -223,7 +223,8 @@ public final class SnapshotScheduler implements AutoCloseable {
                 case NOTHING_NEW, NOT_YET -> pause();
             }
             if (System.nanoTime() >= deadline) {
-                throw new IOException("the snapshot did not finish within " + longest.toSeconds() + " s, see the node's log");
+                throw new IOException(
+                        "the snapshot did not finish within " + longest.toSeconds() + " s, see the node's log");
             }
         }
         publisher.publishNow(longest);

@@ -3,11 +3,13 @@ package io.tidemark.server.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.failover.history.ReadYourWritesChecker;
 import io.tidemark.failover.load.ClientLoad;
 import io.tidemark.failover.load.LoadShape;
 import io.tidemark.failover.load.Observations;
 import io.tidemark.failover.run.Checks;
 import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 
 /**
@@ -50,14 +52,24 @@ final class CheckedLoad implements AutoCloseable {
      * equal, and nothing that any client saw is wrong.
      */
     void finish() {
+        assertThat(violations()).as("what clients saw").isEmpty();
+    }
+
+    /** Like {@link #finish}, for a cluster with nodes of the first release, which does not promise read-your-writes. */
+    void finishWithoutReadYourWrites() {
+        assertThat(violations())
+                .filteredOn(violation -> !violation.startsWith(ReadYourWritesChecker.class.getSimpleName()))
+                .as("what clients saw")
+                .isEmpty();
+    }
+
+    private List<String> violations() {
         cluster.awaitAllFollow();
         load.awaitAcknowledged(ENOUGH);
         load.awaitSeen(Checks.ANSWERED_MIN);
         load.finish();
         cluster.awaitEqualReplicas();
-        assertThat(Checks.judge(observations.finish(), observations))
-                .as("what clients saw")
-                .isEmpty();
+        return Checks.judge(observations.finish(), observations);
     }
 
     /** Ends it as it is; does nothing after {@link #finish}. */

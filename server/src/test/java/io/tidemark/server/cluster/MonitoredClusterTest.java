@@ -142,7 +142,7 @@ class MonitoredClusterTest {
     private static void awaitLeaderOn(Browser browser, LocalCluster cluster, List<ClusterNode> running) {
         await("the page names the leader")
                 .atMost(ClusterNode.PATIENCE)
-                .until(() -> browser.text("#summary").startsWith(cluster.awaitLeaderAmong(running) + " leads"));
+                .until(() -> browser.text("#summary").startsWith(cluster.awaitLeaderAmong(running) + " is the leader"));
     }
 
     private void awaitMember(ClusterNode witness, ClusterNode member, String shown) {

@@ -107,7 +107,7 @@ class RollingUpgradeTest {
             for (PositionKey key : EXTENDED) {
                 client.commit(new Position(key, 7));
             }
-            load.finish();
+            load.finishWithoutReadYourWrites();
         }
         assertOldBuildIsShutOut(cluster, first);
 
