@@ -17,7 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.regex.Pattern;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A streaming reader for offset files. Its errors include the file name, line and column. Not thread-safe. */
@@ -40,8 +40,8 @@ final class OffsetJsonReader implements Closeable {
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .build();
 
-    /** Starts the part of a Jackson message that lists alternatives, features and class names. */
-    private static final Pattern PARSER_DETAILS = Pattern.compile(": | \\((?:for|start|from) |[ (]`");
+    /** Texts that start the part of a Jackson message that lists alternatives, features and class names. */
+    private static final List<String> PARSER_DETAILS = List.of(": ", " (for ", " (start ", " (from ", " `", "(`");
 
     private final Path file;
     private final String advice;
@@ -104,7 +104,12 @@ final class OffsetJsonReader implements Closeable {
         } else if (message.startsWith("Unexpected end-of-input")) {
             return CorruptFile.problem(file, "the file is truncated");
         }
-        return "invalid JSON: " + Excerpt.of(PARSER_DETAILS.split(message, 2)[0].strip());
+        int end = PARSER_DETAILS.stream()
+                .mapToInt(message::indexOf)
+                .filter(at -> at >= 0)
+                .min()
+                .orElse(message.length());
+        return "invalid JSON: " + Excerpt.of(message.substring(0, end).strip());
     }
 
     /** Advances to the next member's value and returns its name, or null at the end of the object. */

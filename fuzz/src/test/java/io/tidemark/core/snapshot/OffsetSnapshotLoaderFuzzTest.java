@@ -27,7 +27,10 @@ class OffsetSnapshotLoaderFuzzTest {
     InputFile input;
 
     static Stream<byte[]> snapshots() {
-        return Stream.of("consumerOffset-tidemark-1.json", "consumerOffset-tidemark-2.json")
+        return Stream.of(
+                        "consumerOffset-tidemark-1.json",
+                        "consumerOffset-tidemark-2.json",
+                        "consumerOffset-tidemark-3.json")
                 .map(GoldenFiles::text)
                 .map(text -> text.substring(0, text.length() - SnapshotTrailer.BYTES))
                 .map(text -> text.getBytes(ISO_8859_1));
