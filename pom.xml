@@ -25,6 +25,7 @@
         <module>raft</module>
         <module>server</module>
         <module>rocketmq</module>
+        <module>broker</module>
         <module>fuzz</module>
         <module>bench</module>
     </modules>
@@ -118,6 +119,11 @@
             <dependency>
                 <groupId>io.tidemark</groupId>
                 <artifactId>tidemark-cli</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.tidemark</groupId>
+                <artifactId>tidemark-broker</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

@@ -1,0 +1,62 @@
+package io.tidemark.broker.wire;
+
+/** The record of which process may write a broker's positions. Without a claim, all fields are zero or empty. */
+public final class Claim {
+    /** Revision of the entry that created the claim. */
+    public final long token;
+
+    /** RocketMQ's master epoch or DLedger term; 0 if the broker has neither. */
+    public final long epoch;
+
+    /** Random number that the claimant chose for this claim. */
+    public final long session;
+
+    /** Sequence number of the last write under this token. */
+    public final long sequence;
+
+    /** Time since the claim or its last write. */
+    public final long idleMillis;
+
+    /** Last mark written, which dates the positions. */
+    public final long mark;
+
+    /** Epoch of the claim that wrote the mark. */
+    public final long markEpoch;
+
+    /** Position in the broker's commit log up to which the stored offsets depend on that log. */
+    public final long logPosition;
+
+    /** Number of the broker's positions that Tidemark rejected. */
+    public final long skipped;
+
+    /** The claimant's address. */
+    public final String owner;
+
+    /** Whether the claimant is a slave acting as master. */
+    public final boolean acting;
+
+    public Claim(
+            long token,
+            long epoch,
+            long session,
+            long sequence,
+            long idleMillis,
+            long mark,
+            long markEpoch,
+            long logPosition,
+            long skipped,
+            String owner,
+            boolean acting) {
+        this.token = token;
+        this.epoch = epoch;
+        this.session = session;
+        this.sequence = sequence;
+        this.idleMillis = idleMillis;
+        this.mark = mark;
+        this.markEpoch = markEpoch;
+        this.logPosition = logPosition;
+        this.skipped = skipped;
+        this.owner = owner;
+        this.acting = acting;
+    }
+}

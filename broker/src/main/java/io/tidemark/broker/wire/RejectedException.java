@@ -1,0 +1,25 @@
+package io.tidemark.broker.wire;
+
+import java.io.IOException;
+
+/** An error response from a node. */
+public final class RejectedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    private final String errorKind;
+
+    public RejectedException(String errorKind, String remark) {
+        super(errorKind + ": " + remark);
+        this.errorKind = errorKind;
+    }
+
+    /** Returns the response's {@code errorKind}, as listed in docs/reference/protocol.md. */
+    public String errorKind() {
+        return errorKind;
+    }
+
+    /** Returns whether the broker's claim did not permit the request, which therefore changed nothing. */
+    public boolean isFenced() {
+        return errorKind.equals("FENCED");
+    }
+}

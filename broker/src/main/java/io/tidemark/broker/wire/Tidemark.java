@@ -1,0 +1,38 @@
+package io.tidemark.broker.wire;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The requests of one broker name. Calls block, and only one thread may make them.
+ *
+ * <p>An error response is a {@link RejectedException}. After any other {@link IOException}, and after the kind
+ * {@code OUTCOME_UNKNOWN}, a write may or may not have been applied.
+ */
+public interface Tidemark extends Closeable {
+    /** Reads the broker's claim. */
+    Claim describeClaim() throws IOException;
+
+    /** Replaces the claim if its token is {@code previousToken} and its epoch is at most {@code epoch}. */
+    void claim(long previousToken, long epoch, String owner, long session, boolean acting) throws IOException;
+
+    /** Writes as the broker's master, and returns the positions that were left out. */
+    List<Rejection> write(Write write) throws IOException;
+
+    /** Moves positions forward unless the master has written since {@code sequence}, and returns those left out. */
+    List<Rejection> advance(long token, long sequence, List<Row> rows) throws IOException;
+
+    /** Reads the page of rows that follows the key {@code after}, or the first page if it is empty. */
+    RowPage list(String after) throws IOException;
+
+    /** Reads one row. The page is empty if the row does not exist. */
+    RowPage row(String key) throws IOException;
+
+    /** Reads the unseen changes with a revision above {@code since}, waiting up to {@code waitMillis} for one. */
+    RowPage watch(long since, int waitMillis) throws IOException;
+
+    /** Aborts the call in flight and makes all later calls fail. Thread-safe. */
+    @Override
+    void close();
+}

@@ -1,0 +1,37 @@
+package io.tidemark.broker.wire;
+
+import java.util.List;
+
+/** One atomic write by a broker's master. */
+public final class Write {
+    /** Token of the writer's claim. */
+    public final long token;
+
+    /** Sequence number, greater than that of any earlier write under the token. */
+    public final long sequence;
+
+    /** Revision up to which the writer has applied the watched changes. */
+    public final long seen;
+
+    /** Position in the broker's commit log up to which the offsets depend on that log. */
+    public final long logPosition;
+
+    /** Mark that dates the positions; 0 for none. */
+    public final long mark;
+
+    /** Number of the broker's positions that Tidemark rejected. Stored only with a mark. */
+    public final long skipped;
+
+    /** The rows to write; may be empty. */
+    public final List<Row> rows;
+
+    public Write(long token, long sequence, long seen, long logPosition, long mark, long skipped, List<Row> rows) {
+        this.token = token;
+        this.sequence = sequence;
+        this.seen = seen;
+        this.logPosition = logPosition;
+        this.mark = mark;
+        this.skipped = skipped;
+        this.rows = rows;
+    }
+}

@@ -1,0 +1,5 @@
+/** The broker requests of docs/reference/broker-protocol.md, over JDK sockets. Uses no RocketMQ type. */
+@NullMarked
+package io.tidemark.broker.wire;
+
+import io.tidemark.broker.NullMarked;
