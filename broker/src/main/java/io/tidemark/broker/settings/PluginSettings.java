@@ -1,0 +1,137 @@
+package io.tidemark.broker.settings;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The plug-in's validated settings, as described in docs/reference/broker-settings.md. Immutable. */
+public final class PluginSettings {
+    private static final int PORT_MAX = 65_535;
+    private static final int TIMEOUT_MILLIS_MAX = 600_000;
+
+    /** A host name, an IPv4 address or an IPv6 address in brackets, and a port. */
+    private static final Pattern HOST_PORT = Pattern.compile(
+            "(?:([A-Za-z0-9._-]{1,255})|\\[([0-9A-Fa-f.:]{2,45}(?:%[A-Za-z0-9._-]{1,64})?)]):([0-9]{1,5})");
+
+    private final List<InetSocketAddress> servers;
+    private final boolean strict;
+    private final int attachTimeoutMillis;
+    private final int requestTimeoutMillis;
+    private final @Nullable Account account;
+    private final @Nullable TlsSettings tls;
+
+    private PluginSettings(SettingValues values) {
+        servers = parseServers(values);
+        strict = values.flag(Setting.STRICT, false);
+        attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 5_000, 0, TIMEOUT_MILLIS_MAX);
+        requestTimeoutMillis = values.millis(Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
+        account = Account.of(values);
+        tls = TlsSettings.of(values);
+    }
+
+    /**
+     * Validates the settings and the files that they name. A system property overrides its key in broker.conf.
+     *
+     * @return the settings, or null if no server is set
+     * @throws IllegalArgumentException if a setting is unknown or invalid; the message never contains a secret
+     */
+    public static @Nullable PluginSettings load(Properties brokerConf, Properties system) {
+        SettingValues values = new SettingValues(brokerConf, system);
+        if (!values.has(Setting.SERVERS)) {
+            return null;
+        }
+        PluginSettings settings = new PluginSettings(values);
+        try {
+            if (settings.account != null) {
+                settings.account.readSecretKey();
+            }
+            if (settings.tls != null) {
+                settings.tls.readContext();
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        return settings;
+    }
+
+    /**
+     * Reads a broker's configuration file as Java properties, like RocketMQ. Unlike RocketMQ, it skips a byte order
+     * mark and decodes UTF-8, so that a secret key means the same here as in the nodes' accounts file.
+     */
+    public static Properties read(Path brokerConf) throws IOException {
+        byte[] bytes = Files.readAllBytes(brokerConf);
+        if (bytes.length > 3 && (bytes[0] == 0 || bytes[1] == 0 || bytes[2] == 0 || bytes[3] == 0)) {
+            throw new IOException(brokerConf + " is in UTF-16 or UTF-32, which RocketMQ cannot read; save it as UTF-8");
+        }
+        Properties properties = new Properties();
+        try {
+            properties.load(new StringReader(SettingFile.decode(bytes)));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(brokerConf + " has an invalid Unicode escape; write each backslash twice", e);
+        }
+        return properties;
+    }
+
+    private static List<InetSocketAddress> parseServers(SettingValues values) {
+        String expected = "host:port, or several separated by commas, with an IPv6 address in brackets and a port "
+                + "from 1 to " + PORT_MAX;
+        Set<InetSocketAddress> servers = new LinkedHashSet<>();
+        for (String part : values.text(Setting.SERVERS).split("[,;]", -1)) {
+            String server = SettingValues.unwrap(part);
+            if (server.isEmpty()) {
+                continue;
+            }
+            Matcher parts = HOST_PORT.matcher(server);
+            int port = parts.matches() ? Integer.parseInt(parts.group(3)) : 0;
+            if (port < 1 || port > PORT_MAX) {
+                throw values.invalid(Setting.SERVERS, server, expected);
+            }
+            servers.add(InetSocketAddress.createUnresolved(parts.group(parts.group(1) == null ? 2 : 1), port));
+        }
+        if (servers.isEmpty()) {
+            throw values.invalid(Setting.SERVERS, values.text(Setting.SERVERS), expected);
+        }
+        return Collections.unmodifiableList(new ArrayList<>(servers));
+    }
+
+    /** Returns the nodes' client addresses, unresolved; at least one. */
+    public List<InetSocketAddress> servers() {
+        return servers;
+    }
+
+    /** Returns whether the broker must load its offsets from Tidemark before it serves them. */
+    public boolean strict() {
+        return strict;
+    }
+
+    /** Returns how long a new master waits for Tidemark's offsets. */
+    public int attachTimeoutMillis() {
+        return attachTimeoutMillis;
+    }
+
+    /** Returns how long one request may take, including the connect and the TLS handshake. */
+    public int requestTimeoutMillis() {
+        return requestTimeoutMillis;
+    }
+
+    /** Returns the account, or null if requests are unsigned. */
+    public @Nullable Account account() {
+        return account;
+    }
+
+    /** Returns the TLS settings, or null if TLS is off. */
+    public @Nullable TlsSettings tls() {
+        return tls;
+    }
+}

@@ -1,0 +1,57 @@
+package io.tidemark.broker.settings;
+
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Locale;
+
+/** The names of the settings. docs/reference/broker-settings.md describes each. */
+enum Setting {
+    SERVERS("servers"),
+    STRICT("strict"),
+    ATTACH_TIMEOUT_MILLIS("attachTimeoutMillis"),
+    REQUEST_TIMEOUT_MILLIS("requestTimeoutMillis"),
+    ACCOUNT("account"),
+    SECRET_KEY("secretKey"),
+    SECRET_KEY_FILE("secretKeyFile"),
+    TLS("tls"),
+    TLS_TRUST("tlsTrust"),
+    TLS_CERTIFICATE("tlsCertificate"),
+    TLS_KEY("tlsKey"),
+    TLS_HOST_NAME_VERIFICATION("tlsHostNameVerification");
+
+    static final String PREFIX = "tidemark";
+
+    /** The name in broker.conf. */
+    final String key;
+
+    /** The name of the system property. */
+    final String property;
+
+    Setting(String name) {
+        key = PREFIX + Character.toUpperCase(name.charAt(0)) + name.substring(1);
+        property = PREFIX + "." + name;
+    }
+
+    /** Returns the setting whose key needs the fewest edits to become this text, ignoring case. */
+    static Setting nearest(String text) {
+        String lowerCase = text.toLowerCase(Locale.ROOT);
+        return Arrays.stream(values())
+                .min(Comparator.comparingInt(setting -> distance(lowerCase, setting.key.toLowerCase(Locale.ROOT))))
+                .orElse(SERVERS);
+    }
+
+    /** Returns the Levenshtein distance. */
+    private static int distance(String from, String to) {
+        int[] edits = new int[to.length() + 1];
+        Arrays.setAll(edits, j -> j);
+        for (int i = 0; i < from.length(); i++) {
+            int diagonal = edits[0]++;
+            for (int j = 1; j <= to.length(); j++) {
+                int replaced = diagonal + (from.charAt(i) == to.charAt(j - 1) ? 0 : 1);
+                diagonal = edits[j];
+                edits[j] = Math.min(replaced, Math.min(edits[j], edits[j - 1]) + 1);
+            }
+        }
+        return edits[to.length()];
+    }
+}

@@ -1,0 +1,66 @@
+package io.tidemark.broker.settings;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/** A small text file that a setting names. Its errors name the setting and the file, never the content. */
+final class SettingFile {
+    private static final int BYTES_MAX = 4 << 20;
+
+    private final String setting;
+    private final Path path;
+
+    private SettingFile(String setting, Path path) {
+        this.setting = setting;
+        this.path = path;
+    }
+
+    /** Returns the setting's file, or null if the setting is not set. */
+    static @Nullable SettingFile of(SettingValues values, Setting setting) {
+        Path path = values.path(setting);
+        return path == null ? null : new SettingFile(values.name(setting), path);
+    }
+
+    /** Reads the file's current content. */
+    String read() throws IOException {
+        try {
+            if (Files.size(path) <= BYTES_MAX) {
+                return decode(Files.readAllBytes(path));
+            }
+        } catch (NoSuchFileException e) {
+            throw problem("no such file; correct the path", e);
+        } catch (AccessDeniedException e) {
+            throw problem("permission denied; let the broker's user read the file", e);
+        } catch (IOException e) {
+            throw problem("cannot read the file (" + e.getMessage() + "); correct the path", e);
+        }
+        throw problem("the file is larger than " + (BYTES_MAX >> 20) + " MiB; correct the path", null);
+    }
+
+    /** Decodes UTF-16 that has a byte order mark, otherwise UTF-8 if valid, otherwise ISO 8859-1. */
+    static String decode(byte[] bytes) {
+        String latin = new String(bytes, ISO_8859_1);
+        if (latin.startsWith("\377\376") || latin.startsWith("\376\377")) {
+            return new String(bytes, UTF_16);
+        }
+        String utf8 = new String(bytes, UTF_8);
+        return utf8.indexOf('\uFFFD') < 0 ? utf8.replace("\uFEFF", "") : latin.replace("\357\273\277", "");
+    }
+
+    IOException problem(String problem, @Nullable Throwable cause) {
+        return new IOException(this + ": " + problem, cause);
+    }
+
+    @Override
+    public String toString() {
+        return setting + "=" + path;
+    }
+}

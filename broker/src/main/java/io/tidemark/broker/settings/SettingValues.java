@@ -1,0 +1,116 @@
+package io.tidemark.broker.settings;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.Paths;
+import java.util.Locale;
+import java.util.Properties;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Typed access to broker.conf and the system properties, which take precedence. An empty value counts as not set. */
+final class SettingValues {
+    /** Includes the no-break and zero-width spaces of text copied from web pages, and byte order marks. */
+    private static final String BLANKS = "[\\s\\p{Z}\\u200B\\uFEFF]";
+
+    private static final Pattern OUTER_BLANKS = Pattern.compile("^" + BLANKS + "+|" + BLANKS + "+$");
+    private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
+
+    private final Properties brokerConf = new Properties();
+    private final Properties system;
+
+    /** @throws IllegalArgumentException if broker.conf has a key that starts like a setting but is none */
+    SettingValues(Properties brokerConf, Properties system) {
+        this.system = system;
+        for (String written : new TreeSet<>(brokerConf.stringPropertyNames())) {
+            String key = trim(written);
+            if (key.toLowerCase(Locale.ROOT).startsWith(Setting.PREFIX)) {
+                requireKnown(key);
+                this.brokerConf.setProperty(key, brokerConf.getProperty(written));
+            }
+        }
+    }
+
+    private static void requireKnown(String key) {
+        Setting nearest = Setting.nearest(key);
+        if (!nearest.key.equals(key)) {
+            // If the line lacks its "=", the secret is part of the key.
+            String shown = key.replaceFirst("(?is)(secret_?key)(?!.?(file|path)$).+", "$1...");
+            throw new IllegalArgumentException("unknown setting " + shown + " in the broker's configuration file; "
+                    + "did you mean " + nearest.key + "? Correct or remove the line");
+        }
+    }
+
+    /** Removes surrounding blanks and one pair of surrounding quotes. */
+    static String unwrap(String text) {
+        String trimmed = trim(text);
+        Matcher quoted = QUOTED.matcher(trimmed);
+        return quoted.matches() ? trim(trimmed.substring(1, trimmed.length() - 1)) : trimmed;
+    }
+
+    static String trim(String text) {
+        return OUTER_BLANKS.matcher(text).replaceAll("");
+    }
+
+    /** Returns the name under which the setting was given, or its key if it was not given. */
+    String name(Setting setting) {
+        return system.getProperty(setting.property) == null ? setting.key : "-D" + setting.property;
+    }
+
+    /** Returns the value, or "" if the setting is not set. */
+    String text(Setting setting) {
+        return unwrap(system.getProperty(setting.property, brokerConf.getProperty(setting.key, "")));
+    }
+
+    boolean has(Setting setting) {
+        return !text(setting).isEmpty();
+    }
+
+    boolean flag(Setting setting, boolean absent) {
+        String text = text(setting);
+        if (text.isEmpty()) {
+            return absent;
+        }
+        if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
+            throw invalid(setting, text, "true or false");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    int millis(Setting setting, int absent, int min, int max) {
+        String text = text(setting);
+        if (text.isEmpty()) {
+            return absent;
+        }
+        int millis = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : -1;
+        if (millis < min || millis > max) {
+            throw invalid(setting, text, "a whole number of milliseconds from " + min + " to " + max);
+        }
+        return millis;
+    }
+
+    @Nullable
+    Path path(Setting setting) {
+        String text = text(setting);
+        try {
+            return text.isEmpty() ? null : Paths.get(text).toAbsolutePath();
+        } catch (InvalidPathException e) {
+            throw invalid(setting, text, "a file's path (" + e.getReason() + ")");
+        }
+    }
+
+    IllegalArgumentException invalid(Setting setting, String text, String expected) {
+        String hint = text.contains("#") ? ". Put comments on a line of their own" : "";
+        return new IllegalArgumentException(name(setting) + ": '" + text + "' is invalid, expected " + expected + hint);
+    }
+
+    /** @throws IllegalArgumentException if {@code given} is set and {@code needed} is not */
+    void requireWith(Setting given, Setting needed) {
+        if (has(given) && !has(needed)) {
+            throw new IllegalArgumentException(
+                    name(given) + " is set, but " + needed.key + " is not; set both or neither");
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.tidemark.broker.settings;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.util.List;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
+
+/** How the plug-in verifies nodes and identifies itself with TLS. Immutable. */
+public final class TlsSettings {
+    private final @Nullable SettingFile trust;
+    private final @Nullable SettingFile certificate;
+    private final @Nullable SettingFile key;
+    private final boolean hostNameVerification;
+
+    private TlsSettings(SettingValues values) {
+        trust = SettingFile.of(values, Setting.TLS_TRUST);
+        certificate = SettingFile.of(values, Setting.TLS_CERTIFICATE);
+        key = SettingFile.of(values, Setting.TLS_KEY);
+        hostNameVerification = values.flag(Setting.TLS_HOST_NAME_VERIFICATION, true);
+    }
+
+    /** Returns null if TLS is off. Any TLS file turns it on, unless {@code tidemarkTls} is false. */
+    static @Nullable TlsSettings of(SettingValues values) {
+        values.requireWith(Setting.TLS_CERTIFICATE, Setting.TLS_KEY);
+        values.requireWith(Setting.TLS_KEY, Setting.TLS_CERTIFICATE);
+        TlsSettings tls = new TlsSettings(values);
+        return values.flag(Setting.TLS, tls.trust != null || tls.certificate != null) ? tls : null;
+    }
+
+    /** Returns whether a node's certificate must be for the host that the plug-in connects to. */
+    public boolean hostNameVerification() {
+        return hostNameVerification;
+    }
+
+    /** Creates a context from the files' current content, so that certificates can be rotated. */
+    public SSLContext readContext() throws IOException {
+        try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keyManagers(), trustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new IOException(Setting.TLS.key + ": this JVM cannot use the TLS files: " + e, e);
+        }
+    }
+
+    private KeyManager[] keyManagers() throws IOException, GeneralSecurityException {
+        if (certificate == null || key == null) {
+            return new KeyManager[0];
+        }
+        List<Certificate> chain = Pem.certificates(certificate);
+        char[] noPassword = {};
+        KeyStore store = emptyStore();
+        store.setKeyEntry("broker", Pem.privateKey(key, chain.get(0)), noPassword, chain.toArray(new Certificate[0]));
+        KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        factory.init(store, noPassword);
+        return factory.getKeyManagers();
+    }
+
+    private TrustManager[] trustManagers() throws IOException, GeneralSecurityException {
+        KeyStore store = null; // selects the JVM's trust store
+        if (trust != null) {
+            store = emptyStore();
+            for (Certificate authority : Pem.certificates(trust)) {
+                store.setCertificateEntry("ca" + store.size(), authority);
+            }
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        factory.init(store);
+        return factory.getTrustManagers();
+    }
+
+    private static KeyStore emptyStore() throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+        store.load(null, null);
+        return store;
+    }
+}

@@ -1,0 +1,120 @@
+package io.tidemark.broker.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.ProtocolException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** The codec of the rows and rejections bodies. docs/reference/broker-protocol.md has their layouts. */
+final class Bodies {
+    private static final int VERSION = 1;
+    private static final int REPLACE = 1;
+    private static final int HELD = 1;
+
+    /** Smallest size of a row, a position and a rejection, each of which has three parts. */
+    private static final int ITEM_BYTES_MIN = 3;
+
+    private Bodies() {}
+
+    static byte[] encodeRows(List<Row> rows) {
+        Output out = new Output();
+        out.varint(VERSION);
+        out.varint(rows.size());
+        for (Row row : rows) {
+            out.text(row.key());
+            out.varint(row.replace() ? REPLACE : 0);
+            out.varint(row.size());
+            for (int i = 0; i < row.size(); i++) {
+                out.varint(row.queueId(i));
+                out.varint(row.offset(i));
+                out.varint(0); // only responses mark held positions
+            }
+        }
+        return Arrays.copyOf(out.bytes, out.size);
+    }
+
+    static List<Row> decodeRows(ByteReader in) throws ProtocolException {
+        List<Row> rows = new ArrayList<>();
+        for (int count = start(in); count > 0; count--) {
+            rows.add(decodeRow(in));
+        }
+        in.requireEnd();
+        return rows;
+    }
+
+    private static Row decodeRow(ByteReader in) throws ProtocolException {
+        String key = in.text(in.count(1));
+        boolean replace = (in.fixed(1) & REPLACE) != 0;
+        int size = in.count(ITEM_BYTES_MIN);
+        int[] queueIds = new int[size];
+        long[] offsets = new long[size];
+        boolean[] held = new boolean[size];
+        for (int i = 0; i < size; i++) {
+            queueIds[i] = (int) in.varint(Integer.MAX_VALUE);
+            offsets[i] = in.varint(Long.MAX_VALUE);
+            held[i] = (in.fixed(1) & HELD) != 0;
+            if (i > 0 && queueIds[i] <= queueIds[i - 1]) {
+                throw ByteReader.malformed("the queue ids of a row do not ascend");
+            }
+        }
+        return new Row(key, replace, queueIds, offsets, held);
+    }
+
+    /** @param sent the request's rows, which the rejections refer to by index */
+    static List<Rejection> decodeRejections(ByteReader in, List<Row> sent) throws ProtocolException {
+        List<Rejection> rejections = new ArrayList<>();
+        String reason = "";
+        for (int count = start(in); count > 0; count--) {
+            Row row = sent.get((int) in.varint(sent.size() - 1));
+            int queueId = (int) (in.varint(Integer.MAX_VALUE + 1L) - 1);
+            String own = in.text(in.count(1));
+            reason = own.isEmpty() ? reason : own;
+            rejections.add(new Rejection(row.key(), queueId, reason));
+        }
+        in.requireEnd();
+        return rejections;
+    }
+
+    /** Checks the version and returns the number of items. */
+    private static int start(ByteReader in) throws ProtocolException {
+        int version = in.fixed(1);
+        if (version != VERSION) {
+            throw ByteReader.malformed("the body has version " + version + ", expected " + VERSION);
+        }
+        return in.count(ITEM_BYTES_MIN);
+    }
+
+    /** A growing buffer. ByteArrayOutputStream would take a lock for each byte. */
+    private static final class Output {
+        private static final int VARINT_BYTES_MAX = 10;
+
+        private byte[] bytes = new byte[256];
+        private int size;
+
+        /** Writes a varint. Below 128, that is the same as a uint8. */
+        void varint(long value) {
+            reserve(VARINT_BYTES_MAX);
+            long rest = value;
+            for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+                bytes[size++] = (byte) (rest | 0x80);
+            }
+            bytes[size++] = (byte) rest;
+        }
+
+        void text(String text) {
+            byte[] utf8 = text.getBytes(UTF_8);
+            varint(utf8.length);
+            reserve(utf8.length);
+            System.arraycopy(utf8, 0, bytes, size, utf8.length);
+            size += utf8.length;
+        }
+
+        private void reserve(int more) {
+            if (size + more > bytes.length) {
+                bytes = Arrays.copyOf(bytes, 2 * (size + more));
+            }
+        }
+    }
+}

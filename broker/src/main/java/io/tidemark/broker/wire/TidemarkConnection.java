@@ -1,0 +1,122 @@
+package io.tidemark.broker.wire;
+
+import io.tidemark.broker.settings.PluginSettings;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.List;
+
+/**
+ * The requests of one broker name, sent to a cluster over one socket at a time.
+ *
+ * <p>The first call connects to a random server. Each call makes one attempt, which takes at most the request timeout
+ * plus a watch's {@code waitMillis}. After a failure that another node might not have, the next call connects to the
+ * next server.
+ */
+public final class TidemarkConnection implements Tidemark {
+    private static final int DESCRIBE_CLAIM = 11019;
+    private static final int CLAIM_BROKER = 11020;
+    private static final int WRITE_BROKER_OFFSETS = 11021;
+    private static final int ADVANCE_BROKER_OFFSETS = 11022;
+    private static final int LIST_BROKER_OFFSETS = 11023;
+    private static final int WATCH_BROKER = 11024;
+
+    private final Cluster cluster;
+    private final String brokerName;
+
+    public TidemarkConnection(PluginSettings settings, String brokerName) {
+        this.cluster = new Cluster(settings);
+        this.brokerName = brokerName;
+    }
+
+    @Override
+    public Claim describeClaim() throws IOException {
+        return cluster.call(request(DESCRIBE_CLAIM), 0, TidemarkConnection::decodeClaim);
+    }
+
+    @Override
+    public void claim(long previousToken, long epoch, String owner, long session, boolean acting) throws IOException {
+        Request request = request(CLAIM_BROKER)
+                .field("previousToken", previousToken)
+                .field("epoch", epoch)
+                .field("owner", owner)
+                .field("session", session)
+                .fieldIf(acting, "acting", true);
+        cluster.call(request, 0, response -> response.number("revision"));
+    }
+
+    @Override
+    public List<Rejection> write(Write write) throws IOException {
+        Request request = request(WRITE_BROKER_OFFSETS)
+                .field("token", write.token)
+                .field("sequence", write.sequence)
+                .field("seen", write.seen)
+                .field("logPosition", write.logPosition)
+                .fieldIf(write.mark != 0, "mark", write.mark)
+                .fieldIf(write.skipped != 0, "skipped", write.skipped);
+        return send(request, write.rows);
+    }
+
+    @Override
+    public List<Rejection> advance(long token, long sequence, List<Row> rows) throws IOException {
+        return send(request(ADVANCE_BROKER_OFFSETS).field("token", token).field("sequence", sequence), rows);
+    }
+
+    @Override
+    public RowPage list(String after) throws IOException {
+        Request request = request(LIST_BROKER_OFFSETS).fieldIf(!after.isEmpty(), "after", after);
+        return cluster.call(request, 0, TidemarkConnection::decodePage);
+    }
+
+    @Override
+    public RowPage row(String key) throws IOException {
+        return cluster.call(request(LIST_BROKER_OFFSETS).field("row", key), 0, TidemarkConnection::decodePage);
+    }
+
+    @Override
+    public RowPage watch(long since, int waitMillis) throws IOException {
+        Request request =
+                request(WATCH_BROKER).field("since", since).fieldIf(waitMillis != 0, "waitMillis", waitMillis);
+        return cluster.call(request, waitMillis, TidemarkConnection::decodePage);
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+
+    private Request request(int code) {
+        return new Request(code).field("bname", brokerName);
+    }
+
+    private List<Rejection> send(Request request, List<Row> rows) throws IOException {
+        return cluster.call(
+                request.body(Bodies.encodeRows(rows)), 0, response -> Bodies.decodeRejections(response.body(), rows));
+    }
+
+    private static Claim decodeClaim(Response response) throws ProtocolException {
+        long token = response.number("token");
+        if (token == 0) {
+            return new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false);
+        }
+        return new Claim(
+                token,
+                response.number("epoch"),
+                response.number("session"),
+                response.number("sequence"),
+                response.number("idleMillis"),
+                response.number("mark"),
+                response.number("markEpoch"),
+                response.number("logPosition"),
+                response.number("skipped"),
+                response.text("owner"),
+                response.flag("acting"));
+    }
+
+    private static RowPage decodePage(Response response) throws ProtocolException {
+        return new RowPage(
+                response.number("revision"),
+                Bodies.decodeRows(response.body()),
+                response.flag("more"),
+                response.flag("relist"));
+    }
+}
