@@ -37,7 +37,7 @@ final class SettingValues {
         Setting nearest = Setting.nearest(key);
         if (!nearest.key.equals(key)) {
             // If the line lacks its "=", the secret is part of the key.
-            String shown = key.replaceFirst("(?is)(secret_?key)(?!.?(file|path)$).+", "$1...");
+            String shown = key.replaceFirst("(?is)(secret_?key)(?!_?(file|path)$).+", "$1...");
             throw new IllegalArgumentException("unknown setting " + shown + " in the broker's configuration file; "
                     + "did you mean " + nearest.key + "? Correct or remove the line");
         }

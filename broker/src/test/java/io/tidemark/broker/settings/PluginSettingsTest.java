@@ -1,0 +1,192 @@
+package io.tidemark.broker.settings;
+
+import static java.net.InetSocketAddress.createUnresolved;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PluginSettingsTest {
+    private static final String SERVERS = "tidemarkServers=n1:10911";
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void isAbsentWithoutAServer() throws IOException {
+        assertThat(PluginSettings.load(properties("brokerName=a", "tidemarkStrict=true"), properties()))
+                .isNull();
+        assertThat(PluginSettings.load(properties(SERVERS), properties("tidemark.servers=")))
+                .isNull();
+    }
+
+    @Test
+    void hasDefaults() throws IOException {
+        PluginSettings settings = load(SERVERS);
+
+        assertThat(settings.strict()).isFalse();
+        assertThat(settings.attachTimeoutMillis()).isEqualTo(5_000);
+        assertThat(settings.requestTimeoutMillis()).isEqualTo(3_000);
+        assertThat(settings.account()).isNull();
+        assertThat(settings.tls()).isNull();
+    }
+
+    @Test
+    void prefersASystemPropertyAndIgnoresUnknownOnes() throws IOException {
+        PluginSettings settings = requireNonNull(PluginSettings.load(
+                properties(SERVERS, "tidemarkStrict=TRUE ", "tidemarkAttachTimeoutMillis=1"),
+                properties("tidemark.servers=n2:1", "tidemark.attachTimeoutMillis=2", "tidemark.other=3")));
+
+        assertThat(settings.servers()).containsExactly(createUnresolved("n2", 1));
+        assertThat(settings.attachTimeoutMillis()).isEqualTo(2);
+        assertThat(settings.strict()).isTrue();
+    }
+
+    @Test
+    void namesTheSystemPropertyThatIsInvalid() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> PluginSettings.load(properties(SERVERS), properties("tidemark.strict=yes")))
+                .withMessage("-Dtidemark.strict: 'yes' is invalid, expected true or false");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "n_1:1,[::1]:2",
+                "n_1:1;[::1]:2;",
+                " \"n_1:1 , [::1]:2\" ",
+                "'n_1:1', '[::1]:2'",
+                "n_1:1,\u00a0[::1]:2\t",
+                "n_1:1,[::1]:2,n_1:1"
+            })
+    void readsServersAsPeopleWriteThem(String text) throws IOException {
+        assertThat(load("tidemarkServers=" + text).servers())
+                .containsExactly(createUnresolved("n_1", 1), createUnresolved("::1", 2));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+                    tidemarkServers=n1                | tidemarkServers: 'n1' is invalid, expected host:port
+                    tidemarkServers=n1:65536          | 'n1:65536' is invalid
+                    tidemarkServers=::1:10911         | IPv6 address in brackets
+                    tidemarkServers=,                 | ',' is invalid
+                    tidemarkServers=n1:1 # production | Put comments on a line of their own
+                    tidemarkStrict=1                  | tidemarkStrict: '1' is invalid, expected true or false
+                    tidemarkAttachTimeoutMillis=5s    | milliseconds from 0 to 600000
+                    tidemarkRequestTimeoutMillis=3    | milliseconds from 100 to 600000
+                    tidemarkAccount=brokers           | set exactly one of tidemarkSecretKeyFile and tidemarkSecretKey
+                    tidemarkSecretKey=hunter2         | tidemarkSecretKey is set, but tidemarkAccount is not
+                    tidemarkTlsKey=broker.key         | tidemarkTlsKey is set, but tidemarkTlsCertificate is not
+                    tidemarkTlsCertificate=broker.crt | tidemarkTlsCertificate is set, but tidemarkTlsKey is not
+                    tidemarkTlsTrust=missing.crt      | missing.crt: no such file
+                    tidemarkSecretKeyhunter2          | unknown setting tidemarkSecretKey...
+                    """)
+    void explainsAnInvalidSettingWithoutTheSecret(String line, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> load(SERVERS, line))
+                .withMessageContaining(message)
+                .withMessageNotContaining("hunter2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "tidemarkServer, tidemarkServers",
+        "tidemark.servers, tidemarkServers",
+        "TIDEMARKSTRICT, tidemarkStrict",
+        "tidemarkSecretkeyFile, tidemarkSecretKeyFile",
+        "tidemarkRequestTimeout, tidemarkRequestTimeoutMillis"
+    })
+    void suggestsTheNearestNameEvenWithoutAServer(String written, String nearest) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> load(written + "=x"))
+                .withMessageContainingAll("unknown setting " + written + " ", "did you mean " + nearest + "?");
+    }
+
+    @Test
+    void turnsTlsOffOnlyIfAskedTo() throws IOException {
+        assertThat(requireNonNull(load(SERVERS, "tidemarkTls=true").tls()).hostNameVerification())
+                .isTrue();
+        assertThat(load(SERVERS, "tidemarkTls=false", "tidemarkTlsTrust=ca.crt").tls())
+                .isNull();
+    }
+
+    @Test
+    void readsASecretFileInCommonEncodings() throws IOException {
+        Path file = directory.resolve("secret");
+        for (Charset charset : List.of(UTF_8, UTF_16LE)) {
+            Files.writeString(file, "\uFEFFs\u00e9cret\r\n", charset);
+
+            assertThat(secretKey(load(SERVERS, "tidemarkAccount=a", "tidemarkSecretKeyFile=" + file)))
+                    .isEqualTo("s\u00e9cret");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "a.secretKey=hunter2\na.*@*=ADMIN\n"})
+    void rejectsASecretFileWithoutExactlyOneLine(String content) throws IOException {
+        Path file = Files.writeString(directory.resolve("secret"), content);
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> load(SERVERS, "tidemarkAccount=a", "tidemarkSecretKeyFile=" + file))
+                .withMessage("tidemarkSecretKeyFile=" + file
+                        + ": expected one line with the secret key of a and nothing else");
+    }
+
+    @Test
+    void readsBrokerConfWithAByteOrderMarkOrInLatin1() throws IOException {
+        String text = SERVERS + "\r\ntidemarkAccount : a\r\ntidemarkSecretKey = s\u00e9\\\r\n  cret\r\n";
+        for (byte[] bytes : List.of(("\uFEFF" + text).getBytes(UTF_8), text.getBytes(ISO_8859_1))) {
+            Properties conf = PluginSettings.read(Files.write(directory.resolve("broker.conf"), bytes));
+
+            assertThat(conf.getProperty("tidemarkServers")).isEqualTo("n1:10911");
+            assertThat(secretKey(requireNonNull(PluginSettings.load(conf, properties()))))
+                    .isEqualTo("s\u00e9cret");
+        }
+    }
+
+    @Test
+    void rejectsABrokerConfThatRocketMqMisreads() throws IOException {
+        Path file = Files.writeString(directory.resolve("broker.conf"), "\uFEFF" + SERVERS, UTF_16LE);
+
+        assertThatIOException().isThrownBy(() -> PluginSettings.read(file)).withMessageContaining("save it as UTF-8");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everySettingIsDocumented(Setting setting) {
+        assertThat(Path.of("../docs/reference/broker-settings.md"))
+                .content(UTF_8)
+                .contains("| `" + setting.key + "` |");
+    }
+
+    private static String secretKey(PluginSettings settings) throws IOException {
+        return requireNonNull(settings.account()).readSecretKey();
+    }
+
+    private static PluginSettings load(String... lines) throws IOException {
+        return requireNonNull(PluginSettings.load(properties(lines), properties()));
+    }
+
+    private static Properties properties(String... lines) throws IOException {
+        Properties properties = new Properties();
+        properties.load(new StringReader(String.join("\n", lines)));
+        return properties;
+    }
+}

@@ -1,0 +1,119 @@
+package io.tidemark.broker.wire;
+
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.tidemark.core.tls.IdentityFiles;
+import io.tidemark.failover.wire.CertificateAuthority;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TlsConnectionTest {
+    @TempDir
+    static Path directory;
+
+    private static CertificateAuthority authority;
+    private static IdentityFiles nodeIdentity;
+    private static IdentityFiles brokerIdentity;
+    private static String trust;
+
+    @BeforeAll
+    static void issueCertificates() throws IOException {
+        authority = CertificateAuthority.found(directory.resolve("ca"));
+        nodeIdentity = authority.issue("node", "IP:" + MockNode.HOST).own();
+        brokerIdentity = authority.issue("broker").own();
+        trust = "tidemarkTlsTrust=" + authority.certificate();
+    }
+
+    @Test
+    void verifiesTheHostNameUnlessThatIsTurnedOff() throws IOException {
+        try (MockNode node = node(
+                        authority.issue("elsewhere", "DNS:elsewhere.invalid").own(), false);
+                Tidemark verifying = MockNode.connect(node.address(), trust);
+                Tidemark lenient = MockNode.connect(node.address(), trust, "tidemarkTlsHostNameVerification=false")) {
+            assertThatIOException()
+                    .isThrownBy(verifying::describeClaim)
+                    .withMessageStartingWith(node.address())
+                    .withMessageContaining("No subject alternative names matching");
+            assertThat(lenient.describeClaim().token).isZero();
+        }
+    }
+
+    @Test
+    void trustsOnlyTheTrustFileAndReadsItAgainAtEachConnect() throws IOException {
+        Path other = CertificateAuthority.found(directory.resolve("other")).certificate();
+        try (MockNode node = node(nodeIdentity, false);
+                Tidemark tidemark = MockNode.connect(node.address(), "tidemarkTlsTrust=" + other)) {
+            assertThatIOException().isThrownBy(tidemark::describeClaim).withMessageContaining("PKIX");
+
+            Files.writeString(other, Files.readString(other) + Files.readString(authority.certificate()));
+
+            assertThat(tidemark.describeClaim().token).isZero();
+        }
+    }
+
+    @Test
+    void presentsTheRenewedCertificateOnTheNextConnection() throws IOException {
+        IdentityFiles files = authority.issue("expiring").own();
+        try (MockNode node = node(nodeIdentity, true);
+                Tidemark tidemark = MockNode.connect(node.address(), identity(files))) {
+            tidemark.describeClaim();
+            assertThat(clientName(node)).isEqualTo("CN=expiring");
+            node.dropConnections();
+            assertThatIOException().isThrownBy(tidemark::describeClaim);
+
+            Files.copy(brokerIdentity.certificate(), files.certificate(), REPLACE_EXISTING);
+            assertThatIOException().isThrownBy(tidemark::describeClaim).withMessageContaining("does not match");
+            Files.copy(brokerIdentity.key(), files.key(), REPLACE_EXISTING);
+            tidemark.describeClaim();
+
+            assertThat(clientName(node)).isEqualTo("CN=broker");
+        }
+    }
+
+    @Test
+    void rejectsUnusableFilesWhenTheSettingsAreLoaded() {
+        Path certificate = brokerIdentity.certificate();
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() ->
+                        MockNode.settings("n:1", identity(new IdentityFiles(certificate, nodeIdentity.key(), ""))))
+                .withMessageStartingWith("tidemarkTlsKey=" + nodeIdentity.key())
+                .withMessageContaining("does not match");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> MockNode.settings("n:1", identity(new IdentityFiles(certificate, certificate, ""))))
+                .withMessageContaining("openssl pkcs8");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> MockNode.settings("n:1", "tidemarkTlsTrust=" + brokerIdentity.key()))
+                .withMessageContaining("BEGIN CERTIFICATE");
+    }
+
+    private static String clientName(MockNode node) throws IOException {
+        SSLSocket newest = (SSLSocket) node.connections.get(node.connections.size() - 1);
+        return newest.getSession().getPeerPrincipal().getName();
+    }
+
+    private static String[] identity(IdentityFiles files) {
+        return new String[] {trust, "tidemarkTlsCertificate=" + files.certificate(), "tidemarkTlsKey=" + files.key()};
+    }
+
+    private static MockNode node(IdentityFiles files, boolean needsClientCertificate) throws IOException {
+        SSLServerSocket listener = (SSLServerSocket) Objects.requireNonNull(
+                        MockNode.settings("unused:1", identity(files)).tls())
+                .readContext()
+                .getServerSocketFactory()
+                .createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        listener.setNeedClientAuth(needsClientCertificate);
+        return new MockNode(listener);
+    }
+}
