@@ -28,6 +28,10 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-broker</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
             <artifactId>tidemark-failover</artifactId>
         </dependency>
         <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->

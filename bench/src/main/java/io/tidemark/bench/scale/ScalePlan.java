@@ -1,0 +1,41 @@
+package io.tidemark.bench.scale;
+
+/**
+ * The load of one run.
+ *
+ * @param positions the positions of all brokers together
+ * @param movingPercent the share of the positions that move each second
+ * @param pauseMillis the shortest time between the starts of two writes of one broker
+ */
+record ScalePlan(int brokers, int positions, double movingPercent, int pauseMillis, int warmUpSeconds, int seconds) {
+
+    ScalePlan {
+        requireRange("--brokers", brokers, 1, 2_000);
+        requireRange("--positions", positions, brokers, 100_000_000);
+        requireRange("--pause-millis", pauseMillis, 0, 1_000);
+        requireRange("--warm-up", warmUpSeconds, 0, 3_600);
+        requireRange("--seconds", seconds, 1, 3_600);
+        if (!(movingPercent > 0 && movingPercent <= 100)) {
+            throw new IllegalArgumentException("--moving=" + movingPercent + ", expected above 0 and at most 100");
+        }
+    }
+
+    private static void requireRange(String option, int value, int min, int max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(option + "=" + value + ", expected " + min + " to " + max);
+        }
+    }
+
+    int positionsOf(int broker) {
+        return positions / brokers + (broker < positions % brokers ? 1 : 0);
+    }
+
+    double movesPerSecond(int ofPositions) {
+        return ofPositions * movingPercent / 100;
+    }
+
+    /** Returns a node's heap size: 512 MB, plus 100 bytes per position. */
+    long heapMegabytes() {
+        return 512L + positions / 10_000;
+    }
+}

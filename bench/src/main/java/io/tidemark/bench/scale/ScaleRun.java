@@ -1,0 +1,117 @@
+package io.tidemark.bench.scale;
+
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
+
+import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.failover.cluster.LocalCluster;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** The phases of one run against a started cluster: import, load and verification. Not thread-safe. */
+final class ScaleRun implements AutoCloseable {
+
+    /** Brokers that import or list at once. Real brokers do not all start together either. */
+    private static final int BULK_THREADS = 3;
+
+    private static final long POLL_NANOS = SECONDS.toNanos(2);
+
+    private interface Step {
+        void run(SimulatedBroker broker) throws IOException, InterruptedException;
+    }
+
+    private final ScalePlan plan;
+    private final LocalCluster cluster;
+    private final PrintWriter out;
+    private final List<SimulatedBroker> brokers = new ArrayList<>();
+    private final ExecutorService bulk = Executors.newFixedThreadPool(BULK_THREADS);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
+    ScaleRun(ScalePlan plan, LocalCluster cluster, PrintWriter out) {
+        this.plan = plan;
+        this.cluster = cluster;
+        this.out = out;
+        Properties conf = new Properties();
+        conf.setProperty(
+                "tidemarkServers",
+                cluster.nodes().stream().map(node -> node.address().toString()).collect(joining(",")));
+        PluginSettings settings = Objects.requireNonNull(PluginSettings.load(conf, new Properties()));
+        for (int index = 0; index < plan.brokers(); index++) {
+            brokers.add(new SimulatedBroker(plan, settings, index));
+        }
+    }
+
+    ScaleResult run() throws IOException, InterruptedException, ExecutionException {
+        long importStart = System.nanoTime();
+        join(start(bulk, SimulatedBroker::attach));
+        out.printf(
+                Locale.ROOT,
+                "Imported in %.1f s. Warming up for %d s, then measuring for %d s ...%n",
+                (System.nanoTime() - importStart) / 1e9,
+                plan.warmUpSeconds(),
+                plan.seconds());
+
+        List<Future<?>> watches = start(threads, SimulatedBroker::watch);
+        Measurements load = new Measurements(plan, System.nanoTime());
+        List<Future<?>> writers = start(threads, broker -> broker.load(load));
+        Future<Long> listMillis =
+                threads.submit(() -> timeListing((load.end - load.measureStart) / 2 + load.measureStart));
+        NodeMetrics nodes = new NodeMetrics(cluster.nodes());
+        for (long at = load.measureStart; at - load.end < 0; at += POLL_NANOS) {
+            NANOSECONDS.sleep(at - System.nanoTime());
+            nodes.poll();
+        }
+        join(writers);
+        nodes.poll();
+
+        out.println("Checking the stored offsets ...");
+        AtomicInteger wrongRows = new AtomicInteger();
+        join(start(bulk, broker -> wrongRows.addAndGet(broker.wrongRows())));
+        ScaleResult result = new ScaleResult(plan, load, nodes, listMillis.get(), wrongRows.get());
+        brokers.forEach(SimulatedBroker::close);
+        join(watches);
+        return result;
+    }
+
+    private long timeListing(long at) throws IOException, InterruptedException {
+        NANOSECONDS.sleep(at - System.nanoTime());
+        long start = System.nanoTime();
+        brokers.get(0).list();
+        return NANOSECONDS.toMillis(System.nanoTime() - start);
+    }
+
+    private List<Future<?>> start(ExecutorService executor, Step step) {
+        List<Future<?>> started = new ArrayList<>();
+        for (SimulatedBroker broker : brokers) {
+            started.add(executor.submit(() -> {
+                step.run(broker);
+                return null;
+            }));
+        }
+        return started;
+    }
+
+    private static void join(List<Future<?>> started) throws InterruptedException, ExecutionException {
+        for (Future<?> step : started) {
+            step.get();
+        }
+    }
+
+    @Override
+    public void close() {
+        brokers.forEach(SimulatedBroker::close);
+        bulk.shutdownNow();
+        threads.shutdownNow();
+    }
+}

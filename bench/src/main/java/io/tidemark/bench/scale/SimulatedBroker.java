@@ -1,0 +1,171 @@
+package io.tidemark.bench.scale;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.RowPage;
+import io.tidemark.broker.wire.Tidemark;
+import io.tidemark.broker.wire.TidemarkConnection;
+import io.tidemark.broker.wire.Write;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+
+/**
+ * One master that sends the plug-in's requests through the plug-in's connection. One thread at a time may attach, write
+ * and verify, while another watches.
+ */
+final class SimulatedBroker implements AutoCloseable {
+
+    private static final int IMPORT_POSITIONS = 1_024 * BrokerTable.QUEUES;
+    private static final int WRITE_POSITIONS_MAX = 8_192;
+    private static final int WATCH_MILLIS = 10_000;
+    private static final int RETRY_PAUSE_MILLIS = 50;
+    private static final int RETRY_SECONDS = 60;
+    private static final long SECOND_NANOS = 1_000_000_000;
+    private static final Set<String> TRANSIENT = Set.of("BUSY", "UNAVAILABLE", "OUTCOME_UNKNOWN");
+
+    private interface Call<T> {
+        T run() throws IOException;
+    }
+
+    private final ScalePlan plan;
+    private final PluginSettings settings;
+    private final String name;
+    private final BrokerTable table;
+    private final Tidemark writer;
+    private final Tidemark watcher;
+
+    private long token;
+    private long sequence;
+    private volatile long seen;
+    private volatile boolean closed;
+    private volatile Consumer<IOException> onFailure = beforeTheLoad -> {};
+
+    SimulatedBroker(ScalePlan plan, PluginSettings settings, int index) {
+        this.plan = plan;
+        this.settings = settings;
+        name = "broker-" + index;
+        table = new BrokerTable(plan.positionsOf(index));
+        writer = new TidemarkConnection(settings, name);
+        watcher = new TidemarkConnection(settings, name);
+    }
+
+    /** Claims the broker's name and imports its table. */
+    void attach() throws IOException, InterruptedException {
+        long session = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
+        token = retry(() -> {
+            writer.claim(0, 0, name + ":10911", session, false);
+            return writer.describeClaim().token;
+        });
+        seen = token;
+        for (int from = 0; from < table.size(); from += IMPORT_POSITIONS) {
+            write(table.range(from, IMPORT_POSITIONS));
+        }
+    }
+
+    /** Keeps a watch open until the broker is closed. */
+    void watch() throws IOException, InterruptedException {
+        try {
+            while (!closed) {
+                RowPage page = retry(() -> watcher.watch(seen, WATCH_MILLIS));
+                if (page.relist || !page.rows.isEmpty()) {
+                    throw new IllegalStateException(name + ": the watch reported a change that no client made");
+                }
+                seen = page.revision;
+            }
+        } catch (IOException e) {
+            if (!closed) {
+                throw e;
+            }
+        }
+    }
+
+    /** Until the run ends, sends what has moved since the last write: one write at a time, at least once a second. */
+    void load(Measurements run) throws IOException, InterruptedException {
+        onFailure = run::failed;
+        double nanosPerMove = SECOND_NANOS / plan.movesPerSecond(table.size());
+        long pause = MILLISECONDS.toNanos(plan.pauseMillis());
+        long written = 0;
+        // A random phase, because real brokers do not write in step.
+        long lastWrite = run.loadStart - ThreadLocalRandom.current().nextLong(pause + 1);
+        while (true) {
+            long oldestMove = run.loadStart + (long) ((written + 1) * nanosPerMove);
+            long wait = Math.max(pause, Math.min(oldestMove - lastWrite, SECOND_NANOS));
+            NANOSECONDS.sleep(lastWrite + wait - System.nanoTime());
+            lastWrite = System.nanoTime();
+            if (lastWrite - run.end >= 0) {
+                run.lagged(oldestMove, lastWrite);
+                return;
+            }
+            long moved = (long) ((lastWrite - run.loadStart) / nanosPerMove) - written;
+            int count = (int) Math.min(moved, Math.min(table.size(), WRITE_POSITIONS_MAX));
+            write(table.move(count));
+            written += count;
+            long now = System.nanoTime();
+            run.acknowledged(count, lastWrite, now);
+            run.lagged(oldestMove, now);
+        }
+    }
+
+    /** Reads all of the broker's rows on a new connection, as a new master does. Thread-safe. */
+    List<Row> list() throws IOException, InterruptedException {
+        List<Row> rows = new ArrayList<>();
+        try (Tidemark reader = new TidemarkConnection(settings, name)) {
+            RowPage page;
+            do {
+                String after = rows.isEmpty() ? "" : rows.get(rows.size() - 1).key();
+                page = retry(() -> reader.list(after));
+                rows.addAll(page.rows);
+            } while (page.more);
+        }
+        return rows;
+    }
+
+    /** Returns how many stored rows differ from the acknowledged writes. */
+    int wrongRows() throws IOException, InterruptedException {
+        return table.wrongRows(list());
+    }
+
+    private void write(List<Row> rows) throws IOException, InterruptedException {
+        List<Rejection> rejections = retry(() -> {
+            sequence++;
+            return writer.write(new Write(token, sequence, seen, sequence, System.currentTimeMillis(), 0, rows));
+        });
+        if (!rejections.isEmpty()) {
+            throw new IOException(name + ": " + rejections.get(0).row + " was rejected: " + rejections.get(0).reason);
+        }
+    }
+
+    private <T> T retry(Call<T> call) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + SECONDS.toNanos(RETRY_SECONDS);
+        while (true) {
+            try {
+                return call.run();
+            } catch (IOException e) {
+                boolean permanent =
+                        e instanceof RejectedException rejected && !TRANSIENT.contains(rejected.errorKind());
+                if (permanent || closed || System.nanoTime() - deadline > 0) {
+                    throw new IOException(name + ": " + e.getMessage(), e);
+                }
+                onFailure.accept(e);
+                MILLISECONDS.sleep(RETRY_PAUSE_MILLIS);
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        writer.close();
+        watcher.close();
+    }
+}
