@@ -31,6 +31,12 @@
             <version>${project.version}</version>
             <scope>provided</scope>
         </dependency>
+        <!-- Goes into plugins/, and is on none of the package's class paths. -->
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-broker</artifactId>
+            <scope>provided</scope>
+        </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-failover</artifactId>
@@ -117,6 +123,7 @@
                         </goals>
                         <configuration>
                             <includeScope>provided</includeScope>
+                            <excludeArtifactIds>tidemark-broker</excludeArtifactIds>
                             <outputDirectory>${project.build.directory}/lib/server</outputDirectory>
                         </configuration>
                     </execution>

@@ -63,6 +63,11 @@
     </fileSets>
     <files>
         <file>
+            <source>../broker/target/tidemark-broker-${project.version}.jar</source>
+            <outputDirectory>plugins</outputDirectory>
+            <fileMode>0644</fileMode>
+        </file>
+        <file>
             <source>target/THIRD-PARTY.txt</source>
             <outputDirectory>licenses</outputDirectory>
             <fileMode>0644</fileMode>

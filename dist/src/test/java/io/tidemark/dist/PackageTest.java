@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -126,6 +128,20 @@ class PackageTest {
     }
 
     @Test
+    void theBrokerPluginIsOneJarWithOnlyItsOwnClasses() throws IOException {
+        List<String> plugins = jars(unpacked.resolve("plugins"));
+        assertThat(plugins).singleElement().asString().startsWith("tidemark-broker-");
+        assertThat(jars(unpacked.resolve("lib"))).doesNotContainAnyElementsOf(plugins);
+        assertThat(jars(unpacked.resolve("lib").resolve("server"))).doesNotContainAnyElementsOf(plugins);
+        try (ZipFile jar =
+                new ZipFile(unpacked.resolve("plugins").resolve(plugins.get(0)).toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".class")))
+                    .isNotEmpty()
+                    .allMatch(name -> name.startsWith("io/tidemark/broker/"));
+        }
+    }
+
+    @Test
     void theBillOfMaterialsNamesJustTheJarsInside() throws IOException {
         Set<String> named = new TreeSet<>();
         JsonNode bill = new ObjectMapper()
@@ -137,6 +153,7 @@ class PackageTest {
         }
         Set<String> inside = new TreeSet<>(jars(unpacked.resolve("lib")));
         inside.addAll(jars(unpacked.resolve("lib").resolve("server")));
+        inside.addAll(jars(unpacked.resolve("plugins")));
         assertThat(named).isEqualTo(inside);
     }
 
