@@ -26,6 +26,7 @@
         <module>server</module>
         <module>rocketmq</module>
         <module>broker</module>
+        <module>scenarios</module>
         <module>fuzz</module>
         <module>bench</module>
     </modules>
@@ -62,6 +63,9 @@
         <rocketmq.version>5.5.0</rocketmq.version>
         <!-- The 4.x release that tests run in a class loader or process of its own. -->
         <rocketmq4.version>4.9.7</rocketmq4.version>
+        <!-- An older 5.x release and the gRPC client, which scripts/scenarios runs as processes. -->
+        <rocketmq53.version>5.3.3</rocketmq53.version>
+        <rocketmq-client-java.version>5.0.8</rocketmq-client-java.version>
         <!-- Systems that scripts/peers benchmarks. The build does not use them. -->
         <rheakv.version>1.3.15.bugfix</rheakv.version>
         <kafka.version>4.3.1</kafka.version>
@@ -237,6 +241,11 @@
                 <groupId>org.apache.rocketmq</groupId>
                 <artifactId>rocketmq-client</artifactId>
                 <version>${rocketmq.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.apache.rocketmq</groupId>
+                <artifactId>rocketmq-client-java</artifactId>
+                <version>${rocketmq-client-java.version}</version>
             </dependency>
             <dependency>
                 <groupId>org.apache.rocketmq</groupId>

@@ -1,6 +1,7 @@
 package io.tidemark.rocketmq;
 
 import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.failover.cluster.JavaProcess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -26,7 +27,7 @@ final class BrokerProcess implements AutoCloseable {
         this.name = name;
         this.version = version;
         this.admin = admin;
-        this.port = freePort();
+        this.port = new FreePorts().nextForBroker(HOST);
         Files.write(
                 config(),
                 List.of(
@@ -105,15 +106,5 @@ final class BrokerProcess implements AutoCloseable {
 
     private Path config() {
         return home.resolve("broker.conf");
-    }
-
-    /** A broker also listens two ports below its own, and one above for replication. */
-    private static int freePort() throws IOException {
-        FreePorts ports = new FreePorts();
-        int port = ports.next(HOST);
-        while (!FreePorts.isFree(HOST, port - 2) || !FreePorts.isFree(HOST, port + 1)) {
-            port = ports.next(HOST);
-        }
-        return port;
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Files;

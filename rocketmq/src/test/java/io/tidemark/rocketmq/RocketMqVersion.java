@@ -1,5 +1,6 @@
 package io.tidemark.rocketmq;
 
+import io.tidemark.failover.cluster.JavaProcess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -37,6 +37,16 @@ public final class FreePorts {
         }
     }
 
+    /** Returns a port for a RocketMQ broker, which also listens two ports below, and one above for replication. */
+    public int nextForBroker(String host) throws IOException {
+        while (true) {
+            int port = next(host);
+            if (GIVEN.add(port - 2) && GIVEN.add(port + 1) && isFree(host, port - 2) && isFree(host, port + 1)) {
+                return port;
+            }
+        }
+    }
+
     /** Whether nobody listens there. */
     public static boolean isFree(String host, int port) throws IOException {
         InetAddress address = InetAddress.getByName(host);

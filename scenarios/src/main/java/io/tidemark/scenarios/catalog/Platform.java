@@ -1,0 +1,32 @@
+package io.tidemark.scenarios.catalog;
+
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import java.io.IOException;
+
+/** A RocketMQ release, with the Java on which the single-broker scenarios run it. */
+enum Platform {
+    V4_9(Distribution.V4_9, 8),
+    V5_3(Distribution.V5_3, 11),
+    V5_5(Distribution.V5_5, Runtime.version().feature());
+
+    private final Distribution release;
+    private final int javaMajor;
+
+    Platform(Distribution release, int javaMajor) {
+        this.release = release;
+        this.javaMajor = javaMajor;
+    }
+
+    Distribution release() {
+        return release;
+    }
+
+    JavaRuntime java() throws IOException {
+        return this == V5_5 ? JavaRuntime.current() : JavaRuntime.find(javaMajor);
+    }
+
+    String label() {
+        return release.version() + " on Java " + javaMajor;
+    }
+}

@@ -1,0 +1,47 @@
+package io.tidemark.scenarios.catalog;
+
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Traffic;
+
+/** A single broker and its push consumer are killed together and restarted. */
+record Restart(Platform platform) implements Scenario {
+
+    @Override
+    public String name() {
+        return "restart-" + platform.release().version();
+    }
+
+    @Override
+    public String description() {
+        return "RocketMQ " + platform.label() + ": broker and consumer are killed and restarted";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        JavaRuntime java = platform.java();
+        stage.start(3);
+        stage.report().compare("restart of " + platform.label(), stage.sideBySide(side -> run(side, java)), 10);
+    }
+
+    Tally run(Side side, JavaRuntime java) throws Exception {
+        Broker broker = side.broker("broker", platform.release(), java);
+        broker.start();
+        Traffic traffic = side.traffic(broker);
+        traffic.start();
+        for (int kill = 0; kill < side.stage().options().kills(); kill++) {
+            side.awaitKillPhase(broker, kill);
+            traffic.killWith(broker);
+            broker.start();
+            traffic.consumer().start();
+            traffic.awaitFlow();
+        }
+        Tally tally = side.finish(traffic, broker);
+        traffic.killWith(broker);
+        return tally;
+    }
+}

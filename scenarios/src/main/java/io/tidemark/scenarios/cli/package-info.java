@@ -1,0 +1,5 @@
+/** The commands of {@code scripts/scenarios}. */
+@NullMarked
+package io.tidemark.scenarios.cli;
+
+import org.jspecify.annotations.NullMarked;

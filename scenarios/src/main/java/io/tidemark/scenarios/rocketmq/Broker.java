@@ -1,0 +1,252 @@
+package io.tidemark.scenarios.rocketmq;
+
+import static io.tidemark.scenarios.rocketmq.Installation.HOST;
+
+import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.failover.report.Machine;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A broker with its home directory, settings and current process. Owned by one thread. Settings that concern offsets
+ * keep RocketMQ's defaults.
+ */
+public final class Broker implements AutoCloseable {
+
+    /** RocketMQ's default for the time between two writes of the offset file. */
+    public static final Duration FLUSH_INTERVAL = Duration.ofSeconds(5);
+
+    private static final List<String> THREAD_POOLS = List.of(
+            "pullMessageThreadPoolNums",
+            "litePullMessageThreadPoolNums",
+            "ackMessageThreadPoolNums",
+            "adminBrokerThreadPoolNums",
+            "clientManageThreadPoolNums",
+            "consumerManageThreadPoolNums",
+            "loadBalanceProcessorThreadPoolNums",
+            "recoverThreadPoolNums",
+            "serverWorkerThreads");
+
+    private final Installation installation;
+    private final String name;
+    private final int port = new FreePorts().nextForBroker(HOST);
+    private final BrokerAdmin admin;
+    private final Map<String, String> settings = new LinkedHashMap<>();
+    private final List<String> jvmOptions = new ArrayList<>();
+    private String mainClass = "org.apache.rocketmq.broker.BrokerStartup";
+    private List<String> argumentsBeforeFile = List.of("-c");
+    private @Nullable JavaProcess process;
+
+    /** Configures a stock master without starting it. */
+    public Broker(Installation installation, String name, NameServer nameServer, Remoting remoting) throws IOException {
+        this.installation = installation;
+        this.name = name;
+        this.admin = new BrokerAdmin(remoting, address());
+        set("brokerName", name);
+        set("brokerClusterName", "cluster-" + name);
+        set("brokerIP1", HOST);
+        set("brokerIP2", HOST);
+        set("bindAddress", HOST);
+        set("namesrvAddr", nameServer.address());
+        set("listenPort", port);
+        set("haListenPort", port + 1);
+        useStore(store());
+        set("mappedFileSizeCommitLog", 16 << 20);
+        set("mappedFileSizeConsumeQueue", 600_000);
+        set("mappedFileSizeTimerLog", 1 << 20);
+        set("maxIndexNum", 100_000);
+        set("maxHashSlotNum", 5_000);
+        set("diskMaxUsedSpaceRatio", 99);
+        set("autoCreateTopicEnable", false);
+        // A busy machine must not make the broker reject requests.
+        set("brokerFastFailureEnable", false);
+        set("osPageCacheBusyTimeOutMills", 10_000);
+        set("serverSelectorThreads", 1);
+        THREAD_POOLS.forEach(pool -> set(pool, 4));
+    }
+
+    /** Returns the {@code brokerName}, which a master shares with its slaves. */
+    public String name() {
+        return name;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    public String address() {
+        return HOST + ":" + port;
+    }
+
+    public BrokerAdmin admin() {
+        return admin;
+    }
+
+    public Installation installation() {
+        return installation;
+    }
+
+    public Path store() {
+        return installation.home().resolve("store");
+    }
+
+    public Path offsetFile() {
+        return store().resolve("config/consumerOffset.json");
+    }
+
+    /** Sets a line of broker.conf for the following starts. */
+    public void set(String key, Object value) {
+        settings.put(key, value.toString());
+    }
+
+    public void unset(String key) {
+        settings.remove(key);
+    }
+
+    public void useStore(Path store) {
+        set("storePathRootDir", store);
+        set("storePathCommitLog", store.resolve("commitlog"));
+    }
+
+    public void addJvmOption(String option) {
+        jvmOptions.add(option);
+    }
+
+    /** Runs the broker inside another program. The path of broker.conf follows {@code arguments}. */
+    public void runInside(String mainClass, String... arguments) {
+        this.mainClass = mainClass;
+        this.argumentsBeforeFile = List.of(arguments);
+    }
+
+    /** Copies the plug-in's jar into {@code lib}. */
+    public void installPlugin() throws IOException {
+        Path target = Files.createDirectories(Machine.tree().resolve("broker/target"));
+        List<Path> jars = new ArrayList<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(target, "tidemark-broker-*.jar")) {
+            found.forEach(jars::add);
+        }
+        if (jars.size() != 1) {
+            throw new IOException("expected one tidemark-broker jar in " + target + ", found " + jars
+                    + "; build it with: mvn -q -B package -DskipTests");
+        }
+        Files.copy(jars.get(0), pluginJar());
+    }
+
+    public void removePlugin() throws IOException {
+        Files.delete(pluginJar());
+    }
+
+    public boolean hasPlugin() {
+        return Files.exists(pluginJar());
+    }
+
+    /** Starts the process without waiting for it. */
+    public void launch() throws IOException {
+        if (isRunning()) {
+            throw new IllegalStateException(this + " is already running");
+        }
+        close();
+        List<String> arguments = new ArrayList<>(argumentsBeforeFile);
+        arguments.add(installation.writeSettings("broker.conf", settings).toString());
+        process = installation.start(jvmOptions, mainClass, arguments.toArray(String[]::new));
+    }
+
+    /** Waits until the program reports a successful start, and the broker responds. */
+    public void awaitStarted() {
+        process()
+                .await(
+                        this + " has started",
+                        () -> log().stream()
+                                .anyMatch(line ->
+                                        line.contains("boot success") || line.contains("startup successfully")));
+        process().await(this + " responds", () -> !admin.runtimeInfo().isEmpty());
+    }
+
+    /** Starts a master and waits for it. With the plug-in and a server setting, it must also attach to Tidemark. */
+    public void start() throws IOException {
+        launch();
+        awaitStarted();
+        awaitAttachedIfConfigured();
+    }
+
+    /** Waits for the state ATTACHED, unless the broker lacks the plug-in or its server setting. */
+    public void awaitAttachedIfConfigured() {
+        if (hasPlugin() && settings.containsKey("tidemarkServers")) {
+            awaitPluginState("ATTACHED");
+        }
+    }
+
+    /** Waits until the runtime information has this {@code tidemarkState}. */
+    public void awaitPluginState(String state) {
+        process()
+                .await(
+                        this + " has tidemarkState " + state,
+                        () -> state.equals(admin.runtimeInfo().get("tidemarkState")));
+    }
+
+    /** Waits for the next write of the offset file, and returns the time of that write. */
+    public Instant awaitOffsetFlush() throws IOException {
+        FileTime before = offsetFileTime();
+        process().await(this + " writes its offset file", () -> offsetFileTime().compareTo(before) > 0);
+        return offsetFileTime().toInstant();
+    }
+
+    /** Returns the current process's output: broker.log, and the warnings of all other logs. */
+    public List<String> log() {
+        return process().printed();
+    }
+
+    /** Returns the latest process, which may have exited. */
+    public JavaProcess process() {
+        if (process == null) {
+            throw new IllegalStateException(this + " was never started");
+        }
+        return process;
+    }
+
+    public boolean isRunning() {
+        return process != null && process.process().isAlive();
+    }
+
+    /** Shuts the broker down with SIGTERM. */
+    public void stop() throws InterruptedException {
+        process().stop();
+    }
+
+    /** Ends the broker with SIGKILL. It can be started again. */
+    public void kill() {
+        process().close();
+    }
+
+    @Override
+    public void close() {
+        if (process != null) {
+            kill();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name + " at " + address();
+    }
+
+    private Path pluginJar() {
+        return installation.lib().resolve("tidemark-broker.jar");
+    }
+
+    private FileTime offsetFileTime() {
+        // Unlike Files.getLastModifiedTime, this does not fail while the broker replaces the file.
+        return FileTime.fromMillis(offsetFile().toFile().lastModified());
+    }
+}

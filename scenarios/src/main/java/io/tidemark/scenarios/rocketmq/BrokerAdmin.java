@@ -1,0 +1,192 @@
+package io.tidemark.scenarios.rocketmq;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageDecoder;
+import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.sysflag.PullSysFlag;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+import org.apache.rocketmq.remoting.protocol.ResponseCode;
+
+/** The requests that {@code mqadmin} and clients send to one broker, in a form that 4.9 and 5.x accept. Thread-safe. */
+public final class BrokerAdmin {
+
+    private final Remoting remoting;
+    private final String address;
+
+    BrokerAdmin(Remoting remoting, String address) {
+        this.remoting = remoting;
+        this.address = address;
+    }
+
+    /** Returns what {@code mqadmin brokerStatus} shows. */
+    public Map<String, String> runtimeInfo() throws IOException {
+        Map<String, String> info = new TreeMap<>();
+        remoting.callForJson(address, RequestCode.GET_BROKER_RUNTIME_INFO, Map.of())
+                .path("table")
+                .properties()
+                .forEach(entry -> info.put(entry.getKey(), entry.getValue().asText()));
+        return info;
+    }
+
+    public void createTopic(String topic, int queues) throws IOException {
+        remoting.call(
+                address,
+                RequestCode.UPDATE_AND_CREATE_TOPIC,
+                Map.of(
+                        "topic",
+                        topic,
+                        "defaultTopic",
+                        "TBW102",
+                        "readQueueNums",
+                        queues,
+                        "writeQueueNums",
+                        queues,
+                        "perm",
+                        6,
+                        "topicFilterType",
+                        "SINGLE_TAG",
+                        "order",
+                        false));
+    }
+
+    public void deleteTopic(String topic) throws IOException {
+        remoting.call(address, RequestCode.DELETE_TOPIC_IN_BROKER, Map.of("topic", topic));
+    }
+
+    public void createGroup(String group) throws IOException {
+        remoting.callWithJson(address, RequestCode.UPDATE_AND_CREATE_SUBSCRIPTIONGROUP, Map.of("groupName", group));
+    }
+
+    /** Deletes a group with its offsets, as {@code mqadmin deleteSubGroup --removeOffset true} does. */
+    public void deleteGroup(String group) throws IOException {
+        // Version 4 and version 5 name the flag differently.
+        remoting.call(
+                address,
+                RequestCode.DELETE_SUBSCRIPTIONGROUP,
+                Map.of("groupName", group, "removeOffset", true, "cleanOffset", true));
+    }
+
+    /** Makes a group's push consumers use POP, as {@code mqadmin setConsumeMode} does. */
+    public void usePop(String topic, String group) throws IOException {
+        remoting.callWithJson(
+                address,
+                RequestCode.SET_MESSAGE_REQUEST_MODE,
+                Map.of("topic", topic, "consumerGroup", group, "mode", "POP", "popShareQueueNum", 0));
+    }
+
+    /** Returns the broker's offset table: the offsets by queue id for each {@code topic@group}. */
+    public SortedMap<String, SortedMap<Integer, Long>> offsetTable() throws IOException {
+        SortedMap<String, SortedMap<Integer, Long>> table = new TreeMap<>();
+        JsonNode rows = remoting.callForJson(address, RequestCode.GET_ALL_CONSUMER_OFFSET, Map.of());
+        for (Map.Entry<String, JsonNode> row : rows.path("offsetTable").properties()) {
+            SortedMap<Integer, Long> offsets = new TreeMap<>();
+            for (Map.Entry<String, JsonNode> queue : row.getValue().properties()) {
+                offsets.put(Integer.valueOf(queue.getKey()), queue.getValue().asLong());
+            }
+            table.put(row.getKey(), offsets);
+        }
+        return table;
+    }
+
+    /** Returns one row of the offset table, which is empty if the broker lacks it. */
+    public Map<Integer, Long> offsets(String topic, String group) throws IOException {
+        return offsetTable().getOrDefault(topic + "@" + group, new TreeMap<>());
+    }
+
+    /** Sends request 14, as a starting consumer does. */
+    public Optional<Long> queryOffset(String topic, String group, int queueId) throws IOException {
+        Map<String, ?> fields = Map.of("topic", topic, "consumerGroup", group, "queueId", queueId);
+        RemotingCommand response = remoting.send(address, RequestCode.QUERY_CONSUMER_OFFSET, fields, null);
+        return switch (response.getCode()) {
+            case ResponseCode.SUCCESS -> Optional.of(number(response, "offset"));
+            case ResponseCode.QUERY_NOT_FOUND -> Optional.empty();
+            default -> throw new IOException("request 14 to " + address + " failed: " + response);
+        };
+    }
+
+    /** Sends request 15, waits for the response, and requires success. */
+    public void commit(String topic, String group, int queueId, long offset) throws IOException {
+        remoting.call(
+                address,
+                RequestCode.UPDATE_CONSUMER_OFFSET,
+                Map.of("topic", topic, "consumerGroup", group, "queueId", queueId, "commitOffset", offset));
+    }
+
+    /** Does what {@code mqadmin resetOffsetByTime} does. Version 4 needs a running consumer for it. */
+    public void resetByTime(String topic, String group, long epochMillis) throws IOException {
+        remoting.call(
+                address,
+                RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
+                Map.of("topic", topic, "group", group, "timestamp", epochMillis, "isForce", true, "offset", -1));
+    }
+
+    public void cloneGroup(String topic, String source, String destination) throws IOException {
+        remoting.call(
+                address,
+                RequestCode.CLONE_GROUP_OFFSET,
+                Map.of("topic", topic, "srcGroup", source, "destGroup", destination, "offline", true));
+    }
+
+    /** Returns, for each queue, the offset after its last message. */
+    public Map<Integer, Long> ends(String topic, int queues) throws IOException {
+        Map<Integer, Long> ends = new TreeMap<>();
+        for (int queueId = 0; queueId < queues; queueId++) {
+            Map<String, ?> fields = Map.of("topic", topic, "queueId", queueId);
+            ends.put(queueId, number(remoting.call(address, RequestCode.GET_MAX_OFFSET, fields), "offset"));
+        }
+        return ends;
+    }
+
+    /** Reads all messages of a queue from the broker's log, without committing an offset. */
+    public List<MessageExt> read(String topic, int queueId) throws IOException {
+        List<MessageExt> messages = new ArrayList<>();
+        Map<String, Object> fields = new HashMap<>(Map.of(
+                "consumerGroup",
+                MixAll.TOOLS_CONSUMER_GROUP,
+                "topic",
+                topic,
+                "queueId",
+                queueId,
+                "queueOffset",
+                0L,
+                "maxMsgNums",
+                32,
+                "sysFlag",
+                PullSysFlag.buildSysFlag(false, false, true, false),
+                "commitOffset",
+                0,
+                "suspendTimeoutMillis",
+                0,
+                "subscription",
+                "*",
+                "subVersion",
+                0));
+        fields.put("expressionType", "TAG");
+        while (true) {
+            RemotingCommand response = remoting.send(address, RequestCode.PULL_MESSAGE, fields, null);
+            if (response.getCode() == ResponseCode.PULL_NOT_FOUND) {
+                return messages;
+            }
+            if (response.getCode() != ResponseCode.SUCCESS) {
+                throw new IOException("a pull from " + address + " failed: " + response);
+            }
+            messages.addAll(MessageDecoder.decodes(ByteBuffer.wrap(response.getBody())));
+            fields.put("queueOffset", number(response, "nextBeginOffset"));
+        }
+    }
+
+    private static long number(RemotingCommand response, String field) {
+        return Long.parseLong(String.valueOf(response.getExtFields().get(field)));
+    }
+}

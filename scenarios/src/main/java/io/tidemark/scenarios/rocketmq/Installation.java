@@ -1,0 +1,96 @@
+package io.tidemark.scenarios.rocketmq;
+
+import io.tidemark.failover.cluster.JavaProcess;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** A RocketMQ home directory with {@code lib} and {@code conf}, from which one program is started. */
+public final class Installation {
+
+    /** The address of every process. RocketMQ 4 and the proxy's gRPC port have no bind setting and listen on all. */
+    public static final String HOST = "127.0.0.1";
+
+    private final Path home;
+    private final JavaRuntime java;
+
+    /** Creates the directory, with links to the distribution's jars. */
+    public Installation(Path home, Distribution distribution, JavaRuntime java) throws IOException {
+        this.home = home;
+        this.java = java;
+        Files.createDirectories(lib());
+        Files.createDirectories(conf());
+        for (Path jar : distribution.jars()) {
+            Files.createSymbolicLink(lib().resolve(jar.getFileName()), jar);
+        }
+        if (distribution == Distribution.V4_9) {
+            copyResource("logback4.xml", "logback_broker.xml");
+            copyResource("logback4.xml", "logback_namesrv.xml");
+        } else {
+            copyResource("/rmq.logback.xml", "rmq.logback.xml");
+        }
+    }
+
+    public Path home() {
+        return home;
+    }
+
+    public Path lib() {
+        return home.resolve("lib");
+    }
+
+    public Path conf() {
+        return home.resolve("conf");
+    }
+
+    /** Writes a properties file into {@code conf}, and returns its path. */
+    public Path writeSettings(String fileName, Map<String, String> settings) throws IOException {
+        return Files.write(
+                conf().resolve(fileName),
+                settings.entrySet().stream()
+                        .map(setting -> setting.getKey() + "=" + setting.getValue())
+                        .toList());
+    }
+
+    /**
+     * Starts a program. On Java 8, {@code lib} is an extension directory, as in {@code bin/mqbroker} of RocketMQ's
+     * container images and of releases up to 4.9.2. Otherwise it follows {@code conf} on the class path.
+     */
+    public JavaProcess start(List<String> jvmOptions, String mainClass, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "-Drocketmq.home.dir=" + home,
+                "-Drocketmq.log.level=WARN",
+                "-Drocketmq.broker.diskSpaceWarningLevelRatio=0.99",
+                "-Drocketmq.broker.diskSpaceCleanForciblyRatio=0.99"));
+        String classPath = "." + File.pathSeparator + conf();
+        if (java.major() == 8) {
+            command.add("-Djava.ext.dirs="
+                    + String.join(
+                            File.pathSeparator,
+                            java.home().resolve("jre/lib/ext").toString(),
+                            lib().toString(),
+                            java.home().resolve("lib/ext").toString()));
+        } else {
+            classPath += File.pathSeparator + lib() + "/*";
+            command.add("--add-opens=java.base/java.nio=ALL-UNNAMED");
+            command.add("--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED");
+            command.add("--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
+        }
+        command.addAll(jvmOptions);
+        command.add(mainClass);
+        command.addAll(List.of(arguments));
+        return JavaProcess.start(java.home(), home, classPath, command);
+    }
+
+    private void copyResource(String resource, String fileName) throws IOException {
+        try (InputStream in = Objects.requireNonNull(Installation.class.getResourceAsStream(resource), resource)) {
+            Files.copy(in, conf().resolve(fileName));
+        }
+    }
+}

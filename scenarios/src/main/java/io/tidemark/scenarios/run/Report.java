@@ -1,0 +1,124 @@
+package io.tidemark.scenarios.run;
+
+import io.tidemark.scenarios.traffic.Tally;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The results of one scenario. Each is printed as soon as it is known. Thread-safe. */
+public final class Report {
+
+    /** Steps that throw an exception if a check fails. */
+    public interface Check {
+        void run() throws Exception;
+    }
+
+    private final String scenario;
+    private final boolean judgeTiming;
+    private final PrintWriter out;
+    private final long startNanos = System.nanoTime();
+    private final List<Comparison> comparisons = new CopyOnWriteArrayList<>();
+    private volatile boolean failed;
+
+    public Report(String scenario, boolean judgeTiming, PrintWriter out) {
+        this.scenario = scenario;
+        this.judgeTiming = judgeTiming;
+        this.out = out;
+    }
+
+    /** Throws an exception unless {@code actual} equals {@code expected}. */
+    public static void requireEqual(String what, Object actual, Object expected) {
+        if (!Objects.equals(actual, expected)) {
+            throw new IllegalStateException(what + ": " + actual + ", expected " + expected);
+        }
+    }
+
+    /** Runs a check. If it fails, the scenario fails, but its other checks still run. */
+    public void check(String claim, Check check) throws InterruptedException {
+        try {
+            check.run();
+            print("ok", claim);
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            fail(claim + ": " + e);
+        }
+    }
+
+    /** Records a condition that does not depend on timing. */
+    public void require(String claim, boolean holds) {
+        if (holds) {
+            print("ok", claim);
+        } else {
+            fail(claim);
+        }
+    }
+
+    /** Records a target that depends on timing. A miss fails the scenario only if the run judges timing. */
+    public void target(String claim, boolean met) {
+        if (met || judgeTiming) {
+            require(claim, met);
+        } else {
+            print("missed", claim + " (depends on timing; fails only with --judge-ratios)");
+        }
+    }
+
+    /** Records a delay and its {@linkplain #target target}. */
+    public void delay(String what, Duration delay, Duration target) {
+        target(
+                "%s: %d ms, target %d ms".formatted(what, delay.toMillis(), target.toMillis()),
+                delay.compareTo(target) <= 0);
+    }
+
+    /** Adds a line to the table. The plug-in must skip nothing, and aims at 1/{@code factor} of stock's duplicates. */
+    public void compare(String label, Sides<Tally> tallies, int factor) {
+        Comparison comparison = add(label, tallies, OptionalInt.of(factor));
+        target(
+                "duplicates: stock %d, plug-in %d, target at most 1/%d of stock"
+                        .formatted(
+                                tallies.stock().duplicates(), tallies.plugin().duplicates(), factor),
+                comparison.meetsRatio());
+    }
+
+    /** Adds a line to the table, without a target for duplicates. The plug-in must skip nothing. */
+    public void compare(String label, Sides<Tally> tallies) {
+        add(label, tallies, OptionalInt.empty());
+    }
+
+    /** Prints progress or a figure without a target. */
+    public void note(String text) {
+        print("", text);
+    }
+
+    public void fail(String reason) {
+        failed = true;
+        print("FAILED", reason);
+    }
+
+    public boolean hasFailed() {
+        return failed;
+    }
+
+    public List<Comparison> comparisons() {
+        return List.copyOf(comparisons);
+    }
+
+    private Comparison add(String label, Sides<Tally> tallies, OptionalInt factor) {
+        Comparison comparison = new Comparison(label, tallies.stock(), tallies.plugin(), factor);
+        comparisons.add(comparison);
+        Tally plugin = tallies.plugin();
+        require(
+                "%s: with the plug-in, %d messages consumed and %d skipped"
+                        .formatted(label, plugin.consumed(), plugin.skipped()),
+                plugin.consumed() > 0 && plugin.skipped() == 0);
+        return comparison;
+    }
+
+    private void print(String verdict, String text) {
+        long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+        out.printf("%-18s %3d s  %-6s  %s%n", scenario, seconds, verdict, text);
+    }
+}

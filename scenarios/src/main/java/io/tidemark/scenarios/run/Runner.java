@@ -1,0 +1,50 @@
+package io.tidemark.scenarios.run;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.scenarios.rocketmq.MissingToolException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs scenarios, each in its own directory. The files of a failed scenario stay until its next run. Thread-safe. */
+public record Runner(Path directory, Options options, PrintWriter out) {
+
+    /** How a scenario ended. */
+    public enum Verdict {
+        PASSED,
+        FAILED,
+        SKIPPED
+    }
+
+    /** A scenario's verdict and its lines of the results table. */
+    public record Result(Verdict verdict, List<Comparison> comparisons) {}
+
+    /** Runs one scenario, and ends all its processes. */
+    public Result run(Scenario scenario) throws IOException {
+        Path own = directory.resolve(scenario.name());
+        ClusterNode.deleteTree(own);
+        Files.createDirectories(own);
+        Report report = new Report(scenario.name(), options.judgeTiming(), out);
+        Verdict verdict = Verdict.PASSED;
+        try (Stage stage = new Stage(own, options, report)) {
+            scenario.run(stage);
+        } catch (MissingToolException e) {
+            report.note("skipped: " + e.getMessage());
+            verdict = Verdict.SKIPPED;
+        } catch (Exception e) {
+            StringWriter trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            Files.writeString(own.resolve("failure.txt"), trace.toString());
+            report.fail(e.toString());
+        }
+        if (report.hasFailed()) {
+            report.note("logs and data: " + own);
+            return new Result(Verdict.FAILED, report.comparisons());
+        }
+        ClusterNode.deleteTree(own);
+        return new Result(verdict, report.comparisons());
+    }
+}

@@ -1,0 +1,138 @@
+package io.tidemark.scenarios.run;
+
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.traffic.Consumer;
+import io.tidemark.scenarios.traffic.Producer;
+import io.tidemark.scenarios.traffic.Protocol;
+import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.concurrent.Phaser;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.common.MixAll;
+
+/**
+ * The stock half or the plug-in's half of a scenario. Each has its own broker name, topic and group, and both share the
+ * name server. Owned by one thread.
+ */
+public final class Side {
+
+    private final Stage stage;
+    private final boolean hasPlugin;
+    private final Phaser sides;
+
+    Side(Stage stage, boolean hasPlugin, Phaser sides) {
+        this.stage = stage;
+        this.hasPlugin = hasPlugin;
+        this.sides = sides;
+    }
+
+    public Stage stage() {
+        return stage;
+    }
+
+    public boolean hasPlugin() {
+        return hasPlugin;
+    }
+
+    public String name() {
+        return hasPlugin ? "plugin" : "stock";
+    }
+
+    public String topic() {
+        return "orders-" + name();
+    }
+
+    public String group() {
+        return "billing-" + name();
+    }
+
+    public Path directory() {
+        return stage.directory().resolve(name());
+    }
+
+    /**
+     * Installs a broker without starting it. All brokers of a side have the same {@code brokerName}. On the plug-in's
+     * side, it gets the jar and {@code tidemarkServers}.
+     *
+     * @param instance the name of its directory, such as "master"
+     */
+    public Broker broker(String instance, Distribution release, JavaRuntime java) throws IOException {
+        Installation installation = new Installation(directory().resolve(instance), release, java);
+        Broker broker = stage.own(new Broker(installation, "broker-" + name(), stage.nameServer(), stage.remoting()));
+        if (hasPlugin) {
+            broker.installPlugin();
+            broker.set("tidemarkServers", stage.tidemark().servers());
+        }
+        return broker;
+    }
+
+    /** Creates this side's topic and group on a running broker. */
+    public void createTopicAndGroup(Broker broker) throws IOException {
+        broker.admin().createTopic(topic(), Traffic.QUEUES);
+        broker.admin().createTopic(MixAll.getRetryTopic(group()), 1);
+        broker.admin().createGroup(group());
+    }
+
+    /** Creates topic and group on a running master, and returns their push consumer and producer, not yet started. */
+    public Traffic traffic(Broker master) throws IOException, MQClientException {
+        return traffic(master, Protocol.PULL, stage.nameServer().address());
+    }
+
+    /** As {@link #traffic(Broker)}, with a consumer that connects to {@code address}. */
+    public Traffic traffic(Broker master, Protocol protocol, String address) throws IOException, MQClientException {
+        createTopicAndGroup(master);
+        if (protocol == Protocol.POP) {
+            master.admin().usePop(topic(), group());
+        }
+        stage.nameServer().awaitMaster(topic(), master);
+        return new Traffic(
+                topic(),
+                group(),
+                stage.own(new Producer(stage.nameServer(), topic())),
+                stage.own(new Consumer(directory().resolve("consumer"), protocol, address, topic(), group())));
+    }
+
+    /** Waits until the other side also calls this method, or has ended. */
+    public void meet() throws InterruptedException {
+        sides.awaitAdvanceInterruptibly(sides.arrive());
+    }
+
+    /**
+     * Returns on both sides at once, at a fixed phase of the stock broker's flush cycle. The phases of a run's kills are
+     * spread evenly over the cycle, so a single kill comes in its middle.
+     *
+     * @param kill the number of the kill, from 0
+     */
+    public void awaitKillPhase(Broker broker, int kill) throws IOException, InterruptedException {
+        meet();
+        if (!hasPlugin || sides.getRegisteredParties() == 1) {
+            Duration phase = Broker.FLUSH_INTERVAL
+                    .multipliedBy(2L * kill + 1)
+                    .dividedBy(2L * stage.options().kills());
+            Instant due = broker.awaitOffsetFlush().plus(phase);
+            Thread.sleep(Math.max(0, Duration.between(Instant.now(), due).toMillis()));
+        }
+        meet();
+    }
+
+    /** {@linkplain Traffic#drain Drains} the traffic. The plug-in must then be attached, with equal offsets in Tidemark. */
+    public Tally finish(Traffic traffic, Broker master) throws IOException, InterruptedException {
+        Tally tally = traffic.drain(master);
+        if (hasPlugin) {
+            Map<Integer, Long> ends = master.admin().ends(traffic.topic(), Traffic.QUEUES);
+            stage.report().check("the broker is attached, and Tidemark has its offsets " + ends.values(), () -> {
+                master.awaitPluginState("ATTACHED");
+                stage.tidemark().awaitOffsets(master, traffic.topic(), traffic.group(), ends);
+            });
+        }
+        return tally;
+    }
+}

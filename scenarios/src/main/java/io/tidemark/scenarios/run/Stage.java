@@ -1,0 +1,147 @@
+package io.tidemark.scenarios.run;
+
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.rocketmq.NameServer;
+import io.tidemark.scenarios.rocketmq.Remoting;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Deque;
+import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Phaser;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a scenario: its directory, report, name server and Tidemark cluster. Closing it ends all its processes. */
+public final class Stage implements AutoCloseable {
+
+    /** What a scenario does on one side. */
+    public interface Script<T> {
+        T run(Side side) throws Exception;
+    }
+
+    private final Path directory;
+    private final Options options;
+    private final Report report;
+    private final Deque<AutoCloseable> owned = new ConcurrentLinkedDeque<>();
+    private final Remoting remoting = new Remoting();
+    private @Nullable NameServer nameServer;
+    private @Nullable Tidemark tidemark;
+
+    public Stage(Path directory, Options options, Report report) {
+        this.directory = directory;
+        this.options = options;
+        this.report = report;
+    }
+
+    /** Starts Tidemark and a name server of the newest release, and waits for both. */
+    public void start(int tidemarkNodes) throws IOException {
+        start(tidemarkNodes, Distribution.V5_5, Map.of());
+    }
+
+    /** As {@link #start(int)}, with a name server of the given release and with additional settings. */
+    public void start(int tidemarkNodes, Distribution release, Map<String, String> settings) throws IOException {
+        Installation installation = new Installation(directory.resolve("namesrv"), release, JavaRuntime.current());
+        nameServer = own(new NameServer(installation, remoting, settings));
+        tidemark = own(new Tidemark(directory.resolve("tidemark"), tidemarkNodes, remoting));
+        nameServer().awaitStarted();
+        tidemark().cluster().awaitAllFollow();
+    }
+
+    /** Runs a script on the stock side and on the plug-in's side at the same time, each in its own thread. */
+    public <T> Sides<T> sideBySide(Script<T> script) throws Exception {
+        Phaser both = new Phaser(2);
+        FutureTask<T> stock = fork(new Side(this, false, both), both, script);
+        FutureTask<T> plugin = fork(new Side(this, true, both), both, script);
+        T stockResult;
+        try {
+            stockResult = result(stock);
+        } catch (Exception e) {
+            // Both threads must end before the stage closes, or one could still start a process.
+            try {
+                result(plugin);
+            } catch (Exception second) {
+                e.addSuppressed(second);
+            }
+            throw e;
+        }
+        return new Sides<>(stockResult, result(plugin));
+    }
+
+    /** Returns a side for a scenario that runs it in its own thread. */
+    public Side side(boolean withPlugin) {
+        return new Side(this, withPlugin, new Phaser(1));
+    }
+
+    /** Closes a resource with this stage. Thread-safe. */
+    public <T extends AutoCloseable> T own(T resource) {
+        owned.push(resource);
+        return resource;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public Options options() {
+        return options;
+    }
+
+    public Report report() {
+        return report;
+    }
+
+    public Remoting remoting() {
+        return remoting;
+    }
+
+    public NameServer nameServer() {
+        return started(nameServer);
+    }
+
+    public Tidemark tidemark() {
+        return started(tidemark);
+    }
+
+    @Override
+    public void close() {
+        for (AutoCloseable resource : owned) {
+            try {
+                resource.close();
+            } catch (Exception e) {
+                report.fail("cannot close " + resource + ": " + e);
+            }
+        }
+        remoting.close();
+    }
+
+    private static <T> T started(@Nullable T part) {
+        if (part == null) {
+            throw new IllegalStateException("the stage has not been started");
+        }
+        return part;
+    }
+
+    private static <T> FutureTask<T> fork(Side side, Phaser both, Script<T> script) {
+        FutureTask<T> task = new FutureTask<>(() -> {
+            try {
+                return script.run(side);
+            } finally {
+                both.arriveAndDeregister();
+            }
+        });
+        new Thread(task, "side-" + side.name()).start();
+        return task;
+    }
+
+    private static <T> T result(FutureTask<T> task) throws Exception {
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof Exception cause ? cause : e;
+        }
+    }
+}

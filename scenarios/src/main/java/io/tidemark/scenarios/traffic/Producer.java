@@ -1,0 +1,118 @@
+package io.tidemark.scenarios.traffic;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.rocketmq.NameServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.rocketmq.client.exception.MQBrokerException;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.remoting.exception.RemotingException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends numbered messages to one topic, from this process. One thread owns it. A failed send is never repeated, so no
+ * number is in the log twice.
+ */
+public final class Producer implements AutoCloseable {
+
+    public static final int MESSAGES_PER_SECOND = 200;
+
+    private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1) / MESSAGES_PER_SECOND;
+
+    /** After a stall, the sender catches up on this much at most, so that no burst follows an outage. */
+    private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final DefaultMQProducer client;
+    private final String topic;
+    private final AtomicLong nextId = new AtomicLong();
+    private final AtomicInteger failures = new AtomicInteger();
+    private volatile String lastFailure = "none";
+    private volatile boolean sending;
+    private @Nullable Thread sender;
+
+    /** Connects without sending. */
+    public Producer(NameServer nameServer, String topic) throws MQClientException {
+        this.topic = topic;
+        client = new DefaultMQProducer("producer-of-" + topic);
+        client.setNamesrvAddr(nameServer.address());
+        client.setClientIP(Installation.HOST);
+        client.setPollNameServerInterval(500);
+        client.setRetryTimesWhenSendFailed(0);
+        client.setSendMsgTimeout(10_000);
+        client.start();
+    }
+
+    /** Starts to send {@link #MESSAGES_PER_SECOND} in the background. Failed sends are counted. */
+    public void start() {
+        sending = true;
+        sender = new Thread(this::sendSteadily, "producer-of-" + topic);
+        sender.setDaemon(true);
+        sender.start();
+    }
+
+    /** Stops the background sends, and waits for the one in flight. */
+    public void stop() throws InterruptedException {
+        sending = false;
+        if (sender != null) {
+            sender.join();
+        }
+    }
+
+    /** Sends messages now, spread over the queues, and returns their ids. */
+    public List<Long> send(int count) throws Exception {
+        return send(count, "plain");
+    }
+
+    /** As {@link #send(int)}, for messages that a withholding consumer does not acknowledge. */
+    public List<Long> sendWithheld(int count) throws Exception {
+        return send(count, ConsumerArguments.WITHHOLD_TAG);
+    }
+
+    /** Returns the number of background sends that have failed. */
+    public int failures() {
+        return failures.get();
+    }
+
+    public String lastFailure() {
+        return lastFailure;
+    }
+
+    @Override
+    public void close() {
+        sending = false;
+        client.shutdown();
+    }
+
+    private List<Long> send(int count, String tag)
+            throws MQClientException, RemotingException, MQBrokerException, InterruptedException {
+        List<Long> ids = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            long id = nextId.getAndIncrement();
+            client.send(new Message(topic, tag, Long.toString(id).getBytes(US_ASCII)));
+            ids.add(id);
+        }
+        return ids;
+    }
+
+    private void sendSteadily() {
+        long due = System.nanoTime();
+        while (sending) {
+            try {
+                send(1, "plain");
+            } catch (MQClientException | RemotingException | MQBrokerException | InterruptedException e) {
+                lastFailure = e.toString();
+                failures.incrementAndGet();
+            }
+            due = Math.max(due + PERIOD_NANOS, System.nanoTime() - CATCH_UP_NANOS);
+            LockSupport.parkNanos(due - System.nanoTime());
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package io.tidemark.scenarios.traffic;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.tidemark.failover.cluster.Signals;
+import io.tidemark.scenarios.rocketmq.Broker;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.apache.rocketmq.common.message.MessageExt;
+
+/** A topic with its producer and the consumer of one group. Owned by one thread. */
+public record Traffic(String topic, String group, Producer producer, Consumer consumer) {
+
+    public static final int QUEUES = 4;
+
+    /** How long a message may still arrive after the group's offsets have passed it. Only POP delivers again. */
+    private static final Duration REDELIVERY_MAX = Duration.ofSeconds(60);
+
+    /** How long POP must deliver nothing before its duplicates are counted. */
+    private static final Duration POP_QUIET = Duration.ofSeconds(3);
+
+    /** Starts consumer and producer, and waits until messages flow. */
+    public void start() throws IOException {
+        consumer.start();
+        producer.start();
+        awaitFlow();
+    }
+
+    /** Waits until the consumer has received another half second's worth of messages. */
+    public void awaitFlow() throws IOException {
+        consumer.awaitMore(Producer.MESSAGES_PER_SECOND / 2);
+    }
+
+    /** Ends a broker and the consumer with one {@code kill -9}. The producer keeps trying. */
+    public void killWith(Broker broker) {
+        Signals.send("KILL", consumer.process().process(), broker.process().process());
+        consumer.kill();
+        broker.kill();
+    }
+
+    /** Waits until the group's offsets in a broker are at the ends of the queues, and returns them. */
+    public Map<Integer, Long> awaitCaughtUp(Broker broker) throws IOException {
+        consumer.process()
+                .await(
+                        group + " commits the ends of its queues to " + broker,
+                        () -> broker.admin()
+                                .offsets(topic, group)
+                                .equals(broker.admin().ends(topic, QUEUES)));
+        return broker.admin().offsets(topic, group);
+    }
+
+    /** Stops the producer, lets the consumer finish, and compares its journal with the log of {@code master}. */
+    public Tally drain(Broker master) throws IOException, InterruptedException {
+        producer.stop();
+        awaitCaughtUp(master);
+        Set<Long> stored = stored(master);
+        if (consumer.protocol() != Protocol.PULL) {
+            awaitRedeliveries(stored);
+        }
+        return Tally.of(stored, consumer.journal().consumed());
+    }
+
+    /** Returns the ids of the topic's messages in a broker's log. */
+    public Set<Long> stored(Broker broker) throws IOException {
+        Set<Long> ids = new HashSet<>();
+        for (int queueId = 0; queueId < QUEUES; queueId++) {
+            for (MessageExt message : broker.admin().read(topic, queueId)) {
+                ids.add(Long.valueOf(new String(message.getBody(), US_ASCII)));
+            }
+        }
+        return ids;
+    }
+
+    private void awaitRedeliveries(Set<Long> stored) {
+        Instant deadline = Instant.now().plus(REDELIVERY_MAX);
+        Journal journal = consumer.journal();
+        consumer.process().await("the redeliveries to " + group + " end", () -> {
+            long lastMillis = journal.deliveries().stream()
+                    .mapToLong(Journal.Delivery::epochMillis)
+                    .max()
+                    .orElse(0);
+            boolean quiet = System.currentTimeMillis() - lastMillis >= POP_QUIET.toMillis();
+            return (quiet && Tally.of(stored, journal.consumed()).skipped() == 0)
+                    || Instant.now().isAfter(deadline);
+        });
+    }
+}
