@@ -203,7 +203,7 @@ final class Answer {
             case TOO_LARGE, INVALID_FIELD -> new InvalidRequestException(told);
             case NO_PERMISSION -> new NoPermissionException(told);
             case HELD -> new HeldException(told + " (to release it, fetch it with ReadOptions.takingOver)");
-            case NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, UNSUPPORTED, REFUSED, INTERNAL ->
+            case NOT_FOUND, STALE_NOT_FOUND, NO_TOPIC, NOT_ONLINE, UNSUPPORTED, REFUSED, INTERNAL, FENCED ->
                 new RefusedException(told);
         };
     }

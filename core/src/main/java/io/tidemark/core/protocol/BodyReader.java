@@ -25,6 +25,18 @@ final class BodyReader {
         }
     }
 
+    /** Reads a byte of flags, of which only those in {@code allowed} may be set. */
+    int flags(int allowed) {
+        if (remaining() == 0) {
+            throw damaged("truncated flags");
+        }
+        int flags = bytes[at++] & 0xFF;
+        if ((flags & ~allowed) != 0) {
+            throw damaged("flags=" + flags + " before at=" + at + ", expected at most " + allowed);
+        }
+        return flags;
+    }
+
     /** Reads an unsigned 64-bit LEB128 number. */
     long varint() {
         long value = 0;
@@ -75,7 +87,7 @@ final class BodyReader {
         }
     }
 
-    private static InvalidFieldException damaged(String what) {
+    static InvalidFieldException damaged(String what) {
         return new InvalidFieldException(FieldName.BODY, "body: " + what);
     }
 }

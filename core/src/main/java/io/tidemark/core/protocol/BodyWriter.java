@@ -14,8 +14,17 @@ final class BodyWriter {
     }
 
     void version(int version) {
+        uint8(version);
+    }
+
+    void uint8(int value) {
         reserve(1);
-        bytes[size++] = (byte) version;
+        bytes[size++] = (byte) value;
+    }
+
+    /** Returns the number of bytes that {@link #varint} writes for a value. */
+    static int varintBytes(long value) {
+        return (Long.SIZE - Long.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
     /** Writes an unsigned LEB128 number. A negative value takes ten bytes. */

@@ -45,7 +45,9 @@ public enum ErrorKind {
      */
     REFUSED(ResponseCode.SYSTEM_ERROR),
     /** The node hit an internal error before proposing anything. */
-    INTERNAL(ResponseCode.SYSTEM_ERROR);
+    INTERNAL(ResponseCode.SYSTEM_ERROR),
+    /** The broker's claim does not permit the write: its token, sequence number or epoch is out of date. */
+    FENCED(ResponseCode.FENCED);
 
     private final int code;
 

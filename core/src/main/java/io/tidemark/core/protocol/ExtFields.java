@@ -109,6 +109,28 @@ public final class ExtFields {
     }
 
     /**
+     * Returns the value of a required numeric field that has a lower bound.
+     *
+     * @throws InvalidFieldException if the field is absent, not a 64-bit integer or less than {@code least}
+     */
+    long requireAtLeast(String name, long least) {
+        long value = requireLong(name);
+        if (value < least) {
+            throw InvalidFieldException.bad(name, Long.toString(value), least + " or more");
+        }
+        return value;
+    }
+
+    /**
+     * Returns the value of an optional numeric field, or {@code absent} if there is no such field.
+     *
+     * @throws InvalidFieldException if the value is negative or not a 64-bit integer
+     */
+    long nonNegativeOr(String name, long absent) {
+        return get(name) == null ? absent : requireAtLeast(name, 0);
+    }
+
+    /**
      * Returns the value of a boolean field, or false if it is absent.
      *
      * @throws InvalidFieldException if the value is neither {@code true} nor {@code false}

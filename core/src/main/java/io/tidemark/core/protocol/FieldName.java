@@ -73,6 +73,41 @@ public final class FieldName {
     /** {@code false} if an administrative request completed one step and should be sent again. */
     public static final String DONE = "done";
 
+    /** The revision of the entry that created a broker's claim; 0 if the broker has no claim. */
+    public static final String TOKEN = "token";
+    /** The token that a new claim expects to replace. */
+    public static final String PREVIOUS_TOKEN = "previousToken";
+    /** RocketMQ's master epoch or DLedger term. */
+    public static final String EPOCH = "epoch";
+    /** The claimant's address. */
+    public static final String OWNER = "owner";
+    /** The random number that identifies a claim to its claimant. */
+    public static final String SESSION = "session";
+    /** {@code true} if the claimant is a slave acting as master. */
+    public static final String ACTING = "acting";
+    /** The sequence number of a write under a claim. */
+    public static final String SEQUENCE = "sequence";
+    /** The time since a claim or its last write. */
+    public static final String IDLE_MILLIS = "idleMillis";
+    /** The number with which a broker dates its stored positions. */
+    public static final String MARK = "mark";
+    /** The epoch of the claim that wrote {@link #MARK}. */
+    public static final String MARK_EPOCH = "markEpoch";
+    /** The position in a broker's commit log up to which its stored offsets depend on that log. */
+    public static final String LOG_POSITION = "logPosition";
+    /** The number of a broker's positions that Tidemark rejected. */
+    public static final String SKIPPED = "skipped";
+    /** The revision up to which a broker has applied the changes from its watch. */
+    public static final String SEEN = "seen";
+    /** The only row to list, as {@code topic@group}. */
+    public static final String ROW = "row";
+    /** The revision after which a watch reports changes. */
+    public static final String SINCE = "since";
+    /** How long a watch may wait for a change. */
+    public static final String WAIT_MILLIS = "waitMillis";
+    /** {@code true} in the response to a watch if the client must list all positions. */
+    public static final String RELIST = "relist";
+
     /** Not a wire field: the name that errors use for a malformed body. */
     public static final String BODY = "body";
     /** Not a wire field: the name that errors use for a batch's position list. */

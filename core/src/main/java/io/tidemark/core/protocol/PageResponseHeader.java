@@ -1,8 +1,8 @@
 package io.tidemark.core.protocol;
 
 /**
- * The fields of a successful response to {@link RequestCode#LIST_GROUPS}, {@link RequestCode#DESCRIBE_GROUP} and
- * {@link RequestCode#LIST_OFFSETS}.
+ * The fields of a successful response to {@link RequestCode#LIST_GROUPS}, {@link RequestCode#DESCRIBE_GROUP},
+ * {@link RequestCode#LIST_OFFSETS} and {@link RequestCode#LIST_BROKER_OFFSETS}.
  *
  * @param revision the index at which the table was read; each page may have a different revision
  * @param stale whether the read was stale rather than linearizable

@@ -24,15 +24,7 @@ public record ReadSnapshotRequestHeader(long revision, long from) {
             return FIRST;
         }
         return new ReadSnapshotRequestHeader(
-                atLeast(1, FieldName.REVISION, fields), atLeast(0, FieldName.FROM, fields));
-    }
-
-    private static long atLeast(long least, String name, ExtFields fields) {
-        long value = fields.requireLong(name);
-        if (value < least) {
-            throw InvalidFieldException.bad(name, Long.toString(value), least + " or more");
-        }
-        return value;
+                fields.requireAtLeast(FieldName.REVISION, 1), fields.requireAtLeast(FieldName.FROM, 0));
     }
 
     public ExtFields toFields() {

@@ -83,5 +83,34 @@ public final class RequestCode {
     /** Raises the cluster's format level to the highest that the leader supports. */
     public static final int UPGRADE_CLUSTER = 11_018;
 
+    /** Reads a broker's claim; the request has only {@code bname}, response {@link ClaimResponseHeader}. */
+    public static final int DESCRIBE_CLAIM = 11_019;
+    /** Replaces a broker's claim by compare-and-set; header {@link ClaimBrokerRequestHeader}. */
+    public static final int CLAIM_BROKER = 11_020;
+    /**
+     * Writes a master's positions under its claim; header {@link WriteBrokerRequestHeader}, body
+     * {@link BrokerRowsBody}, response {@link RejectionsBody}.
+     */
+    public static final int WRITE_BROKER_OFFSETS = 11_021;
+    /**
+     * Moves a broker's positions forward while its master is down; header {@link AdvanceBrokerRequestHeader}, body
+     * {@link BrokerRowsBody}, response {@link RejectionsBody}.
+     */
+    public static final int ADVANCE_BROKER_OFFSETS = 11_022;
+    /**
+     * Lists a page of one broker's rows; header {@link ListBrokerRequestHeader}, response {@link PageResponseHeader}
+     * and {@link BrokerRowsBody}.
+     */
+    public static final int LIST_BROKER_OFFSETS = 11_023;
+    /**
+     * Waits for changes that a broker has not seen; header {@link WatchBrokerRequestHeader}, response
+     * {@link WatchResponseHeader} and {@link BrokerRowsBody}.
+     */
+    public static final int WATCH_BROKER = 11_024;
+    /** Lists the claims of all brokers. */
+    public static final int LIST_BROKERS = 11_025;
+    /** Removes a broker's claim; the request has only {@code bname}, response {@link ChangedResponseHeader}. */
+    public static final int FORGET_BROKER = 11_026;
+
     private RequestCode() {}
 }

@@ -1,0 +1,243 @@
+package io.tidemark.core.protocol;
+
+import java.util.Arrays;
+import java.util.BitSet;
+
+/**
+ * The rows of one broker, as the broker plug-in writes and reads them. Only the encoding is validated here; names,
+ * queue ids and offsets may still be invalid.
+ *
+ * <pre>
+ * uint8   version = 1
+ * varint  r                      number of rows, may be 0
+ *   varint n, byte[n]            each: length, and topic@group in UTF-8
+ *   uint8  flags                 bit 0: replace
+ *   varint p                     number of positions
+ *     varint queueId             each, in ascending order; below 2^31
+ *     varint offset
+ *     uint8  flags               bit 0: held; only in responses
+ * </pre>
+ *
+ * Positions are numbered across all rows: those of a row run from {@link #start} up to, but excluding, {@link #end}.
+ */
+public final class BrokerRowsBody {
+
+    /** Maximum number of rows in a request. */
+    public static final int ROWS_MAX = 16_384;
+
+    /** Maximum number of positions in a request. */
+    public static final int POSITIONS_MAX = 65_536;
+
+    private static final int VERSION = 1;
+    private static final int REPLACE = 1;
+    private static final int HELD = 1;
+
+    /** The shortest encoding of a row, and of a position. */
+    private static final int ELEMENT_BYTES_MIN = 3;
+
+    /** The arrays may be longer than the body's content. */
+    private final Builder content;
+
+    private BrokerRowsBody(Builder content) {
+        this.content = content;
+    }
+
+    public static Builder builder() {
+        return new Builder(8, 32);
+    }
+
+    /**
+     * Decodes the body of a request.
+     *
+     * @throws InvalidFieldException if the body is malformed, has a held position, or has too many rows or positions
+     */
+    public static BrokerRowsBody decodeRequest(byte[] bytes) {
+        return decode(bytes, ROWS_MAX, POSITIONS_MAX, 0);
+    }
+
+    /**
+     * Decodes the body of a response.
+     *
+     * @throws InvalidFieldException if the body is malformed
+     */
+    public static BrokerRowsBody decodeResponse(byte[] bytes) {
+        return decode(bytes, Integer.MAX_VALUE, Integer.MAX_VALUE, HELD);
+    }
+
+    private static BrokerRowsBody decode(byte[] bytes, int rowsMax, int positionsMax, int positionFlags) {
+        BodyReader in = new BodyReader(bytes);
+        in.version(VERSION);
+        int rows = in.count("rows", ELEMENT_BYTES_MIN);
+        if (rows > rowsMax) {
+            throw BodyReader.damaged("rows=" + rows + ", expected at most " + rowsMax);
+        }
+        Builder content = new Builder(rows, rows);
+        for (int row = 0; row < rows; row++) {
+            content.row(in.text(), in.flags(REPLACE) != 0);
+            int positions = in.count(FieldName.POSITIONS, ELEMENT_BYTES_MIN);
+            if (positions > positionsMax - content.positions) {
+                throw BodyReader.damaged("positions=" + (content.positions + positions) + " up to row " + row
+                        + ", expected at most " + positionsMax);
+            }
+            for (int i = 0; i < positions; i++) {
+                long queueId = in.varint();
+                if (queueId < 0 || queueId > Integer.MAX_VALUE) {
+                    throw BodyReader.damaged("queueId=" + Long.toUnsignedString(queueId) + " in row " + row
+                            + ", expected at most " + Integer.MAX_VALUE);
+                }
+                content.position((int) queueId, in.varint(), in.flags(positionFlags) != 0);
+            }
+        }
+        in.end();
+        return content.build();
+    }
+
+    public byte[] encode() {
+        // BodyWriter reserves the longest varint before it writes one.
+        BodyWriter out = new BodyWriter(Math.toIntExact(content.encodedBytes() + 10));
+        out.version(VERSION);
+        out.varint(rowCount());
+        for (int row = 0; row < rowCount(); row++) {
+            out.text(key(row));
+            out.uint8(replace(row) ? REPLACE : 0);
+            out.varint(end(row) - start(row));
+            for (int i = start(row); i < end(row); i++) {
+                out.varint(queueId(i));
+                out.varint(offset(i));
+                out.uint8(held(i) ? HELD : 0);
+            }
+        }
+        return out.toBytes();
+    }
+
+    public int rowCount() {
+        return content.rows;
+    }
+
+    /** Returns the number of positions in all rows. */
+    public int positionCount() {
+        return content.positions;
+    }
+
+    /** Returns a row's name, {@code topic@group}. */
+    public String key(int row) {
+        return content.keys[row];
+    }
+
+    /** Returns whether a row has only the listed positions. Such a row without positions is deleted. */
+    public boolean replace(int row) {
+        return content.replace.get(row);
+    }
+
+    /** Returns the number of a row's first position. */
+    public int start(int row) {
+        return content.starts[row];
+    }
+
+    /** Returns the number after a row's last position. */
+    public int end(int row) {
+        return content.end(row);
+    }
+
+    public int queueId(int position) {
+        return content.queueIds[position];
+    }
+
+    public long offset(int position) {
+        return content.offsets[position];
+    }
+
+    /** Returns whether a position is held: it was reset and has not been released since. */
+    public boolean held(int position) {
+        return content.held.get(position);
+    }
+
+    /** Builds one body. Not thread-safe and not reusable. */
+    public static final class Builder {
+
+        private String[] keys;
+        private int[] starts;
+        private final BitSet replace = new BitSet();
+        private int rows;
+
+        private int[] queueIds;
+        private long[] offsets;
+        private final BitSet held = new BitSet();
+        private int positions;
+
+        private Builder(int expectedRows, int expectedPositions) {
+            keys = new String[expectedRows];
+            starts = new int[expectedRows];
+            queueIds = new int[expectedPositions];
+            offsets = new long[expectedPositions];
+        }
+
+        /** Starts a row; {@code key} is {@code topic@group}. */
+        public Builder row(String key, boolean replaces) {
+            if (rows == keys.length) {
+                keys = Arrays.copyOf(keys, 2 * rows);
+                starts = Arrays.copyOf(starts, 2 * rows);
+            }
+            keys[rows] = key;
+            starts[rows] = positions;
+            replace.set(rows, replaces);
+            rows++;
+            return this;
+        }
+
+        /** Adds a position that is not held. See {@link #position(int, long, boolean)}. */
+        public Builder position(int queueId, long offset) {
+            return position(queueId, offset, false);
+        }
+
+        /**
+         * Adds a position to the last row.
+         *
+         * @throws InvalidFieldException if the queue id is negative, or not above the row's previous queue id
+         */
+        public Builder position(int queueId, long offset, boolean isHeld) {
+            if (rows == 0) {
+                throw new IllegalStateException("queueId=" + queueId + " was added before the first row");
+            }
+            int previous = positions == starts[rows - 1] ? -1 : queueIds[positions - 1];
+            if (queueId <= previous) {
+                throw BodyReader.damaged(
+                        "queueId=" + queueId + " in row " + (rows - 1) + ", expected more than " + previous);
+            }
+            if (positions == queueIds.length) {
+                queueIds = Arrays.copyOf(queueIds, 2 * positions);
+                offsets = Arrays.copyOf(offsets, 2 * positions);
+            }
+            queueIds[positions] = queueId;
+            offsets[positions] = offset;
+            if (isHeld) {
+                held.set(positions);
+            }
+            positions++;
+            return this;
+        }
+
+        public BrokerRowsBody build() {
+            return new BrokerRowsBody(this);
+        }
+
+        private int end(int row) {
+            return row + 1 == rows ? positions : starts[row + 1];
+        }
+
+        private long encodedBytes() {
+            long bytes = 1L + BodyWriter.varintBytes(rows);
+            for (int row = 0; row < rows; row++) {
+                long keyBytes = Utf8.length(keys[row]);
+                bytes += BodyWriter.varintBytes(keyBytes)
+                        + keyBytes
+                        + 1
+                        + BodyWriter.varintBytes(end(row) - starts[row]);
+            }
+            for (int i = 0; i < positions; i++) {
+                bytes += BodyWriter.varintBytes(queueIds[i]) + BodyWriter.varintBytes(offsets[i]) + 1;
+            }
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.tidemark.core.protocol;
+
+/**
+ * The fields of {@link RequestCode#WRITE_BROKER_OFFSETS}.
+ *
+ * @param token the token of the writer's claim
+ * @param sequence a number above that of every earlier write under this token
+ * @param seen the revision up to which the broker has applied the changes from its watch
+ * @param logPosition the position in the broker's commit log up to which the offsets depend on that log
+ * @param mark the number that dates the stored positions, or {@link #NO_MARK}
+ * @param skipped the number of the broker's positions that Tidemark rejected; ignored without a mark
+ */
+public record WriteBrokerRequestHeader(
+        String brokerName, long token, long sequence, long seen, long logPosition, long mark, long skipped) {
+
+    /** The {@link #mark} of a request without that field. */
+    public static final long NO_MARK = -1;
+
+    /**
+     * Parses the fields.
+     *
+     * @throws InvalidFieldException if a field is missing or invalid
+     */
+    public static WriteBrokerRequestHeader from(ExtFields fields) {
+        return new WriteBrokerRequestHeader(
+                fields.require(FieldName.BROKER_NAME),
+                fields.requireAtLeast(FieldName.TOKEN, 0),
+                fields.requireAtLeast(FieldName.SEQUENCE, 0),
+                fields.requireAtLeast(FieldName.SEEN, 0),
+                fields.requireAtLeast(FieldName.LOG_POSITION, 0),
+                fields.nonNegativeOr(FieldName.MARK, NO_MARK),
+                fields.nonNegativeOr(FieldName.SKIPPED, 0));
+    }
+
+    public ExtFields toFields() {
+        ExtFields.Builder fields =
+                ExtFields.builder().add(FieldName.BROKER_NAME, brokerName).add(FieldName.LOG_POSITION, logPosition);
+        if (mark != NO_MARK) {
+            fields.add(FieldName.MARK, mark);
+        }
+        fields.add(FieldName.SEEN, seen).add(FieldName.SEQUENCE, sequence);
+        if (skipped != 0) {
+            fields.add(FieldName.SKIPPED, skipped);
+        }
+        return fields.add(FieldName.TOKEN, token).build();
+    }
+}
