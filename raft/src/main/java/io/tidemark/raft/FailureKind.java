@@ -8,12 +8,14 @@ public enum FailureKind {
     UNAVAILABLE,
     /** The request was proposed, and it may or may not be applied. */
     OUTCOME_UNKNOWN,
-    /** The log's disk is nearly full, or the table is at capacity; nothing was proposed. */
+    /** The log's disk is nearly full, or the table is at capacity; nothing was changed. */
     NO_SPACE,
     /** The positions do not fit one log entry; nothing was proposed. */
     TOO_LARGE,
     /** A position is held: it was reset, and no consumer has acquired it since; nothing was proposed. */
     HELD,
+    /** The broker's claim does not permit the write; nothing was changed. */
+    FENCED,
     /**
      * The request was rejected, for example an administrative request whose preconditions are not met; nothing was
      * changed.

@@ -1,5 +1,13 @@
 package io.tidemark.raft;
 
+import io.tidemark.core.offset.BrokerChanges;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.Claim;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * The replicated offset table, as the rest of a node uses it. All methods are thread-safe and return immediately. The
  * store calls exactly one method of a listener, once, usually on a store thread. Listeners must not block.
@@ -18,7 +26,17 @@ public interface OffsetStore {
     /** Returns the number of a commit's positions that are not in this node's table. Ignores writes in flight. */
     int newPositions(OffsetCommit commit);
 
-    /** Applies an operator's change atomically, in one log entry. The change is ordered with the commits. */
+    /**
+     * Returns the numbers of the positions in {@code rows} that are not in this node's table. Ignores writes in flight.
+     * With {@link #freeCapacity} and {@link BrokerRows#without}, a caller can leave out the positions that do not fit.
+     * Looks up every row, so call it only if {@code rows} has more positions than may be created.
+     */
+    BitSet newPositions(BrokerRows rows);
+
+    /** Returns the capacity that this node's table has for new positions. Ignores writes in flight. Never blocks. */
+    FreeCapacity freeCapacity();
+
+    /** Applies an operator's or a broker's change atomically, in one log entry. The change is ordered with the commits. */
     void change(TableChange change, ChangeListener listener);
 
     /** Reads positions, all at the same revision. */
@@ -26,6 +44,31 @@ public interface OffsetStore {
 
     /** Reads the whole table at one revision. */
     void readAll(ReadConsistency consistency, TableListener listener);
+
+    /**
+     * Reads a broker's claim. The read is linearizable, and is rejected below format level 3.
+     *
+     * @param broker the broker's name in the table; "" for the default broker
+     */
+    void readClaim(String broker, ReadListener<Optional<Claim>> listener);
+
+    /**
+     * Reads one row, as a replacing row; the result has no rows if the row does not exist. The read is linearizable,
+     * and is rejected below format level 3.
+     *
+     * @param row a valid {@linkplain io.tidemark.core.offset.RowKey row key}
+     */
+    void readRow(String row, ReadListener<BrokerRows> listener);
+
+    /**
+     * Reads a broker's unseen changes with a revision above {@code since}. The read is linearizable, and is rejected
+     * below format level 3. If there is no such change, waits for one for up to {@code wait}, without a thread. The
+     * wait also ends when the watch is cancelled or this node loses its leader.
+     */
+    Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener);
+
+    /** Returns the claims in this node's table, ordered by broker name. They can be stale. Never blocks. */
+    List<Claim> claims();
 
     /** Saves a snapshot on this node and publishes it as consumerOffset.json, without waiting for the next interval. */
     void saveSnapshot(SnapshotListener listener);

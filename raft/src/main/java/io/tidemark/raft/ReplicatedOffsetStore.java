@@ -1,15 +1,22 @@
 package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.command.BrokerCommand;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommitOffsets;
+import io.tidemark.core.offset.BrokerChanges;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.identity.FoundingFile;
 import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.read.BrokerRead;
+import io.tidemark.raft.read.BrokerWatches;
 import io.tidemark.raft.read.PendingRead;
 import io.tidemark.raft.read.ReadIndexGate;
 import io.tidemark.raft.read.TakeOverRead;
@@ -23,7 +30,9 @@ import io.tidemark.raft.write.PendingCommit;
 import io.tidemark.raft.write.WriteOrigin;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -129,6 +138,16 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         return table.read(commit::addedTo);
     }
 
+    @Override
+    public BitSet newPositions(BrokerRows rows) {
+        return table.read(view -> view.newPositions(rows));
+    }
+
+    @Override
+    public FreeCapacity freeCapacity() {
+        return parts.tableCapacity.free();
+    }
+
     private static StoreFailure tooLarge(int positions, int encodedBytes) {
         return new StoreFailure(
                 FailureKind.TOO_LARGE,
@@ -165,7 +184,10 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         }
         PendingChange pending = PendingChange.of(change, listener, deadlineNanos);
         if (pending.encodedBytes() > CommandCodec.MAX_COMMAND_BYTES) {
-            listener.failed(tooLarge(change.weight(), pending.encodedBytes()));
+            int positions = change.command() instanceof BrokerCommand broker
+                    ? broker.rows().positions()
+                    : change.weight();
+            listener.failed(tooLarge(positions, pending.encodedBytes()));
             return;
         }
         batcher.submit(pending);
@@ -189,6 +211,29 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public void readAll(ReadConsistency consistency, TableListener listener) {
         read(new PendingRead.OfTable(listener, reads.deadlineFromNow()), consistency);
+    }
+
+    @Override
+    public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
+        reads.submit(
+                new BrokerRead<>(view -> Optional.ofNullable(view.claim(broker)), listener, reads.deadlineFromNow()));
+    }
+
+    @Override
+    public void readRow(String row, ReadListener<BrokerRows> listener) {
+        reads.submit(new BrokerRead<>(view -> view.row(row), listener, reads.deadlineFromNow()));
+    }
+
+    @Override
+    public Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
+        BrokerWatches.Pending watch = parts.watches.create(RowKey.requireBroker(broker), since, wait, listener);
+        reads.submit(watch.firstRead(reads.deadlineFromNow()));
+        return watch;
+    }
+
+    @Override
+    public List<Claim> claims() {
+        return table.claims();
     }
 
     private void read(PendingRead read, ReadConsistency consistency) {

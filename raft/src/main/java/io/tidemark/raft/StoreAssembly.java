@@ -4,6 +4,7 @@ import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.option.NodeOptions;
+import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.admin.ElectionTimerWatch;
 import io.tidemark.raft.admin.FormatCompatibility;
@@ -25,6 +26,7 @@ import io.tidemark.raft.identity.NodeIdentity;
 import io.tidemark.raft.node.NodeState;
 import io.tidemark.raft.node.RaftOptionsFactory;
 import io.tidemark.raft.node.Replica;
+import io.tidemark.raft.read.BrokerWatches;
 import io.tidemark.raft.read.ReadIndexGate;
 import io.tidemark.raft.rpc.ForwardReply;
 import io.tidemark.raft.rpc.ForwardRequest;
@@ -63,6 +65,9 @@ final class StoreAssembly {
 
     private static final Duration CONNECT_INTERVAL = Duration.ofSeconds(1);
 
+    /** Enough for every broker to leave an abandoned watch beside its current one. */
+    private static final int PARKED_WATCHES_MAX = 2 * Claim.COUNT_MAX;
+
     final ResourceStack resources;
     final DataDirectory directory;
     final Members members;
@@ -77,6 +82,7 @@ final class StoreAssembly {
     final NodeState state;
     final OffsetCommitBatcher batcher;
     final ReadIndexGate reads;
+    final BrokerWatches watches;
     final NodeAdministration administration;
     final NodeSnapshots snapshots;
     final OffsetStateMachine stateMachine;
@@ -126,6 +132,7 @@ final class StoreAssembly {
         others = new OtherMembers(replica.node(), rpc, members, peers);
         state = new NodeState(settings, replica, members, leadership, peers, this::warnings);
         batcher = createBatcher();
+        watches = resources.add(new BrokerWatches(table, PARKED_WATCHES_MAX));
         reads = new ReadIndexGate(
                 ReadIndexGate.Asker.of(replica.node()),
                 table,
@@ -158,7 +165,7 @@ final class StoreAssembly {
                         corruption.getMessage() + "; the next start checks the log and reports what to do",
                         true,
                         corruption))));
-        stateMachine = new OffsetStateMachine(table, leadership, snapshots, faults);
+        stateMachine = new OffsetStateMachine(table, leadership, snapshots, watches, faults);
     }
 
     private OffsetCommitBatcher createBatcher() {
@@ -267,6 +274,8 @@ final class StoreAssembly {
     private void leadershipChanged(Leadership.View view) {
         if (view.hasLeader()) {
             host.observer().leaderFound();
+        } else {
+            watches.leaderLost();
         }
         if (view.isFollower()) {
             peers.forget(view.leaderPeer());

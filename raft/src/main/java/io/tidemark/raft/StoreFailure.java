@@ -1,8 +1,30 @@
 package io.tidemark.raft;
 
+import io.tidemark.core.command.ClaimRejection;
+import io.tidemark.core.offset.FormatLevel;
+
 /**
  * The reason why a request failed.
  *
  * @param remark a human-readable message: what failed, with which values, and what to do
  */
-public record StoreFailure(FailureKind kind, String remark) {}
+public record StoreFailure(FailureKind kind, String remark) {
+
+    /** Returns the rejection of a broker request in a cluster whose level is below {@link FormatLevel#CLAIMS}. */
+    public static StoreFailure claimsUnsupported(int formatLevel) {
+        return formatLevelTooLow("the broker plug-in", FormatLevel.CLAIMS, formatLevel);
+    }
+
+    /** Returns the rejection of a request because {@code feature} needs a higher format level than the cluster's. */
+    public static StoreFailure formatLevelTooLow(String feature, int needed, int formatLevel) {
+        return new StoreFailure(
+                FailureKind.REFUSED,
+                feature + " needs format level " + needed + ", but the cluster is at level " + formatLevel
+                        + "; upgrade every node, then run: tidemark cluster upgrade --execute");
+    }
+
+    /** Returns the failure of a broker command that the state machine rejected. */
+    public static StoreFailure of(ClaimRejection rejection) {
+        return new StoreFailure(rejection.fenced() ? FailureKind.FENCED : FailureKind.NO_SPACE, rejection.remark());
+    }
+}

@@ -1,12 +1,20 @@
 package io.tidemark.raft;
 
+import io.tidemark.core.command.AdvanceBrokerOffsets;
+import io.tidemark.core.command.BrokerCommand;
+import io.tidemark.core.command.ClaimBroker;
 import io.tidemark.core.command.CloneGroup;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.command.DeleteOffsets;
+import io.tidemark.core.command.ForgetBroker;
 import io.tidemark.core.command.RaiseFormatLevel;
 import io.tidemark.core.command.ReleaseOffsets;
 import io.tidemark.core.command.ResetOffsets;
+import io.tidemark.core.command.WriteBrokerOffsets;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.BrokerWrite;
+import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -68,6 +76,37 @@ public final class TableChange {
      */
     public static TableChange clone(RowSelection source, String destination) {
         return new TableChange(new CloneGroup(0, source, destination), weight(source));
+    }
+
+    /**
+     * Claims a broker. Fails with {@link FailureKind#FENCED} unless {@code previousToken} is the current token and the
+     * epoch is at least the current one, and with {@link FailureKind#NO_SPACE} if there are too many claims.
+     *
+     * @param broker the broker's name in the table; "" for the default broker
+     * @throws IllegalArgumentException if the name is invalid or the token is negative
+     */
+    public static TableChange claim(String broker, long previousToken, Claimant claimant) {
+        return of(new ClaimBroker(0, broker, previousToken, claimant));
+    }
+
+    /** Removes a broker's claim and unseen changes. The listener's count is 1 if there was a claim, otherwise 0. */
+    public static TableChange forget(String broker) {
+        return of(new ForgetBroker(0, broker));
+    }
+
+    /** Writes a broker's positions on behalf of its master. Can fail with {@link FailureKind#FENCED}. */
+    public static TableChange write(BrokerWrite write) {
+        return of(new WriteBrokerOffsets(0, write));
+    }
+
+    /** Moves a broker's positions forward on behalf of a slave. Can fail with {@link FailureKind#FENCED}. */
+    public static TableChange advance(long token, long sequence, BrokerRows rows) {
+        return of(new AdvanceBrokerOffsets(0, token, sequence, rows));
+    }
+
+    /** Weighs a broker's command by its rows. Its positions are in arrays, which the queue's byte limit bounds. */
+    private static TableChange of(BrokerCommand command) {
+        return new TableChange(command, 1 + command.rows().rows());
     }
 
     /** Returns the change as a command whose timestamp is not set yet. */

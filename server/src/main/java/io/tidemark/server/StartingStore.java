@@ -1,16 +1,21 @@
 package io.tidemark.server;
 
+import io.tidemark.core.offset.BrokerChanges;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.ReadConsistency;
+import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.SnapshotListener;
 import io.tidemark.raft.SnapshotPartListener;
 import io.tidemark.raft.StoreFailure;
@@ -18,8 +23,12 @@ import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
+import io.tidemark.raft.Watch;
 import io.tidemark.raft.start.Troubles;
+import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -98,6 +107,36 @@ final class StartingStore implements OffsetStore {
     }
 
     @Override
+    public BitSet newPositions(BrokerRows rows) {
+        return trusted.newPositions(rows);
+    }
+
+    @Override
+    public FreeCapacity freeCapacity() {
+        return trusted.freeCapacity();
+    }
+
+    @Override
+    public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
+        trusted.readClaim(broker, listener);
+    }
+
+    @Override
+    public void readRow(String row, ReadListener<BrokerRows> listener) {
+        trusted.readRow(row, listener);
+    }
+
+    @Override
+    public Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
+        return trusted.watch(broker, since, wait, listener);
+    }
+
+    @Override
+    public List<Claim> claims() {
+        return current.claims();
+    }
+
+    @Override
     public void saveSnapshot(SnapshotListener listener) {
         current.saveSnapshot(listener);
     }
@@ -158,6 +197,37 @@ final class StartingStore implements OffsetStore {
         @Override
         public void readAll(ReadConsistency consistency, TableListener listener) {
             listener.failed(why.get());
+        }
+
+        @Override
+        public BitSet newPositions(BrokerRows rows) {
+            return new BitSet();
+        }
+
+        @Override
+        public FreeCapacity freeCapacity() {
+            return FreeCapacity.UNLIMITED; // the write is rejected anyway
+        }
+
+        @Override
+        public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
+            listener.failed(why.get());
+        }
+
+        @Override
+        public void readRow(String row, ReadListener<BrokerRows> listener) {
+            listener.failed(why.get());
+        }
+
+        @Override
+        public Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
+            listener.failed(why.get());
+            return () -> {};
+        }
+
+        @Override
+        public List<Claim> claims() {
+            return List.of();
         }
 
         @Override

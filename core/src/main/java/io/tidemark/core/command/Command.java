@@ -8,7 +8,14 @@ import io.tidemark.core.offset.OffsetEditor;
  * the same effect on every node.
  */
 public sealed interface Command
-        permits CommitOffsets, ResetOffsets, ReleaseOffsets, DeleteOffsets, CloneGroup, NoOp, RaiseFormatLevel {
+        permits CommitOffsets,
+                ResetOffsets,
+                ReleaseOffsets,
+                DeleteOffsets,
+                CloneGroup,
+                NoOp,
+                RaiseFormatLevel,
+                BrokerCommand {
 
     /** Returns when the leader created the command, in milliseconds since the epoch. The table uses no other clock. */
     long timeMillis();

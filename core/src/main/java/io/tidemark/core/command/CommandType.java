@@ -18,7 +18,11 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
             new CommandType<>(4, DeleteOffsets.class, new DeleteOffsetsCodec()),
             new CommandType<>(5, CloneGroup.class, new CloneGroupCodec()),
             new CommandType<>(6, NoOp.class, new NoOpCodec()),
-            new CommandType<>(7, RaiseFormatLevel.class, new RaiseFormatLevelCodec()));
+            new CommandType<>(7, RaiseFormatLevel.class, new RaiseFormatLevelCodec()),
+            new CommandType<>(8, ClaimBroker.class, new ClaimBrokerCodec()),
+            new CommandType<>(9, ForgetBroker.class, new ForgetBrokerCodec()),
+            new CommandType<>(10, WriteBrokerOffsets.class, new WriteBrokerOffsetsCodec()),
+            new CommandType<>(11, AdvanceBrokerOffsets.class, new AdvanceBrokerOffsetsCodec()));
 
     static CommandType<?> of(Command command) {
         for (CommandType<?> type : ALL) {

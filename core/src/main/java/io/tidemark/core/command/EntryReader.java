@@ -76,8 +76,17 @@ final class EntryReader {
         }
     }
 
-    /** Creates the exception for an invalid name. */
-    DamagedCommandException damaged(String what, InvalidPositionException cause) {
+    /** Reads and validates a length-prefixed broker name; "" is the default broker. */
+    String readBroker() throws DamagedCommandException {
+        try {
+            return RowKey.requireBroker(readAscii("brokerLength", 0, RowKey.LENGTH_MAX));
+        } catch (InvalidPositionException e) {
+            throw damaged("broker", e);
+        }
+    }
+
+    /** Creates the exception for an invalid name or value. */
+    DamagedCommandException damaged(String what, IllegalArgumentException cause) {
         DamagedCommandException damaged = damaged(what + ": " + cause.getMessage());
         damaged.initCause(cause);
         return damaged;

@@ -50,4 +50,9 @@ final class EntryWriter {
         System.arraycopy(ascii, 0, bytes, at, ascii.length);
         at += ascii.length;
     }
+
+    /** Returns the number of bytes that {@link #writeAscii} writes. */
+    static int asciiBytes(String text) {
+        return Varint.bytes(text.length()) + text.length();
+    }
 }

@@ -19,7 +19,9 @@ final class RowSelectionCodec {
 
     /** Returns the encoded size of the selection, in bytes. */
     static int bytes(RowSelection rows) {
-        return textBytes(rows.topic()) + textBytes(rows.group()) + textBytes(rows.broker());
+        return EntryWriter.asciiBytes(rows.topic())
+                + EntryWriter.asciiBytes(rows.group())
+                + EntryWriter.asciiBytes(rows.broker());
     }
 
     static void write(RowSelection rows, EntryWriter body) {
@@ -37,9 +39,5 @@ final class RowSelectionCodec {
         } catch (InvalidPositionException e) {
             throw body.damaged("selection", e);
         }
-    }
-
-    private static int textBytes(String text) {
-        return Varint.bytes(text.length()) + text.length();
     }
 }

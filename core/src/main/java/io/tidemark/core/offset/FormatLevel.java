@@ -16,8 +16,11 @@ public final class FormatLevel {
      */
     public static final int EXTENDED_NAMES = 2;
 
+    /** The level that allows {@linkplain Claim claims} and the writes of brokers. */
+    public static final int CLAIMS = 3;
+
     /** The highest level that this build reads and writes. */
-    public static final int NEWEST = EXTENDED_NAMES;
+    public static final int NEWEST = CLAIMS;
 
     private static final int OLDEST_TOPIC_LENGTH_MAX = 255;
     private static final int OLDEST_GROUP_LENGTH_MAX = 120;

@@ -1,5 +1,7 @@
 package io.tidemark.core.offset;
 
+import java.util.List;
+
 /**
  * An immutable view of the table at one applied index, used for snapshots and scans. Later commands do not affect it.
  * The view can be read from any thread, by one thread at a time.
@@ -20,6 +22,17 @@ public interface FrozenOffsets {
      *     table
      */
     void forEachRowAfter(String after, RowTaker taker);
+
+    /**
+     * Visits one broker's rows like {@link #forEachRowAfter}. Skips the other brokers' rows without sorting or
+     * allocating.
+     *
+     * @param broker the broker's name, or "" for the default table
+     */
+    void forEachRowOfBrokerAfter(String broker, String after, RowTaker taker);
+
+    /** Returns all claims, ordered by broker name. */
+    List<FrozenClaim> claims();
 
     /** Callback for a scan of all rows. */
     @FunctionalInterface

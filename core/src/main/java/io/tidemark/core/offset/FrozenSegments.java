@@ -1,5 +1,9 @@
 package io.tidemark.core.offset;
 
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
 /**
  * A frozen view over the segments that the table had when it was frozen. The writer never modifies these segments
  * again.
@@ -8,8 +12,10 @@ final class FrozenSegments implements FrozenOffsets {
 
     private final TableSummary summary;
     private final Segment[] segments;
+    private final List<FrozenClaim> claims;
 
-    FrozenSegments(TableSummary summary, Segment[] segments) {
+    FrozenSegments(TableSummary summary, Segment[] segments, List<FrozenClaim> claims) {
+        this.claims = claims;
         this.summary = summary;
         this.segments = segments;
     }
@@ -28,10 +34,27 @@ final class FrozenSegments implements FrozenOffsets {
 
     @Override
     public void forEachRowAfter(String after, RowTaker taker) {
+        scan(key -> true, after, taker);
+    }
+
+    @Override
+    public void forEachRowOfBrokerAfter(String broker, String after, RowTaker taker) {
+        // The suffix rules out most rows without a search for the separators.
+        scan(key -> key.endsWith(broker) && RowKey.isOfBroker(key, broker), after, taker);
+    }
+
+    @Override
+    public List<FrozenClaim> claims() {
+        return claims.stream()
+                .sorted(Comparator.comparing(frozen -> frozen.claim().broker()))
+                .toList();
+    }
+
+    private void scan(Predicate<String> wanted, String after, RowTaker taker) {
         boolean fromFirst = after.isEmpty();
         long hash = fromFirst ? 0 : TableHash.rowHash(after);
         for (int at = RowDirectory.segmentOf(hash); at < segments.length; at++) {
-            for (Row row : segments[at].inOrder()) {
+            for (Row row : segments[at].inOrder(wanted)) {
                 if ((fromFirst || row.isAfter(hash, after)) && !taker.take(row.key(), row)) {
                     return;
                 }

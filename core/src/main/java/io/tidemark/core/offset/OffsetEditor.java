@@ -2,9 +2,10 @@ package io.tidemark.core.offset;
 
 /**
  * The operations through which a command modifies the table. An editor is valid only during {@link OffsetTable#apply},
- * on the writer thread.
+ * on the writer thread. What it sets, removes or copies becomes an {@link UnseenChange} of a claimed broker, except in
+ * {@link #write}.
  */
-public interface OffsetEditor {
+public interface OffsetEditor extends ClaimView {
 
     /**
      * Sets one position's offset and clears its held flag.
@@ -36,4 +37,16 @@ public interface OffsetEditor {
 
     /** Raises the table's {@link FormatLevel}; a level that is not higher has no effect. */
     void raiseFormatLevel(int level);
+
+    /** Creates or replaces a broker's claim. Its token is the index of the current entry. */
+    void putClaim(String broker, Claimant claimant, long timeMillis);
+
+    /** Removes a broker's claim and unseen changes, if it has any. */
+    void removeClaim(String broker);
+
+    /** Applies a write that the broker's claim permits. Positions and rows with an unseen change stay unchanged. */
+    void write(BrokerWrite write, long timeMillis);
+
+    /** Creates positions and moves them forward. Ignores smaller offsets, held positions and the replace flag. */
+    void advance(BrokerRows rows);
 }

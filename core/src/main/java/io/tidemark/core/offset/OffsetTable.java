@@ -1,12 +1,14 @@
 package io.tidemark.core.offset;
 
+import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated state: all consumer offsets, built by applying the log's commands. The state machine thread is the
+ * The replicated state: all consumer offsets and claims, built by applying the log's commands. The state machine thread is the
  * only writer, and any number of threads may read. Readers never see a partly applied log entry.
  *
  * <p>If a change throws, the entry may be partly applied. The table then rejects further reads and writes, because a
@@ -25,6 +27,9 @@ public final class OffsetTable {
     /** Guarded by {@link #lock}. */
     private RowDirectory rows;
 
+    /** Guarded by {@link #lock}, except in {@link #claims}. */
+    private volatile ClaimDirectory claims;
+
     /** Why the table is unusable, or null if it is usable. Guarded by {@link #lock}. */
     private @Nullable String refusal;
 
@@ -39,7 +44,7 @@ public final class OffsetTable {
 
     /** Creates an empty table at the oldest format level. */
     public OffsetTable() {
-        this(new RowDirectory(), TableSummary.EMPTY);
+        this(new RowDirectory(), new ClaimDirectory(), TableSummary.EMPTY);
     }
 
     /** Creates an empty table at a {@link FormatLevel}. */
@@ -49,11 +54,12 @@ public final class OffsetTable {
         return empty.build(0, 0, 0, 0);
     }
 
-    private OffsetTable(RowDirectory rows, TableSummary summary) {
+    private OffsetTable(RowDirectory rows, ClaimDirectory claims, TableSummary summary) {
         this.rows = rows;
+        this.claims = claims;
         this.summary = summary;
         this.held = rows.held();
-        this.heapBytes = rows.heapBytes();
+        this.heapBytes = rows.heapBytes() + claims.heapBytes();
     }
 
     /**
@@ -63,7 +69,7 @@ public final class OffsetTable {
      * @param term the entry's term, at least the previous entry's
      * @param timeMillis the command's timestamp; the table keeps the greatest timestamp it has seen
      * @param change the change to make; the editor is valid only during the call
-     * @return the number of positions set, removed or released
+     * @return the number of positions set, removed or released, plus the number of claims removed
      */
     public int apply(long index, long term, long timeMillis, Consumer<OffsetEditor> change) {
         long stamp = lock.writeLock();
@@ -77,13 +83,22 @@ public final class OffsetTable {
             refusal = "a command failed while it was being applied";
             long time = Math.max(before.timeMillis(), timeMillis);
             rows.beginChange(time);
-            change.accept(rows);
+            claims.beginChange(index);
+            TableEditor editor = new TableEditor(rows, claims);
+            change.accept(editor);
+            claims.endChange();
             refusal = null;
             held = rows.held();
-            heapBytes = rows.heapBytes();
+            heapBytes = rows.heapBytes() + claims.heapBytes();
             summary = new TableSummary(
-                    index, term, time, before.commands() + 1, rows.positions(), rows.hash(), rows.formatLevel());
-            return rows.changed();
+                    index,
+                    term,
+                    time,
+                    before.commands() + 1,
+                    rows.positions(),
+                    rows.hash() + claims.hash(),
+                    rows.formatLevel());
+            return editor.changed();
         } finally {
             lock.unlockWrite(stamp);
         }
@@ -114,7 +129,7 @@ public final class OffsetTable {
         long stamp = lock.writeLock();
         try {
             requireUsable();
-            return new FrozenSegments(summary, rows.freeze());
+            return new FrozenSegments(summary, rows.freeze(), claims.freeze());
         } finally {
             lock.unlockWrite(stamp);
         }
@@ -123,6 +138,16 @@ public final class OffsetTable {
     /** Returns the table's log index, position count and hash. Does not block. */
     public TableSummary summary() {
         return summary;
+    }
+
+    /** Returns all claims, ordered by broker name. Does not block, so the claims can be from different revisions. */
+    public List<Claim> claims() {
+        return claims.list();
+    }
+
+    /** Passes on each broker for which the last entry recorded an unseen change. Only the writer may call this. */
+    public void forEachChangedBroker(Consumer<String> broker) {
+        claims.forEachRecorded(broker);
     }
 
     /** Returns the number of positions. Does not block. */
@@ -154,6 +179,7 @@ public final class OffsetTable {
         long stamp = lock.writeLock();
         try {
             rows = content.rows;
+            claims = content.claims;
             summary = content.summary;
             held = content.held;
             heapBytes = content.heapBytes;
@@ -168,7 +194,8 @@ public final class OffsetTable {
         long stamp = lock.writeLock();
         try {
             requireUsable();
-            OffsetTable heir = new OffsetTable(rows, summary);
+            OffsetTable heir = new OffsetTable(rows, claims, summary);
+            claims = new ClaimDirectory();
             rows = new RowDirectory();
             summary = TableSummary.EMPTY;
             held = 0;
@@ -213,6 +240,33 @@ public final class OffsetTable {
         public long heapBytesOf(RowSelection selection) {
             return rows.heapBytesOf(selection);
         }
+
+        @Override
+        public @Nullable Claim claim(String broker) {
+            return claims.claim(broker);
+        }
+
+        @Override
+        public int claimCount() {
+            return claims.claimCount();
+        }
+
+        @Override
+        public BrokerRows row(String key) {
+            Row row = rows.find(key);
+            BrokerRows.Builder found = new BrokerRows.Builder(RowKey.broker(key));
+            return (row == null ? found : found.addWholeRow(key, row)).build();
+        }
+
+        @Override
+        public BitSet newPositions(BrokerRows listed) {
+            return rows.missing(listed);
+        }
+
+        @Override
+        public BrokerChanges changes(String broker, long since) {
+            return claims.changes(broker, since, rows);
+        }
     }
 
     /**
@@ -222,6 +276,7 @@ public final class OffsetTable {
     public static final class Builder {
 
         private @Nullable RowDirectory rows = new RowDirectory();
+        private final ClaimDirectory claims = new ClaimDirectory();
 
         /** Row key of the last put, which has already been validated. */
         private String lastRow = "";
@@ -258,6 +313,28 @@ public final class OffsetTable {
             return true;
         }
 
+        /**
+         * Adds a claim, after all positions. Raises the table's format level to the one that claims need.
+         *
+         * @param unseen ordered by row key and queue id
+         * @throws IllegalArgumentException if the broker already has a claim, or an unseen position does not exist
+         */
+        public void claim(Claim claim, List<UnseenChange> unseen) {
+            RowDirectory content = requireUnbuilt();
+            if (claims.claim(claim.broker()) != null) {
+                throw new IllegalArgumentException("broker=" + claim.broker() + " has two claims");
+            }
+            for (UnseenChange change : unseen) {
+                if (change.queueId() != UnseenChange.WHOLE_ROW
+                        && content.offset(new PositionKey(change.row(), change.queueId())) == OffsetView.NONE) {
+                    throw new IllegalArgumentException("row=%s queueId=%d has an unseen change, but no offset"
+                            .formatted(change.row(), change.queueId()));
+                }
+            }
+            content.raiseFormatLevel(FormatLevel.CLAIMS);
+            claims.load(claim, unseen);
+        }
+
         /** Raises the table's {@link FormatLevel}; a level that is not higher has no effect. */
         public void raiseFormatLevel(int level) {
             requireUnbuilt().raiseFormatLevel(level);
@@ -269,13 +346,14 @@ public final class OffsetTable {
             rows = null;
             return new OffsetTable(
                     content,
+                    claims,
                     new TableSummary(
                             index,
                             term,
                             timeMillis,
                             commands,
                             content.positions(),
-                            content.hash(),
+                            content.hash() + claims.hash(),
                             content.formatLevel()));
         }
 

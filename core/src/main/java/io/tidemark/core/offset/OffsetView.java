@@ -1,9 +1,11 @@
 package io.tidemark.core.offset;
 
+import java.util.BitSet;
+
 /**
  * A consistent, read-only view of the table between two log entries. It is valid only during {@link OffsetTable#read}.
  */
-public interface OffsetView {
+public interface OffsetView extends ClaimView {
 
     /** Returned by {@link #offset} for a position that does not exist. */
     long NONE = -1;
@@ -22,4 +24,13 @@ public interface OffsetView {
 
     /** Returns the estimated heap usage of the selected rows, in bytes. Scans like {@link #positionsIn}. */
     long heapBytesOf(RowSelection selection);
+
+    /** Returns the row with a valid {@linkplain RowKey key} as one replacing row, or no rows if it does not exist. */
+    BrokerRows row(String key);
+
+    /** Returns the numbers of the positions in {@code rows} that the table does not have. */
+    BitSet newPositions(BrokerRows rows);
+
+    /** Returns the current content of a broker's unseen changes with a revision above {@code since}. */
+    BrokerChanges changes(String broker, long since);
 }

@@ -2,9 +2,11 @@ package io.tidemark.core.offset;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * modifies the copy instead. A freeze therefore copies one small array regardless of table size, and the remaining cost
  * is spread over later commits.
  */
-final class RowDirectory implements OffsetEditor {
+final class RowDirectory {
 
     private static final int SEGMENT_BITS = 10;
 
@@ -81,7 +83,7 @@ final class RowDirectory implements OffsetEditor {
         return changed;
     }
 
-    /** Returns the {@linkplain TableHash table hash}. */
+    /** Returns the positions' contribution to the {@linkplain TableHash table hash}. */
     long hash() {
         return hash;
     }
@@ -90,8 +92,7 @@ final class RowDirectory implements OffsetEditor {
         return formatLevel;
     }
 
-    @Override
-    public void raiseFormatLevel(int level) {
+    void raiseFormatLevel(int level) {
         formatLevel = Math.max(formatLevel, FormatLevel.requireSupported(level));
     }
 
@@ -107,6 +108,20 @@ final class RowDirectory implements OffsetEditor {
         Row row = held == 0 ? null : find(key.row());
         int at = row == null ? -1 : row.find(key.queueId());
         return row != null && at >= 0 && row.held(at);
+    }
+
+    /** Returns the numbers of the listed positions that do not exist. */
+    BitSet missing(BrokerRows listed) {
+        BitSet missing = new BitSet();
+        for (int r = 0; r < listed.rows(); r++) {
+            Row row = find(listed.key(r));
+            for (int at = listed.start(r); at < listed.end(r); at++) {
+                if (row == null || row.find(listed.queueId(at)) < 0) {
+                    missing.set(at);
+                }
+            }
+        }
+        return missing;
     }
 
     /** Returns the number of positions in the selected rows. */
@@ -126,13 +141,11 @@ final class RowDirectory implements OffsetEditor {
         return (long) ROW_HEAP_BYTES + key.length();
     }
 
-    @Override
-    public void put(String row, int queueId, long offset) {
+    void put(String row, int queueId, long offset) {
         put(row, queueId, offset, false);
     }
 
-    @Override
-    public void putHeld(String row, int queueId, long offset) {
+    void putHeld(String row, int queueId, long offset) {
         put(row, queueId, offset, true);
     }
 
@@ -158,8 +171,7 @@ final class RowDirectory implements OffsetEditor {
         changed++;
     }
 
-    @Override
-    public void release(String row, int queueId) {
+    void release(String row, int queueId) {
         if (held(new PositionKey(row, queueId))) {
             Row target = writable(row);
             int at = target.find(queueId);
@@ -170,15 +182,14 @@ final class RowDirectory implements OffsetEditor {
         }
     }
 
-    @Override
-    public void remove(RowSelection selection) {
-        List<Row> gone = select(selection);
+    /** Removes stored rows, and counts their positions as changed. */
+    void delete(List<Row> gone) {
         remove(gone);
         gone.forEach(row -> changed += row.size());
     }
 
-    @Override
-    public void copy(RowSelection source, String destination) {
+    /** See {@link OffsetEditor#copy}. Passes the key of each copy to {@code copied}. */
+    void copy(RowSelection source, String destination, Consumer<String> copied) {
         List<Row> rows = new ArrayList<>();
         for (Row row : select(source)) {
             if (!RowKey.isOfDerivedTopic(row.key())) {
@@ -198,6 +209,7 @@ final class RowDirectory implements OffsetEditor {
             for (int i = 0; i < row.size(); i++) {
                 put(key, row.queueId(i), row.offset(i));
             }
+            copied.accept(key);
         }
     }
 
@@ -226,7 +238,7 @@ final class RowDirectory implements OffsetEditor {
         }
     }
 
-    private List<Row> select(RowSelection selection) {
+    List<Row> select(RowSelection selection) {
         if (selection.isOfOneRow()) {
             Row row = find(selection.rowKey());
             return row == null ? List.of() : List.of(row);
@@ -238,7 +250,8 @@ final class RowDirectory implements OffsetEditor {
         return selected;
     }
 
-    private @Nullable Row find(String key) {
+    @Nullable
+    Row find(String key) {
         long rowHash = TableHash.rowHash(key);
         return segments[segmentOf(rowHash)].find(key, rowHash);
     }

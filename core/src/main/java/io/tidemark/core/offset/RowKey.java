@@ -83,6 +83,35 @@ public final class RowKey {
         return topic;
     }
 
+    /**
+     * Checks a broker's name; "" is the default broker.
+     *
+     * @return the name
+     * @throws InvalidPositionException if the name violates RocketMQ's rules
+     */
+    public static String requireBroker(String broker) {
+        if (!broker.isEmpty()) {
+            NameRules.requireBroker(broker, 0, broker.length());
+        }
+        return broker;
+    }
+
+    /**
+     * Makes a row's key from {@code topic@group}, the key in RocketMQ's own table.
+     *
+     * @param broker the broker's name, or "" for the default table
+     * @throws InvalidPositionException if a part violates RocketMQ's rules
+     */
+    public static String of(String broker, String topicAtGroup) {
+        int afterTopic = topicAtGroup.indexOf(SEPARATOR);
+        if (afterTopic < 0) {
+            throw new InvalidPositionException(Field.GROUP, "row has no '@', expected topic@group");
+        }
+        NameRules.requireTopic(topicAtGroup, 0, afterTopic);
+        NameRules.requireGroup(topicAtGroup, afterTopic + 1, topicAtGroup.length());
+        return requireBroker(broker).isEmpty() ? topicAtGroup : topicAtGroup + SEPARATOR + broker;
+    }
+
     /** Returns the topic of a valid key. */
     public static String topic(String row) {
         return row.substring(0, row.indexOf(SEPARATOR));

@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,11 +106,11 @@ final class Segment {
         }
     }
 
-    /** Returns all rows in hash order. */
-    List<Row> inOrder() {
-        List<Row> ordered = new ArrayList<>(rows);
+    /** Returns the rows with a wanted key, in hash order. */
+    List<Row> inOrder(Predicate<String> wanted) {
+        List<Row> ordered = new ArrayList<>();
         for (Row row : slots) {
-            if (row != null) {
+            if (row != null && wanted.test(row.key())) {
                 ordered.add(row);
             }
         }

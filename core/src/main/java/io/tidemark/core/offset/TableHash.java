@@ -2,7 +2,7 @@ package io.tidemark.core.offset;
 
 /**
  * The order-independent 64-bit table hash, used to check that replicas are equal at the same index. It covers row keys,
- * queue ids, offsets and held flags, but not the index, term or time.
+ * queue ids, offsets, held flags, claims and unseen changes, but not the index, term or time.
  *
  * <p>All arithmetic is on 64-bit words and wraps.
  *
@@ -16,7 +16,11 @@ package io.tidemark.core.offset;
  * rowHash(row)      mix(fnv(row))
  * positionHash      mix(mix(rowHash(row) + (queueId + 1) * 0x9e3779b97f4a7c15) ^ word)
  *                   word = offset, or offset + 2^63 while a reset holds the position
- * table hash        the sum of positionHash over all positions; 0 for an empty table
+ * claimHash         h = rowHash(broker); for each v: h = mix(h + 0x9e3779b97f4a7c15) ^ v; then mix(h)
+ *                   v = token, epoch, rowHash(owner), session, acting (0 or 1), sequence, activeMillis,
+ *                       mark, markEpoch, logPosition, skipped, overflow
+ * unseenHash        positionHash with ~rowHash(row), queueId -1 for a whole row, and word = revision
+ * table hash        the sum over all positions, claims and unseen changes; 0 for an empty table
  * </pre>
  *
  * <p>Because the hash is a sum, it is updated incrementally: subtract the old position's hash and add the new one.
@@ -48,6 +52,36 @@ public final class TableHash {
     /** Computes {@link #positionHash} from a {@link Row}'s packed word. */
     static long wordHash(long rowHash, int queueId, long word) {
         return mix(mix(rowHash + (queueId + 1) * GOLDEN_RATIO) ^ word);
+    }
+
+    /** Returns a claim's contribution to the table hash, without its unseen changes. */
+    static long claimHash(Claim claim) {
+        Claimant claimant = claim.claimant();
+        Claim.Progress progress = claim.progress();
+        long[] values = {
+            claim.token(),
+            claimant.epoch(),
+            rowHash(claimant.owner()),
+            claimant.session(),
+            claimant.acting() ? 1 : 0,
+            claim.sequence(),
+            claim.activeMillis(),
+            progress.mark(),
+            progress.markEpoch(),
+            progress.logPosition(),
+            progress.skipped(),
+            claim.overflow()
+        };
+        long hash = rowHash(claim.broker());
+        for (long value : values) {
+            hash = mix(hash + GOLDEN_RATIO) ^ value;
+        }
+        return mix(hash);
+    }
+
+    /** Returns an unseen change's contribution to the table hash. */
+    static long unseenHash(long rowHash, int queueId, long revision) {
+        return wordHash(~rowHash, queueId, revision);
     }
 
     static long mix(long z) {

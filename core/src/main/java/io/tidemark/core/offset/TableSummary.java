@@ -8,7 +8,7 @@ package io.tidemark.core.offset;
  * @param timeMillis the greatest timestamp of any applied command, in milliseconds since the epoch
  * @param commands how many commands were ever applied; RocketMQ's {@code dataVersion.counter}
  * @param positions how many positions the table holds
- * @param hash the order-independent hash over all positions
+ * @param hash the order-independent hash over all positions and claims
  * @param formatLevel the cluster's {@link FormatLevel} at this index
  */
 public record TableSummary(

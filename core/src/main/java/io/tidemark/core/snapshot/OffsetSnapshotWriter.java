@@ -1,5 +1,6 @@
 package io.tidemark.core.snapshot;
 
+import io.tidemark.core.offset.FrozenClaim;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
@@ -32,6 +33,7 @@ import java.util.TreeMap;
  * }
  * },"held":{                                                     held positions of all brokers, if there are any
  * "topic@group@broker-b":{"0":7}
+ * },"claims":{                                                   see {@link ClaimsText}; only if there are any
  * }},
  * "crc32c":"8 hex digits"}                                       the trailer, see {@link SnapshotTrailer}
  * </pre>
@@ -131,6 +133,11 @@ public final class OffsetSnapshotWriter {
                 json.row(row.key(), row.offsets());
             }
             json.endWithinLine();
+        }
+        List<FrozenClaim> claims = offsets.claims();
+        if (!claims.isEmpty()) {
+            ClaimsText.write(claims, json);
+            claims.forEach(written::add);
         }
         json.end();
         written.requireAll(summary);

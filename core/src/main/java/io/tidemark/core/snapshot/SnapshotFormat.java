@@ -17,20 +17,27 @@ final class SnapshotFormat {
     /** Format level 2, with or without the member {@code held}. */
     private static final int EXTENDED_NAMES = 3;
 
-    static final int NEWEST = EXTENDED_NAMES;
+    /** Format level 3, with or without the members {@code held} and {@code claims}. */
+    private static final int CLAIMS = 4;
+
+    static final int NEWEST = CLAIMS;
 
     private SnapshotFormat() {}
 
     /** Returns the format of a table at a {@link FormatLevel}. */
     static int of(int formatLevel, boolean hasHeld) {
-        if (formatLevel == FormatLevel.EXTENDED_NAMES) {
-            return EXTENDED_NAMES;
-        }
-        return hasHeld ? WITH_HELD : PLAIN;
+        return switch (formatLevel) {
+            case FormatLevel.CLAIMS -> CLAIMS;
+            case FormatLevel.EXTENDED_NAMES -> EXTENDED_NAMES;
+            default -> hasHeld ? WITH_HELD : PLAIN;
+        };
     }
 
     /** Returns the {@link FormatLevel} of a table that was written in a format. */
     static int formatLevel(long format) {
+        if (format == CLAIMS) {
+            return FormatLevel.CLAIMS;
+        }
         return format == EXTENDED_NAMES ? FormatLevel.EXTENDED_NAMES : FormatLevel.OLDEST;
     }
 

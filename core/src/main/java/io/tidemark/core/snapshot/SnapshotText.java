@@ -117,6 +117,7 @@ final class SnapshotText {
                 case "clusterId", "nodeId", "tableHash" -> requireNew(path, texts.put(path, json.text(path)));
                 case "brokers" -> readBrokers();
                 case "held" -> readHeld();
+                case "claims" -> ClaimsText.read(json, positions);
                 default -> throw json.refused("unknown member " + OffsetJsonReader.abbreviate(path));
             }
         }

@@ -1,11 +1,12 @@
 package io.tidemark.core.snapshot;
 
+import io.tidemark.core.offset.FrozenClaim;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.TableHash;
 import io.tidemark.core.offset.TableSummary;
 
 /**
- * Recomputes the count and hash of the positions written to a file. A file whose content does not match its summary
+ * Recomputes the count and hash of the positions and claims written to a file. A file whose content does not match its summary
  * must never get a trailer.
  */
 final class WrittenPositions {
@@ -19,6 +20,10 @@ final class WrittenPositions {
             hash += TableHash.positionHash(rowHash, offsets.queueId(i), offsets.offset(i), offsets.held(i));
         }
         positions += offsets.size();
+    }
+
+    void add(FrozenClaim claim) {
+        hash += claim.computeHash();
     }
 
     /**

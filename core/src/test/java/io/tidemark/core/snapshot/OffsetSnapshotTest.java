@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.FrozenClaim;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
@@ -11,6 +12,7 @@ import io.tidemark.core.offset.TableSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -88,6 +90,16 @@ class OffsetSnapshotTest {
                         1,
                         editor -> Tables.SMALL.forEach(
                                 p -> editor.put(p.key().row(), p.key().queueId(), 1)));
+            }
+
+            @Override
+            public void forEachRowOfBrokerAfter(String broker, String after, RowTaker taker) {
+                throw new UnsupportedOperationException("a snapshot takes every row");
+            }
+
+            @Override
+            public List<FrozenClaim> claims() {
+                return List.of();
             }
 
             @Override

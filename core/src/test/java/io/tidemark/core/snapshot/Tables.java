@@ -1,5 +1,6 @@
 package io.tidemark.core.snapshot;
 
+import io.tidemark.core.offset.FrozenClaim;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
@@ -98,6 +99,16 @@ final class Tables {
                 for (ImportedRow row : rows) {
                     visitor.row(row.key(), row);
                 }
+            }
+
+            @Override
+            public void forEachRowOfBrokerAfter(String broker, String after, RowTaker taker) {
+                throw new UnsupportedOperationException("a snapshot takes every row");
+            }
+
+            @Override
+            public List<FrozenClaim> claims() {
+                return List.of();
             }
 
             @Override

@@ -10,15 +10,19 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
+import io.tidemark.core.command.BrokerCommand;
+import io.tidemark.core.command.ClaimRejection;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommandFormatException;
+import io.tidemark.core.command.ForgetBroker;
 import io.tidemark.core.command.UnknownCommandException;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.StoreFault;
 import io.tidemark.raft.cluster.Leadership;
+import io.tidemark.raft.read.BrokerWatches;
 import io.tidemark.raft.write.ProposalClosure;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.LongAdder;
@@ -42,6 +46,7 @@ public final class OffsetStateMachine extends StateMachineAdapter {
     private final OffsetTable table;
     private final Leadership leadership;
     private final TableSnapshots snapshots;
+    private final BrokerWatches watches;
     private final Consumer<StoreFault> onFault;
 
     private final long startedMillis = System.currentTimeMillis();
@@ -59,10 +64,15 @@ public final class OffsetStateMachine extends StateMachineAdapter {
     private @Nullable CommandFormatException unreadable;
 
     public OffsetStateMachine(
-            OffsetTable table, Leadership leadership, TableSnapshots snapshots, Consumer<StoreFault> onFault) {
+            OffsetTable table,
+            Leadership leadership,
+            TableSnapshots snapshots,
+            BrokerWatches watches,
+            Consumer<StoreFault> onFault) {
         this.table = table;
         this.leadership = leadership;
         this.snapshots = snapshots;
+        this.watches = watches;
         this.onFault = onFault;
     }
 
@@ -86,11 +96,16 @@ public final class OffsetStateMachine extends StateMachineAdapter {
         long index = entries.getIndex();
         ProposalClosure proposal = entries.done() instanceof ProposalClosure own ? own : null;
         int changed;
+        ClaimRejection rejection = null;
         try {
             Command command = proposal != null ? proposal.command() : CommandCodec.decode(bytes(entries.getData()));
+            if (proposal != null && command instanceof BrokerCommand ofBroker) {
+                // Only for the response: the command makes the same check when it is applied, on every node.
+                rejection = table.<@Nullable ClaimRejection>read(ofBroker::rejection);
+            }
             changed = table.apply(index, entries.getTerm(), command.timeMillis(), command::applyTo);
             isCurrent |= proposal != null || command.timeMillis() >= startedMillis;
-            if (isCurrent) {
+            if (isCurrent && !(command instanceof ForgetBroker)) {
                 changedPositions.add(changed);
             }
         } catch (CommandFormatException e) {
@@ -114,7 +129,10 @@ public final class OffsetStateMachine extends StateMachineAdapter {
             }
             return true;
         }
-        if (proposal != null) {
+        table.forEachChangedBroker(watches::wake);
+        if (proposal != null && rejection != null) {
+            proposal.failed(StoreFailure.of(rejection));
+        } else if (proposal != null) {
             proposal.applied(index, changed);
         }
         return true;
@@ -148,7 +166,9 @@ public final class OffsetStateMachine extends StateMachineAdapter {
 
     @Override
     public boolean onSnapshotLoad(SnapshotReader reader) {
-        return snapshots.load(table, reader);
+        boolean loaded = snapshots.load(table, reader);
+        watches.wakeAll();
+        return loaded;
     }
 
     @Override

@@ -1,11 +1,13 @@
 package io.tidemark.raft.write;
 
+import io.tidemark.core.command.BrokerCommand;
 import io.tidemark.core.command.CloneGroup;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommandFormatException;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.command.ResetOffsets;
+import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.PositionKey;
@@ -118,7 +120,7 @@ public final class CommitBatchBuilder {
      * @param head the first write of the next entry
      */
     boolean nearsBound(PendingWrite head, long positionsInFlight) {
-        return capacity.isNearlyFull(positionsInFlight + Math.max(positionsPerEntry, head.positions()));
+        return capacity.isNearlyFull(positionsInFlight + Math.max(positionsPerEntry, head.newPositionsMax()));
     }
 
     /**
@@ -200,9 +202,17 @@ public final class CommitBatchBuilder {
 
     /**
      * Returns a rejection if the change could exceed the table's capacity, otherwise null. The count is exact because
-     * no other entry is in flight.
+     * no other entry is in flight: the change is exclusive, or the table is nearly full.
      */
     private @Nullable StoreFailure capacityRejection(Command change) {
+        if (change instanceof BrokerCommand broker) {
+            BrokerRows rows = broker.rows();
+            long free = Math.max(0, capacity.forCommits());
+            if (rows.positions() > free
+                    && table.read(offsets -> offsets.newPositions(rows)).cardinality() > free) {
+                return capacity.exhausted();
+            }
+        }
         if (change instanceof ResetOffsets reset
                 && reset.positions().positions() > capacity.forChanges()
                 && table.read(offsets -> newPositions(reset, offsets)) > capacity.forChanges()) {

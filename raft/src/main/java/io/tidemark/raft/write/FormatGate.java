@@ -4,14 +4,13 @@ import io.tidemark.core.command.Command;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
-import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects requests that contain a name which cannot be stored at the cluster's current {@link FormatLevel}.
+ * Rejects requests whose names or command cannot be stored at the cluster's current {@link FormatLevel}.
  * Thread-safe.
  *
  * <p>The node that receives a request checks it, and the leader does not check again. That is safe because the level
@@ -37,7 +36,7 @@ public final class FormatGate {
     /** Returns why the positions of these items cannot be stored, or null if they can. */
     public <T> @Nullable StoreFailure rejection(List<T> items, Function<T, PositionKey> key) {
         int level = table.summary().formatLevel();
-        if (level < FormatLevel.NEWEST) {
+        if (level < FormatLevel.EXTENDED_NAMES) {
             for (T item : items) {
                 int needed = FormatLevel.ofRow(key.apply(item).row());
                 if (needed > level) {
@@ -49,11 +48,11 @@ public final class FormatGate {
     }
 
     private static StoreFailure tooLow(int needed, int level) {
-        return new StoreFailure(
-                FailureKind.REFUSED,
-                "a topic with '+' or '.', a retry topic above 255 characters or a group above 120 needs format level "
-                        + needed
-                        + ", but the cluster is at level " + level
-                        + "; upgrade every node, then run: tidemark cluster upgrade --execute");
+        return needed == FormatLevel.CLAIMS
+                ? StoreFailure.claimsUnsupported(level)
+                : StoreFailure.formatLevelTooLow(
+                        "a topic with '+' or '.', a retry topic above 255 characters or a group above 120",
+                        needed,
+                        level);
     }
 }

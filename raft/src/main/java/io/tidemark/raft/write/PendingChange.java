@@ -1,5 +1,6 @@
 package io.tidemark.raft.write;
 
+import io.tidemark.core.command.BrokerCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.ReleaseOffsets;
@@ -8,7 +9,7 @@ import io.tidemark.raft.TableChange;
 
 /**
  * A write other than a commit, such as a reset or a delete. It gets a log entry of its own. Every change except a
- * release is exclusive, which means that no other entry is in flight at the same time. All earlier entries have an
+ * release or a broker's command is exclusive, which means that no other entry is in flight at the same time. All earlier entries have an
  * outcome before the change is proposed, and later writes are checked against a table that already includes the change.
  */
 public final class PendingChange extends PendingWrite {
@@ -38,13 +39,18 @@ public final class PendingChange extends PendingWrite {
         return weight;
     }
 
+    @Override
+    int newPositionsMax() {
+        return command instanceof BrokerCommand broker ? broker.rows().positions() : weight;
+    }
+
     /**
-     * Returns true for every change except a release. Many releases arrive together when a group's consumers start
+     * Returns true for every change except a release or a broker's command. Many releases arrive together when a group's consumers start
      * after a reset. They can safely overlap with other writes: at worst, those writes see a position as held a moment
-     * longer.
+     * longer. Brokers write all the time, and the state machine decides the outcome of their commands.
      */
     @Override
     boolean isExclusive() {
-        return !(command instanceof ReleaseOffsets);
+        return !(command instanceof ReleaseOffsets || command instanceof BrokerCommand);
     }
 }

@@ -39,6 +39,11 @@ public abstract sealed class PendingWrite permits PendingCommit, PendingChange {
     /** Returns the number of positions that the write counts as against the queue limit. */
     abstract int positions();
 
+    /** Returns an upper bound on the positions that the write creates, unless the write is exclusive. */
+    int newPositionsMax() {
+        return positions();
+    }
+
     /** Whether this write's entry must be the only entry in flight. */
     abstract boolean isExclusive();
 

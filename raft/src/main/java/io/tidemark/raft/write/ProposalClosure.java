@@ -33,7 +33,7 @@ public final class ProposalClosure implements Closure {
         batch.applied(index, changed);
     }
 
-    /** Reports that the state machine could not apply the command. The command fails in the same way on every node. */
+    /** Reports that the state machine rejected or skipped the command. The command fails in the same way on every node. */
     public void failed(StoreFailure failure) {
         batch.failed(failure);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.raft.write;
 
+import io.tidemark.core.command.BrokerCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.raft.FailureKind;
@@ -101,10 +102,13 @@ public final class ProposedBatch {
     }
 
     /**
-     * Returns an upper bound on the positions that the batch adds to the table. Returns 0 for a change. A change does
-     * not need to be counted: either it is the only entry in flight, or it adds no positions.
+     * Returns an upper bound on the positions that the batch adds to the table. Other changes than a broker's do
+     * not need to be counted: each is the only entry in flight, or adds no positions.
      */
     int positions() {
+        if (command instanceof BrokerCommand broker) {
+            return broker.rows().positions();
+        }
         return command instanceof CommitOffsets commits ? commits.positions() : 0;
     }
 

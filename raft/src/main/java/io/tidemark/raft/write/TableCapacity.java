@@ -2,6 +2,7 @@ package io.tidemark.raft.write;
 
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.StoreFailure;
 
 /**
@@ -19,15 +20,21 @@ public final class TableCapacity {
      */
     private static final long POSITION_BYTES = 256;
 
+    private static final FreeCapacity NO_HEAP = new FreeCapacity(
+            0, "the table is at its heap limit; delete unused groups or give all nodes more memory (TIDEMARK_HEAP)");
+
     private final OffsetTable table;
     private final long positionsMax;
     private final long heapBytesMax;
+    private final String atPositionsMax;
 
     /** Creates the limits; {@code heapBytesMax} is the heap that the table may use. */
     public TableCapacity(OffsetTable table, long positionsMax, long heapBytesMax) {
         this.table = table;
         this.positionsMax = positionsMax;
         this.heapBytesMax = heapBytesMax;
+        this.atPositionsMax =
+                "the table is at positionsMax=" + positionsMax + "; delete unused groups or raise positionsMax";
     }
 
     /**
@@ -51,6 +58,13 @@ public final class TableCapacity {
     /** Returns the number of positions that commits may still create; 0 or less for none. */
     long forCommits() {
         return isOutOfMemory() ? 0 : positionsMax - table.positions();
+    }
+
+    /** Returns the capacity that is left for the new positions of commits and brokers. */
+    public FreeCapacity free() {
+        return isOutOfMemory()
+                ? NO_HEAP
+                : new FreeCapacity(Math.max(0, positionsMax - table.positions()), atPositionsMax);
     }
 
     /**

@@ -17,6 +17,7 @@ import io.tidemark.raft.StoreFault;
 import io.tidemark.raft.apply.NoSnapshots;
 import io.tidemark.raft.apply.OffsetStateMachine;
 import io.tidemark.raft.cluster.Leadership;
+import io.tidemark.raft.read.BrokerWatches;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.rpc.RaftRpc;
 import java.nio.file.Files;
@@ -97,7 +98,9 @@ class NodeConfigurationTest {
         options.setRpcConnectTimeoutMs(PATIENCE_MILLIS);
         options.setLogUri(files.resolve("log").toString());
         options.setRaftMetaUri(files.resolve("meta").toString());
-        options.setFsm(new OffsetStateMachine(new OffsetTable(), leadership, new NoSnapshots(), faults::add));
+        OffsetTable table = new OffsetTable();
+        options.setFsm(
+                new OffsetStateMachine(table, leadership, new NoSnapshots(), new BrokerWatches(table, 1), faults::add));
         Node node = RaftServiceFactory.createRaftNode("group", new PeerId(address, 0));
         NodeManager.getInstance().addAddress(address);
         closing.add(0, () -> {

@@ -17,6 +17,7 @@ public final class StoreFailures {
             case NO_SPACE -> ErrorKind.NO_SPACE;
             case TOO_LARGE -> ErrorKind.TOO_LARGE;
             case HELD -> ErrorKind.HELD;
+            case FENCED -> ErrorKind.FENCED;
             case REFUSED -> ErrorKind.REFUSED;
         };
         exchange.fail(kind, failure.remark());

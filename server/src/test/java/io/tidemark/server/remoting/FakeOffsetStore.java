@@ -1,5 +1,12 @@
 package io.tidemark.server.remoting;
 
+import io.tidemark.core.command.BrokerCommand;
+import io.tidemark.core.command.ClaimRejection;
+import io.tidemark.core.command.Command;
+import io.tidemark.core.offset.BrokerChanges;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -9,11 +16,13 @@ import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.QueryListener;
 import io.tidemark.raft.ReadConsistency;
+import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.SnapshotListener;
 import io.tidemark.raft.SnapshotPartListener;
 import io.tidemark.raft.StoreFailure;
@@ -21,8 +30,15 @@ import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
+import io.tidemark.raft.Watch;
+import io.tidemark.raft.read.BrokerRead;
+import io.tidemark.raft.read.BrokerWatches;
+import io.tidemark.raft.read.PendingRead;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -45,6 +61,8 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     private volatile StoreFigures figures = StoreFigures.NONE;
     private volatile byte[] snapshot = new byte[0];
     private volatile int partBytes = 1;
+    private volatile FreeCapacity capacity = FreeCapacity.UNLIMITED;
+    private final BrokerWatches watches = new BrokerWatches(table, 100);
     private long index;
 
     /** Fails everything from now on, or nothing. */
@@ -94,8 +112,13 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
 
     /** Deletes and waits until it is done. */
     public void deleteAndWait(RowSelection rows) {
+        changeAndWait(TableChange.delete(rows));
+    }
+
+    /** Applies a change and waits until it is done. Claims need {@link TableChange#raiseFormatLevel} first. */
+    public void changeAndWait(TableChange change) {
         CompletableFuture<Integer> done = new CompletableFuture<>();
-        change(TableChange.delete(rows), new ChangeListener() {
+        change(change, new ChangeListener() {
             @Override
             public void changed(long revision, int positions) {
                 done.complete(positions);
@@ -140,6 +163,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
                     editor.put(position.key().row(), position.key().queueId(), position.offset());
                 }
             });
+            table.forEachChangedBroker(watches::wake);
             listener.committed(index);
         });
     }
@@ -162,8 +186,76 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
                 listener.failed(why);
                 return;
             }
+            Command command = change.command();
+            ClaimRejection rejection = null;
+            if (command instanceof BrokerCommand ofBroker) {
+                int level = table.summary().formatLevel();
+                if (level < FormatLevel.CLAIMS) {
+                    listener.failed(StoreFailure.claimsUnsupported(level));
+                    return;
+                }
+                rejection = table.<@Nullable ClaimRejection>read(ofBroker::rejection);
+            }
             index++;
-            listener.changed(index, table.apply(index, 1, 1_000, change.command()::applyTo));
+            int changed = table.apply(index, 1, 1_000, command.at(System.currentTimeMillis())::applyTo);
+            table.forEachChangedBroker(watches::wake);
+            if (rejection == null) {
+                listener.changed(index, changed);
+            } else {
+                listener.failed(StoreFailure.of(rejection));
+            }
+        });
+    }
+
+    @Override
+    public BitSet newPositions(BrokerRows rows) {
+        return table.read(view -> view.newPositions(rows));
+    }
+
+    @Override
+    public FreeCapacity freeCapacity() {
+        return capacity;
+    }
+
+    @Override
+    public void readClaim(String broker, ReadListener<Optional<Claim>> listener) {
+        read(new BrokerRead<>(view -> Optional.ofNullable(view.claim(broker)), listener, 0));
+    }
+
+    @Override
+    public void readRow(String row, ReadListener<BrokerRows> listener) {
+        read(new BrokerRead<>(view -> view.row(row), listener, 0));
+    }
+
+    @Override
+    public Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
+        BrokerWatches.Pending watch = watches.create(broker, since, wait, listener);
+        read(watch.firstRead(0));
+        return watch;
+    }
+
+    @Override
+    public List<Claim> claims() {
+        return table.claims();
+    }
+
+    /** Reports this capacity from now on. */
+    public void freeCapacityIs(FreeCapacity now) {
+        capacity = now;
+    }
+
+    private void read(PendingRead read) {
+        ask(() -> {
+            StoreFailure why = failure;
+            if (why != null) {
+                read.failed(why);
+                return;
+            }
+            table.read(view -> {
+                read.read(view);
+                return true;
+            });
+            read.answer(table);
         });
     }
 
@@ -306,5 +398,6 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
+        watches.close();
     }
 }

@@ -1,0 +1,50 @@
+package io.tidemark.core.command;
+
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.ClaimView;
+import io.tidemark.core.offset.OffsetEditor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies the commits that a slave received while its master was down; see {@link OffsetEditor#advance}. The token and
+ * sequence must equal the claim's, which shows that the master has not written since the slave read the claim.
+ */
+public record AdvanceBrokerOffsets(long timeMillis, long token, long sequence, BrokerRows rows)
+        implements BrokerCommand {
+
+    public AdvanceBrokerOffsets {
+        Command.requireTime(timeMillis);
+        Claim.requireAtLeast("token", token, 0);
+        Claim.requireAtLeast("sequence", sequence, 0);
+    }
+
+    @Override
+    public AdvanceBrokerOffsets at(long otherMillis) {
+        return new AdvanceBrokerOffsets(otherMillis, token, sequence, rows);
+    }
+
+    @Override
+    public String broker() {
+        return rows.broker();
+    }
+
+    @Override
+    public @Nullable ClaimRejection rejection(ClaimView claims) {
+        Claim current = claims.claim(broker());
+        if (current == null || current.token() != token) {
+            return ClaimRejection.fenced(broker(), "token=" + token + " is not the current token", current);
+        }
+        return sequence != current.sequence()
+                ? ClaimRejection.fenced(
+                        broker(), "sequence=" + sequence + " is not that of the master's last write", current)
+                : null;
+    }
+
+    @Override
+    public void applyTo(OffsetEditor editor) {
+        if (rejection(editor) == null) {
+            editor.advance(rows);
+        }
+    }
+}

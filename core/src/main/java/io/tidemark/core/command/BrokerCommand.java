@@ -1,0 +1,31 @@
+package io.tidemark.core.command;
+
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.ClaimView;
+import io.tidemark.core.offset.FormatLevel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command whose effect depends on a broker's {@link Claim}. Every node checks the claim when it applies the entry, so
+ * a delayed command is fenced too. A rejected command changes nothing.
+ */
+public sealed interface BrokerCommand extends Command
+        permits ClaimBroker, ForgetBroker, WriteBrokerOffsets, AdvanceBrokerOffsets {
+
+    /** Returns the broker's name in the table; "" for the default broker. */
+    String broker();
+
+    /** Returns why the command has no effect on a table with these claims, or null if the command is permitted. */
+    @Nullable
+    ClaimRejection rejection(ClaimView claims);
+
+    /** Returns the rows that the command writes. */
+    default BrokerRows rows() {
+        return BrokerRows.none(broker());
+    }
+
+    @Override
+    default int formatLevel() {
+        return FormatLevel.CLAIMS;
+    }
+}

@@ -1,0 +1,97 @@
+package io.tidemark.core.command;
+
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.InvalidPositionException;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+
+/**
+ * {@link BrokerRows} as a part of a command's body, version 1. Every number is a {@link Varint}.
+ *
+ * <pre>
+ * brokerLength, broker       ASCII; 0: the default broker
+ * rows                       may be 0
+ * positions                  the total over all rows
+ * for each row:
+ *   keyLength, key           ASCII: topic@group
+ *   replace                  0 or 1
+ *   rowPositions             may be 0
+ *   for each position, in ascending order of the queue ids:
+ *     queueIdStep            first position: queueId; later positions: queueId - previous queueId - 1
+ *     offset
+ * </pre>
+ */
+final class BrokerRowsCodec {
+
+    /** Minimum size of a position: one byte each for {@code queueIdStep} and {@code offset}. */
+    private static final int POSITION_BYTES_MIN = 2;
+
+    /** Minimum size of a row: {@code keyLength}, a three-byte key, {@code replace} and {@code rowPositions}. */
+    private static final int ROW_BYTES_MIN = 1 + 3 + 1 + 1;
+
+    private BrokerRowsCodec() {}
+
+    /** Returns the encoded size of the rows, in bytes. */
+    static int bytes(BrokerRows rows) {
+        int bytes = EntryWriter.asciiBytes(rows.broker()) + Varint.bytes(rows.rows()) + Varint.bytes(rows.positions());
+        for (int r = 0; r < rows.rows(); r++) {
+            int keyLength = keyLength(rows, r);
+            bytes += Varint.bytes(keyLength) + keyLength + 1 + Varint.bytes(rows.end(r) - rows.start(r));
+            int nextId = 0;
+            for (int at = rows.start(r); at < rows.end(r); at++) {
+                bytes += Varint.bytes(rows.queueId(at) - nextId) + Varint.bytes(rows.offset(at));
+                nextId = rows.queueId(at) + 1;
+            }
+        }
+        return bytes;
+    }
+
+    static void write(BrokerRows rows, EntryWriter body) {
+        body.writeAscii(rows.broker());
+        body.writeVarint(rows.rows());
+        body.writeVarint(rows.positions());
+        for (int r = 0; r < rows.rows(); r++) {
+            body.writeAscii(rows.key(r).substring(0, keyLength(rows, r)));
+            body.writeVarint(rows.replaces(r) ? 1 : 0);
+            body.writeVarint(rows.end(r) - rows.start(r));
+            int nextId = 0;
+            for (int at = rows.start(r); at < rows.end(r); at++) {
+                body.writeVarint(rows.queueId(at) - nextId);
+                body.writeVarint(rows.offset(at));
+                nextId = rows.queueId(at) + 1;
+            }
+        }
+    }
+
+    /** Returns the length of a row's key without the broker's name. */
+    private static int keyLength(BrokerRows rows, int r) {
+        return rows.key(r).length()
+                - (rows.broker().isEmpty() ? 0 : rows.broker().length() + 1);
+    }
+
+    /** Checks each count against the remaining bytes before allocating, so a corrupt count cannot exhaust the heap. */
+    static BrokerRows read(EntryReader body) throws DamagedCommandException {
+        String broker = body.readBroker();
+        int rowCount = body.readVarint("rows", 0, body.remaining() / ROW_BYTES_MIN);
+        int positions = body.readVarint("positions", 0, body.remaining() / POSITION_BYTES_MIN);
+        BrokerRows.Builder rows = new BrokerRows.Builder(broker, rowCount, positions);
+        for (int r = 0; r < rowCount; r++) {
+            String key = body.readAscii("keyLength", 1, RowKey.LENGTH_MAX);
+            try {
+                rows.row(key, body.readVarint("replace", 0, 1) == 1);
+            } catch (InvalidPositionException e) {
+                throw body.damaged("key", e);
+            }
+            int nextId = 0;
+            for (int left = body.readVarint("rowPositions", 0, positions - rows.positions()); left > 0; left--) {
+                int queueId = nextId + body.readVarint("queueIdStep", 0, PositionKey.QUEUE_ID_MAX - nextId);
+                rows.put(queueId, body.readVarint());
+                nextId = queueId + 1;
+            }
+        }
+        if (rows.positions() < positions) {
+            throw body.damaged("positions=%d, expected %d".formatted(rows.positions(), positions));
+        }
+        return rows.build();
+    }
+}

@@ -1,0 +1,57 @@
+package io.tidemark.core.command;
+
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.ClaimView;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.OffsetEditor;
+import io.tidemark.core.offset.RowKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Claims a broker by compare-and-set. Repeating the command changes nothing.
+ *
+ * @param previousToken the token of the claim to replace; 0 if the broker has none
+ */
+public record ClaimBroker(long timeMillis, String broker, long previousToken, Claimant claimant)
+        implements BrokerCommand {
+
+    public ClaimBroker {
+        Command.requireTime(timeMillis);
+        RowKey.requireBroker(broker);
+        Claim.requireAtLeast("previousToken", previousToken, 0);
+    }
+
+    @Override
+    public ClaimBroker at(long otherMillis) {
+        return new ClaimBroker(otherMillis, broker, previousToken, claimant);
+    }
+
+    @Override
+    public @Nullable ClaimRejection rejection(ClaimView claims) {
+        Claim current = claims.claim(broker);
+        if (isRepeated(current)) {
+            return null;
+        }
+        if (previousToken != (current == null ? 0 : current.token())) {
+            return ClaimRejection.fenced(
+                    broker, "previousToken=" + previousToken + " is not the current token", current);
+        }
+        if (current == null) {
+            return claims.claimCount() < Claim.COUNT_MAX ? null : ClaimRejection.tooManyClaims();
+        }
+        return claimant.epoch() < current.claimant().epoch()
+                ? ClaimRejection.fenced(broker, "epoch=" + claimant.epoch() + " is below the current epoch", current)
+                : null;
+    }
+
+    @Override
+    public void applyTo(OffsetEditor editor) {
+        if (rejection(editor) == null && !isRepeated(editor.claim(broker))) {
+            editor.putClaim(broker, claimant, timeMillis);
+        }
+    }
+
+    private boolean isRepeated(@Nullable Claim current) {
+        return current != null && current.claimant().session() == claimant.session();
+    }
+}

@@ -1,0 +1,31 @@
+package io.tidemark.core.offset;
+
+/**
+ * A process that claims a broker.
+ *
+ * @param epoch RocketMQ's master epoch or DLedger term; 0 if the broker has neither
+ * @param owner the process's address, 1 to 255 printable ASCII characters
+ * @param session a number above 0 that the process chose at random for this claim
+ * @param acting whether the process is a slave that acts as master
+ */
+public record Claimant(long epoch, String owner, long session, boolean acting) {
+
+    /** Maximum length of {@link #owner}, in characters. */
+    public static final int OWNER_LENGTH_MAX = 255;
+
+    /** @throws IllegalArgumentException if a value is out of range; the message names it */
+    public Claimant {
+        Claim.requireAtLeast("epoch", epoch, 0);
+        Claim.requireAtLeast("session", session, 1);
+        if (owner.isEmpty() || owner.length() > OWNER_LENGTH_MAX) {
+            throw new IllegalArgumentException(
+                    "owner length=%d, expected 1 to %d".formatted(owner.length(), OWNER_LENGTH_MAX));
+        }
+        for (int i = 0; i < owner.length(); i++) {
+            if (owner.charAt(i) < ' ' || owner.charAt(i) > '~') {
+                throw new IllegalArgumentException("owner has character U+%04X at %d, expected printable ASCII"
+                        .formatted((int) owner.charAt(i), i));
+            }
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package io.tidemark.core.offset;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Applies one log entry to a table's rows and claims, and records the changes that brokers have not seen. */
+final class TableEditor implements OffsetEditor {
+
+    private final RowDirectory rows;
+    private final ClaimDirectory claims;
+    private int claimsRemoved;
+
+    TableEditor(RowDirectory rows, ClaimDirectory claims) {
+        this.rows = rows;
+        this.claims = claims;
+    }
+
+    /** Returns the number of positions set, removed or released, plus the number of claims removed. */
+    int changed() {
+        return rows.changed() + claimsRemoved;
+    }
+
+    @Override
+    public void put(String row, int queueId, long offset) {
+        rows.put(row, queueId, offset);
+        claims.record(row, queueId);
+    }
+
+    @Override
+    public void putHeld(String row, int queueId, long offset) {
+        rows.putHeld(row, queueId, offset);
+        claims.record(row, queueId);
+    }
+
+    @Override
+    public void release(String row, int queueId) {
+        rows.release(row, queueId);
+    }
+
+    @Override
+    public void remove(RowSelection selection) {
+        List<Row> gone = rows.select(selection);
+        rows.delete(gone);
+        gone.forEach(row -> claims.record(row.key(), UnseenChange.WHOLE_ROW));
+    }
+
+    @Override
+    public void copy(RowSelection source, String destination) {
+        rows.copy(source, destination, key -> claims.record(key, UnseenChange.WHOLE_ROW));
+    }
+
+    @Override
+    public void raiseFormatLevel(int level) {
+        rows.raiseFormatLevel(level);
+    }
+
+    @Override
+    public @Nullable Claim claim(String broker) {
+        return claims.claim(broker);
+    }
+
+    @Override
+    public int claimCount() {
+        return claims.claimCount();
+    }
+
+    @Override
+    public void putClaim(String broker, Claimant claimant, long timeMillis) {
+        // A table with a claim can be saved only at this level.
+        rows.raiseFormatLevel(FormatLevel.CLAIMS);
+        claims.put(broker, claimant, timeMillis);
+    }
+
+    @Override
+    public void removeClaim(String broker) {
+        if (claims.remove(broker)) {
+            claimsRemoved++;
+        }
+    }
+
+    @Override
+    public void write(BrokerWrite write, long timeMillis) {
+        UnseenChanges unseen = claims.written(write, timeMillis);
+        if (unseen == null) {
+            return;
+        }
+        BrokerRows written = write.rows();
+        deleteShrinkingRows(written, unseen);
+        for (int r = 0; r < written.rows(); r++) {
+            String key = written.key(r);
+            UnseenRow protectedRow = unseen.of(key);
+            if (protectedRow != null && written.replaces(r)) {
+                continue;
+            }
+            for (int at = written.start(r); at < written.end(r); at++) {
+                if (protectedRow == null || !protectedRow.covers(written.queueId(at))) {
+                    rows.put(key, written.queueId(at), written.offset(at));
+                }
+            }
+        }
+    }
+
+    /** Deletes the rows that a replacing row takes positions from. All at once, because each removal rehashes. */
+    private void deleteShrinkingRows(BrokerRows written, UnseenChanges unseen) {
+        Set<Row> shrinking = new HashSet<>();
+        for (int r = 0; r < written.rows(); r++) {
+            Row stored = written.replaces(r) && unseen.of(written.key(r)) == null ? rows.find(written.key(r)) : null;
+            for (int i = 0; stored != null && i < stored.size(); i++) {
+                if (!written.lists(r, stored.queueId(i))) {
+                    shrinking.add(stored);
+                    break;
+                }
+            }
+        }
+        if (!shrinking.isEmpty()) {
+            rows.delete(List.copyOf(shrinking));
+        }
+    }
+
+    @Override
+    public void advance(BrokerRows advanced) {
+        for (int r = 0; r < advanced.rows(); r++) {
+            String key = advanced.key(r);
+            // The puts below can replace this row with a copy, but each of them touches another queue id.
+            Row stored = rows.find(key);
+            for (int at = advanced.start(r); at < advanced.end(r); at++) {
+                int i = stored == null ? -1 : stored.find(advanced.queueId(at));
+                if (stored == null || i < 0 || (!stored.held(i) && stored.offset(i) < advanced.offset(at))) {
+                    put(key, advanced.queueId(at), advanced.offset(at));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.tidemark.core.snapshot;
+
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FrozenClaim;
+import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.offset.UnseenChange;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Writes and parses a snapshot's member {@code tidemark.claims}. Each claim begins a line, and so does each row of its
+ * unseen changes.
+ *
+ * <pre>
+ * "broker-b":{"token":7,"epoch":1,"owner":"…","session":9,"acting":0,"sequence":3,"time":T,
+ *             "mark":M,"markEpoch":1,"logPosition":L,"skipped":0,"overflow":0,"unseen":{
+ * "topic@group":{"row":11,"0":12}            revisions: of the whole row, if it changed, and by queue id
+ * }}
+ * </pre>
+ */
+final class ClaimsText {
+
+    private static final String WHOLE_ROW = "row";
+
+    private final OffsetJsonReader json;
+    private final String broker;
+
+    private ClaimsText(OffsetJsonReader json, String broker) {
+        this.json = json;
+        this.broker = broker;
+    }
+
+    static void write(List<FrozenClaim> claims, OffsetJsonWriter json) throws IOException {
+        json.startTable("claims");
+        for (FrozenClaim frozen : claims) {
+            Claim claim = frozen.claim();
+            json.startLine(claim.broker());
+            json.member("token", claim.token());
+            json.member("epoch", claim.claimant().epoch());
+            json.member("owner", claim.claimant().owner());
+            json.member("session", claim.claimant().session());
+            json.member("acting", claim.claimant().acting() ? 1 : 0);
+            json.member("sequence", claim.sequence());
+            json.member("time", claim.activeMillis());
+            json.member("mark", claim.progress().mark());
+            json.member("markEpoch", claim.progress().markEpoch());
+            json.member("logPosition", claim.progress().logPosition());
+            json.member("skipped", claim.progress().skipped());
+            json.member("overflow", claim.overflow());
+            writeUnseen(frozen.unseenChanges(), json);
+            json.end();
+        }
+        json.endWithinLine();
+    }
+
+    private static void writeUnseen(List<UnseenChange> changes, OffsetJsonWriter json) throws IOException {
+        json.startTable("unseen");
+        int at = 0;
+        while (at < changes.size()) {
+            String row = changes.get(at).row();
+            json.startLine(RowKey.topicAtGroup(row));
+            for (; at < changes.size() && changes.get(at).row().equals(row); at++) {
+                int queueId = changes.get(at).queueId();
+                json.member(
+                        queueId == UnseenChange.WHOLE_ROW ? WHOLE_ROW : Integer.toString(queueId),
+                        changes.get(at).revision());
+            }
+            json.end();
+        }
+        json.endWithinLine();
+    }
+
+    /** Adds the claims to a table that already has all its positions. */
+    static void read(OffsetJsonReader json, OffsetTable.Builder table) throws IOException {
+        json.startObject("tidemark.claims");
+        int count = 0;
+        for (String broker = json.nextMember(); broker != null; broker = json.nextMember()) {
+            ClaimsText claim = new ClaimsText(json, broker);
+            try {
+                claim.readInto(table);
+            } catch (IllegalArgumentException e) {
+                throw claim.refused(String.valueOf(e.getMessage()));
+            }
+            count++;
+        }
+        if (count == 0 || count > Claim.COUNT_MAX) {
+            throw json.refused("tidemark.claims has " + count + " claims, expected 1 to " + Claim.COUNT_MAX);
+        }
+    }
+
+    /** Reads one claim. Its members must be in the order in which they are written. */
+    private void readInto(OffsetTable.Builder table) throws IOException {
+        RowKey.requireBroker(broker);
+        json.startObject("a claim");
+        long token = number("token");
+        Claim.requireAtLeast("token", token, 1);
+        long epoch = number("epoch");
+        String owner = json.text(member("owner"));
+        long session = number("session");
+        long acting = number("acting");
+        if (acting > 1) {
+            throw refused("acting=" + acting + ", expected 0 or 1");
+        }
+        Claimant claimant = new Claimant(epoch, owner, session, acting == 1);
+        long sequence = number("sequence");
+        long time = number("time");
+        Claim.Progress progress =
+                new Claim.Progress(number("mark"), number("markEpoch"), number("logPosition"), number("skipped"));
+        long overflow = number("overflow");
+        List<UnseenChange> unseen = readUnseen();
+        String extra = json.nextMember();
+        if (extra != null) {
+            throw refused("unknown member " + OffsetJsonReader.abbreviate(extra));
+        }
+        table.claim(new Claim(broker, token, claimant, sequence, time, progress, unseen.size(), overflow), unseen);
+    }
+
+    private List<UnseenChange> readUnseen() throws IOException {
+        json.startObject(member("unseen"));
+        List<UnseenChange> changes = new ArrayList<>();
+        for (String name = json.nextMember(); name != null; name = json.nextMember()) {
+            String row = RowKey.of(broker, name);
+            json.startObject(row);
+            for (String queue = json.nextMember(); queue != null; queue = json.nextMember()) {
+                long revision = json.number("the revision");
+                Claim.requireAtLeast("revision", revision, 1);
+                changes.add(new UnseenChange(row, queueId(queue), revision));
+                if (changes.size() > Claim.UNSEEN_CHANGES_MAX) {
+                    throw refused("more than " + Claim.UNSEEN_CHANGES_MAX + " unseen changes");
+                }
+            }
+        }
+        return changes;
+    }
+
+    private int queueId(String name) throws SnapshotFormatException {
+        if (name.equals(WHOLE_ROW)) {
+            return UnseenChange.WHOLE_ROW;
+        }
+        int queueId = QueueId.parse(name);
+        if (queueId == QueueId.NONE) {
+            throw refused("an unseen change has the queue id '" + OffsetJsonReader.abbreviate(name)
+                    + "', expected 'row' or 0 to " + PositionKey.QUEUE_ID_MAX);
+        }
+        return queueId;
+    }
+
+    private long number(String name) throws IOException {
+        return json.number(member(name));
+    }
+
+    /** Advances to the value of the next member, which must have this name. */
+    private String member(String name) throws IOException {
+        if (!name.equals(json.nextMember())) {
+            throw refused("expected the member " + name);
+        }
+        return name;
+    }
+
+    private SnapshotFormatException refused(String problem) {
+        return json.refused("the claim of broker '" + OffsetJsonReader.abbreviate(broker) + "': " + problem);
+    }
+}

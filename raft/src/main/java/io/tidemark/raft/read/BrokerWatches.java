@@ -1,0 +1,211 @@
+package io.tidemark.raft.read;
+
+import io.tidemark.core.offset.BrokerChanges;
+import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.offset.TableSummary;
+import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.ReadListener;
+import io.tidemark.raft.StoreFailure;
+import io.tidemark.raft.Watch;
+import io.tidemark.raft.thread.Threads;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The watches that wait for a broker's unseen changes. One thread parks them, reads their results and calls their
+ * listeners; the state machine only schedules that work. Thread-safe.
+ *
+ * <p>No wake-up is lost: a watch is parked before it reads the table, and the state machine checks for parked watches
+ * after it has changed the table.
+ */
+public final class BrokerWatches implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerWatches.class);
+
+    private static final StoreFailure STOPPING =
+            new StoreFailure(FailureKind.UNAVAILABLE, "the node is stopping; use another node");
+
+    private final OffsetTable table;
+    private final int parkedMax;
+    private final ScheduledThreadPoolExecutor thread =
+            new ScheduledThreadPoolExecutor(1, Threads.factory("tidemark-watches"));
+
+    /** The parked watches, by broker. Only the watch thread modifies the map or accesses a set. No set is empty. */
+    private final Map<String, Set<Pending>> parked = new ConcurrentHashMap<>();
+
+    /** The brokers for which a check is scheduled. Bounds the thread's queue when changes arrive faster than checks. */
+    private final Set<String> woken = ConcurrentHashMap.newKeySet();
+
+    /** Accessed only by the watch thread. */
+    private int parkedCount;
+
+    /** Accessed only by the watch thread. */
+    private boolean closed;
+
+    /** @param parkedMax the maximum number of watches that wait at the same time */
+    public BrokerWatches(OffsetTable table, int parkedMax) {
+        this.table = table;
+        this.parkedMax = parkedMax;
+        thread.setRemoveOnCancelPolicy(true);
+    }
+
+    /** Creates a watch, which starts when its {@link Pending#firstRead} completes. */
+    public Pending create(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
+        return new Pending(broker, since, System.nanoTime() + wait.toNanos(), listener);
+    }
+
+    /** Schedules a check of one broker's watches, after an entry has recorded a change. Never blocks. */
+    public void wake(String broker) {
+        if (parked.containsKey(broker) && woken.add(broker)) {
+            execute(() -> {
+                woken.remove(broker);
+                List.copyOf(parked.getOrDefault(broker, Set.of())).forEach(watch -> watch.check(false));
+            });
+        }
+    }
+
+    /** Schedules a check of all watches, after a snapshot has replaced the table. Never blocks. */
+    public void wakeAll() {
+        parked.keySet().forEach(this::wake);
+    }
+
+    /** Ends all waits. A node without a leader receives no changes, so its clients should find out and move on. */
+    public void leaderLost() {
+        execute(() -> allParked().forEach(watch -> watch.check(true)));
+    }
+
+    /** Fails all parked watches, and every later one. */
+    @Override
+    public void close() {
+        execute(() -> {
+            closed = true;
+            allParked().forEach(watch -> watch.fail(STOPPING));
+            thread.shutdown();
+        });
+    }
+
+    private List<Pending> allParked() {
+        return parked.values().stream().flatMap(Set::stream).toList();
+    }
+
+    /** Runs a task on the watch thread. Returns false if the thread has stopped, in which case no watch is parked. */
+    private boolean execute(Runnable task) {
+        try {
+            thread.execute(() -> runLogged(task));
+            return true;
+        } catch (RejectedExecutionException stopped) {
+            return false;
+        }
+    }
+
+    /** Logs a task's exception, which the executor would otherwise keep in a future. */
+    private static void runLogged(Runnable task) {
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            LOG.error("a broker's watch failed", e);
+        }
+    }
+
+    /** One watch. Its listener is called exactly once. */
+    public final class Pending implements Watch {
+
+        private final String broker;
+        private final long since;
+        private final long endNanos;
+        private final ReadListener<BrokerChanges> listener;
+        private volatile boolean cancelled;
+
+        /** Not null while the watch is parked. Accessed only by the watch thread. */
+        private @Nullable ScheduledFuture<?> timeout;
+
+        private Pending(String broker, long since, long endNanos, ReadListener<BrokerChanges> listener) {
+            this.broker = broker;
+            this.since = since;
+            this.endNanos = endNanos;
+            this.listener = listener;
+        }
+
+        /** Returns the read that makes the watch linearizable: the table that the watch reads later is no older. */
+        public PendingRead firstRead(long deadlineNanos) {
+            ReadListener<TableSummary> start = new ReadListener<>() {
+                @Override
+                public void answered(long revision, TableSummary summary) {
+                    if (!execute(Pending.this::park)) {
+                        listener.failed(STOPPING);
+                    }
+                }
+
+                @Override
+                public void failed(StoreFailure failure) {
+                    listener.failed(failure);
+                }
+            };
+            return new BrokerRead<>(OffsetView::summary, start, deadlineNanos);
+        }
+
+        @Override
+        public void cancel() {
+            cancelled = true;
+            execute(() -> check(true));
+        }
+
+        private void park() {
+            if (closed) {
+                listener.failed(STOPPING);
+            } else if (parkedCount >= parkedMax) {
+                listener.failed(new StoreFailure(
+                        FailureKind.BUSY,
+                        "this node has the maximum of " + parkedMax + " waiting watches; use another node"));
+            } else {
+                long leftNanos = endNanos - System.nanoTime();
+                timeout = thread.schedule(() -> runLogged(() -> check(true)), leftNanos, TimeUnit.NANOSECONDS);
+                parked.computeIfAbsent(broker, name -> new HashSet<>()).add(this);
+                parkedCount++;
+                check(cancelled);
+            }
+        }
+
+        /** Completes a parked watch if it has something to report, or in any case if this is the {@code last} check. */
+        private void check(boolean last) {
+            if (timeout == null) {
+                return;
+            }
+            Result result = table.read(view -> new Result(view.summary().index(), view.changes(broker, since)));
+            if (last || !result.changes().isEmpty()) {
+                unpark();
+                runLogged(() -> listener.answered(result.revision(), result.changes()));
+            }
+        }
+
+        private void fail(StoreFailure failure) {
+            unpark();
+            runLogged(() -> listener.failed(failure));
+        }
+
+        private void unpark() {
+            Objects.requireNonNull(timeout).cancel(false);
+            timeout = null;
+            parkedCount--;
+            parked.computeIfPresent(broker, (name, watches) -> {
+                watches.remove(this);
+                return watches.isEmpty() ? null : watches;
+            });
+        }
+    }
+
+    private record Result(long revision, BrokerChanges changes) {}
+}
