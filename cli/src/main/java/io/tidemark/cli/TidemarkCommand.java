@@ -1,6 +1,7 @@
 package io.tidemark.cli;
 
 import io.tidemark.cli.account.AccountsCommand;
+import io.tidemark.cli.broker.BrokersCommand;
 import io.tidemark.cli.cluster.ClusterCommand;
 import io.tidemark.cli.cluster.SnapshotCommand;
 import io.tidemark.cli.connect.EnvironmentDefaults;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
             "2:invalid command line",
             "3:unavailable: no node, no leader, or busy; nothing was changed",
             "4:outcome unknown: it may or may not have happened",
-            "5:no such position or group"
+            "5:no such position, group or broker"
         })
 final class TidemarkCommand {
 
@@ -42,6 +43,7 @@ final class TidemarkCommand {
         return new CommandLine(new TidemarkCommand())
                 .addSubcommand(GroupsCommand.line(terminal))
                 .addSubcommand(OffsetsCommand.line(terminal))
+                .addSubcommand(BrokersCommand.line(terminal))
                 .addSubcommand(ClusterCommand.line(terminal))
                 .addSubcommand(MemberCommand.line(terminal))
                 .addSubcommand(LeaderCommand.line(terminal))

@@ -5,6 +5,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ChangedResponseHeader;
 import io.tidemark.core.protocol.CloneGroupRequestHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
@@ -12,6 +13,7 @@ import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
 import io.tidemark.core.protocol.DescribeGroupRequestHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.GroupListBody;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.NodeStatusBody;
@@ -64,6 +66,9 @@ final class TableNode implements AutoCloseable {
     private Runnable beforeStatus = () -> {};
     private int readsBefore;
 
+    /** Null while the node acts as a release that does not know LIST_BROKERS. */
+    private @Nullable BrokerListBody brokers;
+
     private int failingCode;
     private int successesBefore;
     private @Nullable ErrorKind failure;
@@ -99,6 +104,14 @@ final class TableNode implements AutoCloseable {
         beforeStatus = () -> new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, delay.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
+    }
+
+    void lists(BrokerListBody.Broker... claimed) {
+        lists(new BrokerListBody(true, List.of(claimed)));
+    }
+
+    synchronized void lists(BrokerListBody list) {
+        brokers = list;
     }
 
     synchronized void knowsOtherAt(String clientAddress) {
@@ -178,9 +191,26 @@ final class TableNode implements AutoCloseable {
             case RequestCode.LIST_OFFSETS -> send(peer, request, page(), describe(row -> true));
             case RequestCode.DELETE_OFFSETS -> sendChanged(peer, request, delete(request));
             case RequestCode.CLONE_GROUP -> sendChanged(peer, request, cloneGroup(request));
+            case RequestCode.LIST_BROKERS, RequestCode.FORGET_BROKER -> answerAboutBrokers(peer, request);
             case RequestCode.WRITE_SNAPSHOT ->
                 send(peer, request, AnswerHeader.success(revision).toFields());
             default -> refuse(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
+        }
+    }
+
+    private void answerAboutBrokers(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
+        BrokerListBody list = brokers;
+        if (list == null) {
+            refuse(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
+        } else if (request.code() == RequestCode.LIST_BROKERS) {
+            send(peer, request, AnswerHeader.success(revision).toFields(), list.encode());
+        } else {
+            String name = request.extFields().require(FieldName.BROKER_NAME);
+            List<BrokerListBody.Broker> kept = list.brokers().stream()
+                    .filter(broker -> !broker.broker().equals(name))
+                    .toList();
+            brokers = new BrokerListBody(true, kept);
+            sendChanged(peer, request, (long) list.brokers().size() - kept.size());
         }
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.client;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ChangedResponseHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
@@ -19,6 +20,7 @@ import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.SnapshotPartHeader;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -96,6 +98,32 @@ final class Answer {
         }
         requireSuccess();
         return Optional.of(FormatLevelsBody.decode(command.body()));
+    }
+
+    /** Returns the brokers. A node that does not know the request is in a cluster below format level 3, so has none. */
+    BrokerList brokers() throws TidemarkException {
+        if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+            return new BrokerList(false, List.of());
+        }
+        requireSuccess();
+        BrokerListBody body = BrokerListBody.decode(command.body());
+        return new BrokerList(
+                body.supported(),
+                body.brokers().stream().map(Answer::brokerStatus).toList());
+    }
+
+    private static BrokerStatus brokerStatus(BrokerListBody.Broker broker) {
+        return new BrokerStatus(
+                broker.broker(),
+                broker.defaultBroker(),
+                broker.attached(),
+                broker.owner(),
+                broker.epoch(),
+                broker.acting(),
+                broker.token(),
+                Duration.ofMillis(broker.lastWriteAgeMillis()),
+                broker.skipped(),
+                broker.unseenChanges());
     }
 
     ChangeAnswer changed() throws TidemarkException {

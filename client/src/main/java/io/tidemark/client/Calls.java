@@ -50,6 +50,10 @@ final class Calls {
         return change(1, Request.cloneGroup(clone.toHeader(options.brokerName())), Answer::changed);
     }
 
+    Call<ChangeAnswer> forgetBroker(String name) {
+        return change(1, Request.forgetBroker(name), Answer::changed);
+    }
+
     private <T> Call<T> change(int positions, Request request, Answer.Reader<T> reader) {
         return new Call<>(positions, options.deadline(), true, until -> requests.ask(request, reader, until));
     }
@@ -101,6 +105,11 @@ final class Calls {
     Call<GroupPage<GroupPosition>> positionsAfter(String row) {
         Request request = Request.listOffsets(row);
         return read(1, ReadOptions.linearizable(), until -> requests.ask(request, Answer::groupPositions, until));
+    }
+
+    Call<BrokerList> listBrokers() {
+        return read(
+                1, ReadOptions.linearizable(), until -> requests.ask(Request.listBrokers(), Answer::brokers, until));
     }
 
     private <T> Call<T> read(int positions, ReadOptions how, LongFunction<CompletableFuture<T>> work) {

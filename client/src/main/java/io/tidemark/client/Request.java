@@ -133,6 +133,14 @@ final class Request {
         return new Request(RequestCode.CLONE_GROUP, header.toFields(), NO_BODY, true);
     }
 
+    static Request listBrokers() {
+        return new Request(RequestCode.LIST_BROKERS, ExtFields.EMPTY, NO_BODY, false);
+    }
+
+    static Request forgetBroker(String name) {
+        return new Request(RequestCode.FORGET_BROKER, ExtFields.of(FieldName.BROKER_NAME, name), NO_BODY, true);
+    }
+
     static Request writeSnapshot() {
         return new Request(RequestCode.WRITE_SNAPSHOT, ExtFields.EMPTY, NO_BODY, true);
     }

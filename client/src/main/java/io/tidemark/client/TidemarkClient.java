@@ -349,6 +349,45 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
+     * Lists the brokers that use the broker plug-in, attached or not. Every account may call this.
+     *
+     * <pre>{@code
+     * client.listBrokers().brokers().forEach(broker -> print(broker.name(), broker.attached()));
+     * }</pre>
+     *
+     * @return a list without brokers if the cluster is below format level 3, or the node is too old to know the request
+     */
+    public BrokerList listBrokers() throws TidemarkException {
+        return admission.await(calls.listBrokers());
+    }
+
+    /** As {@link #listBrokers}, without blocking. */
+    public CompletableFuture<BrokerList> listBrokersAsync() {
+        return admission.start(calls::listBrokers);
+    }
+
+    /**
+     * Removes a broker's claim and its unseen changes, and keeps its positions. A running master claims it again.
+     *
+     * <pre>{@code
+     * client.forgetBroker("broker-c");
+     * }</pre>
+     *
+     * @param name the name that {@link #listBrokers} returns
+     * @return a result whose {@code changed} is 1 if the broker had a claim, and otherwise 0
+     * @throws RefusedException if the cluster is below format level 3
+     * @throws OutcomeUnknownException if the change may have been applied or may still be
+     */
+    public ChangeAnswer forgetBroker(String name) throws TidemarkException {
+        return admission.await(calls.forgetBroker(name));
+    }
+
+    /** As {@link #forgetBroker}, without blocking. */
+    public CompletableFuture<ChangeAnswer> forgetBrokerAsync(String name) {
+        return admission.start(() -> calls.forgetBroker(name));
+    }
+
+    /**
      * Queries the status of every configured server and of any leader that they name. A server that does not respond is
      * reported with its failure.
      *

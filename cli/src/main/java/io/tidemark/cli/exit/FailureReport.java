@@ -68,8 +68,8 @@ public final class FailureReport implements IExecutionExceptionHandler, IParamet
         } else if (failure instanceof UnavailableException) {
             return "Nothing was changed. Check the nodes and the leader with 'tidemark cluster status', then try again.";
         } else if (failure instanceof OutcomeUnknownException) {
-            return "It may or may not have happened. Check with 'tidemark offsets get' or 'cluster status' "
-                    + "before you retry.";
+            return "It may or may not have happened. Check with 'tidemark offsets get', 'brokers list' or "
+                    + "'cluster status' before you retry.";
         } else if (failure instanceof NoSpaceException) {
             return "Nothing was changed. Free disk space for the node's log, or raise positionsMax if the table is full.";
         } else if (failure instanceof NoPermissionException) {

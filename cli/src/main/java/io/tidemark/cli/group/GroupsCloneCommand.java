@@ -4,6 +4,7 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
@@ -85,6 +86,7 @@ final class GroupsCloneCommand implements Callable<Integer> {
             }
             ChangePlan plan =
                     ChangePlan.of(moves.from(client.describeGroup(destination).positions()));
+            AffectedBrokers.read(client, plan).report(terminal, AffectedBrokers.Change.CLONE);
             if (plans.approves(terminal, plan)) {
                 ChangeAnswer answer =
                         client.cloneGroup(new GroupClone(source, destination, topic, chosenBroker, broker.isEmpty()));

@@ -19,8 +19,8 @@ import picocli.CommandLine.Parameters;
         name = "delete",
         description = {
             "Deletes all offsets of a group.",
-            "Covers every topic and broker, atomically. A consumer that finds no offset starts like a "
-                    + "new consumer."
+            "Covers every topic and broker, atomically. A broker with the broker plug-in deletes its own copy too. "
+                    + "Any other broker keeps its copy, and consumers resume from there."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark groups delete billing-canary --execute")

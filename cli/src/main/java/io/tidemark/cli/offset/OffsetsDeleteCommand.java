@@ -23,8 +23,8 @@ import picocli.CommandLine.Mixin;
         name = "delete",
         description = {
             "Deletes the offsets of a group, of a topic, or of a group in a topic.",
-            "The deletion is atomic. --topic without --group covers all groups. A consumer that finds "
-                    + "no offset starts like a new consumer."
+            "The deletion is atomic. --topic without --group covers all groups. A broker with the broker "
+                    + "plug-in deletes its own copy too. Any other broker keeps its copy, and consumers resume from there."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets delete --topic orders-old --all-brokers --execute")

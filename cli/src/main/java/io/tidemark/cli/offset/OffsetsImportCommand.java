@@ -6,6 +6,7 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.PositionFile;
 import io.tidemark.cli.file.PositionFileReader;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
@@ -72,7 +73,8 @@ final class OffsetsImportCommand implements Callable<Integer> {
     @Option(
             names = "--reset",
             description = "Write the positions as 'offsets reset' does: replace an earlier reset, and hold them so that"
-                    + " running consumers cannot overwrite them. Restart those consumers afterwards.")
+                    + " running consumers cannot overwrite them. Restart those consumers afterwards, unless their"
+                    + " broker has the broker plug-in.")
     private boolean reset;
 
     @Option(
@@ -101,11 +103,13 @@ final class OffsetsImportCommand implements Callable<Integer> {
         List<Position> selected = selected(file);
         try (TidemarkClient client = servers.client()) {
             ChangePlan plan = ChangePlan.of(new PresentOffsets(client, terminal).movesTo(selected));
+            AffectedBrokers brokers = AffectedBrokers.read(client, plan);
+            brokers.report(terminal, reset ? AffectedBrokers.Change.RESET : AffectedBrokers.Change.COMMIT);
             plans.show(terminal, plan, reset ? plan.moves() : plan.backwards());
             boolean approved = plans.admits(terminal, objection(file, plan), "Nothing")
                     && !plan.isEmpty()
                     && plans.approves(terminal);
-            return approved ? carryOut(plan, client) : ExitCode.DONE;
+            return approved ? carryOut(plan, brokers, client) : ExitCode.DONE;
         }
     }
 
@@ -128,13 +132,14 @@ final class OffsetsImportCommand implements Callable<Integer> {
         return selected;
     }
 
-    private int carryOut(ChangePlan plan, TidemarkClient client) throws TidemarkException, CommandFailedException {
+    private int carryOut(ChangePlan plan, AffectedBrokers brokers, TidemarkClient client)
+            throws TidemarkException, CommandFailedException {
         BatchedCommits.Result result = new BatchedCommits(client, terminal, reset).commit(plan.moves());
         if (result.committed() > 0) {
             terminal.say("Committed " + ChangePlan.count(result.committed(), "position")
                     + ", the last of them at revision " + result.revision() + ".");
             if (reset) {
-                terminal.say("They are held until a consumer reads them. Restart the consumers that are running.");
+                brokers.reportHold(terminal);
             }
         }
         if (result.overtaken() > 0) {

@@ -6,6 +6,7 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.PositionFile;
 import io.tidemark.cli.file.PositionFileReader;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
@@ -33,8 +34,9 @@ import picocli.CommandLine.Option;
         description = {
             "Moves a group's positions and holds them there.",
             "The reset is atomic. A position is held until a consumer reads it: until then, commits to "
-                    + "it are rejected, so a running consumer cannot undo the reset. Moves all queues of a topic,"
-                    + " or only those in --queue; --all-topics covers all topics."
+                    + "it are rejected, so a running consumer cannot undo the reset. A broker with the broker plug-in applies the"
+                    + " reset to its running consumers within a second; other consumers need a restart."
+                    + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets reset --group billing --topic orders --shift -1000 --execute")
@@ -84,10 +86,12 @@ final class OffsetsResetCommand implements Callable<Integer> {
                         "a reset moves at most " + CommitOffsetsBody.POSITIONS_MAX
                                 + " positions at once. Choose fewer with --group, --topic or --broker.");
             }
+            AffectedBrokers brokers = AffectedBrokers.read(client, plan);
+            brokers.report(terminal, AffectedBrokers.Change.RESET);
             if (plans.approves(terminal, plan)) {
                 ChangeAnswer answer = client.reset(plan.wanted());
-                terminal.say("Reset at revision " + answer.revision()
-                        + ". The positions are held until a consumer reads them.");
+                terminal.say("Reset at revision " + answer.revision() + ".");
+                brokers.reportHold(terminal);
             }
         }
         return ExitCode.DONE;

@@ -4,6 +4,7 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
@@ -74,6 +75,7 @@ final class OffsetsSetCommand implements Callable<Integer> {
                 OtherBrokers.read(present, choice).report(terminal, OtherBrokers.CHOOSE);
             }
             ChangePlan plan = ChangePlan.of(moves);
+            AffectedBrokers.read(client, plan).report(terminal, AffectedBrokers.Change.COMMIT);
             if (plans.approves(terminal, plan)) {
                 long revision = client.commitByOperator(plan.wanted());
                 terminal.say("Committed at revision " + revision + ".");

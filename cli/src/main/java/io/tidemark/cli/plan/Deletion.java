@@ -33,7 +33,9 @@ public final class Deletion {
                 .chosen(choice).stream()
                         .map(position -> PlannedMove.deleting(new Position(position.key(), position.offset())))
                         .toList();
-        if (plans.approves(terminal, ChangePlan.of(moves))) {
+        ChangePlan plan = ChangePlan.of(moves);
+        AffectedBrokers.read(client, plan).report(terminal, AffectedBrokers.Change.DELETE);
+        if (plans.approves(terminal, plan)) {
             ChangeAnswer answer = client.delete(selection);
             terminal.say("Deleted " + ChangePlan.count(answer.changed(), "position") + " at revision "
                     + answer.revision() + ".");

@@ -1,0 +1,19 @@
+package io.tidemark.cli.broker;
+
+import io.tidemark.cli.output.Terminal;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+
+/** {@code tidemark brokers}, a group of commands. */
+@Command(name = "brokers", description = "Shows and forgets the brokers that use the broker plug-in.")
+public final class BrokersCommand {
+
+    private BrokersCommand() {}
+
+    /** Creates the command with its subcommands. */
+    public static CommandLine line(Terminal terminal) {
+        return new CommandLine(new BrokersCommand())
+                .addSubcommand(new BrokersListCommand(terminal))
+                .addSubcommand(new BrokersForgetCommand(terminal));
+    }
+}

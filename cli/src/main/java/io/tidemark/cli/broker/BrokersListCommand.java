@@ -1,0 +1,54 @@
+package io.tidemark.cli.broker;
+
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.OutputOption;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.BrokerList;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code tidemark brokers list}. */
+@Command(
+        name = "list",
+        description = {
+            "Shows the brokers that store their offsets here through the broker plug-in.",
+            "A broker is attached if it has written in the last 10 s, and detached otherwise."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  tidemark brokers list --output json")
+final class BrokersListCommand implements Callable<Integer> {
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    BrokersListCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, IOException {
+        BrokerList list;
+        try (TidemarkClient client = servers.client()) {
+            list = client.listBrokers();
+        }
+        BrokerRows.print(terminal, output, list.brokers());
+        if (!list.supported()) {
+            terminal.say("Brokers cannot attach, because the cluster is below format level 3. Upgrade every node,"
+                    + " then run 'tidemark cluster upgrade'.");
+        } else if (list.brokers().isEmpty()) {
+            terminal.say("No broker has attached. Copy the tidemark-broker jar into a broker's lib/ directory, add"
+                    + " tidemarkServers=HOST:PORT,... to its broker.conf, and restart the broker.");
+        }
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,94 @@
+package io.tidemark.cli;
+
+import static io.tidemark.cli.CommandRun.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.core.protocol.BrokerListBody.Broker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The advice of commands that change the positions of brokers with the broker plug-in. */
+class AffectedBrokersTest {
+
+    private static final String RESET = "offsets reset --group billing --topic orders --to-offset 0 --execute";
+
+    private final TableNode node = new TableNode()
+            .with("", "orders", "billing", 0, 100)
+            .with("broker-b", "orders", "billing", 0, 50)
+            .with("broker-c", "orders", "billing", 0, 50);
+
+    @AfterEach
+    void close() throws IOException {
+        node.close();
+    }
+
+    private static Broker broker(String name, boolean attached) {
+        return new Broker(name, name.equals(TableNode.BROKER), attached, "10.0.0.7:10911", 1, false, 41, 0, 0, 0);
+    }
+
+    private String messages(String line) {
+        CommandRun result = run(line + " --server " + node.address());
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        return result.err();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "offsets reset --group billing --topic orders --to-offset 0, A reset reaches an attached broker",
+        "offsets set --group billing --topic orders --queue 0 --offset 1, An attached broker gets the offsets",
+        "offsets delete --group billing, An attached broker deletes its own copy",
+        "groups delete billing, An attached broker deletes its own copy",
+        "groups clone billing canary, A clone reaches an attached broker"
+    })
+    void thePlanStatesTheEffectOnAnAttachedBroker(String line, String effect) {
+        assertThat(messages(line)).as("a node that rejects LIST_BROKERS").doesNotContain("ttached");
+
+        node.lists(broker("broker-a", true), broker("uninvolved", true));
+
+        assertThat(messages(line)).contains("Attached: broker-a. " + effect).doesNotContain("uninvolved", "Detached");
+    }
+
+    @Test
+    void aResetOnAnAttachedBrokerNeedsNoRestart() {
+        node.lists(broker("broker-a", true));
+
+        assertThat(messages(RESET)).contains("Reset at revision 101.").doesNotContain("Restart", "held");
+    }
+
+    @Test
+    void aResetWithoutThePlugInNeedsARestart() {
+        node.lists(broker("broker-a", true));
+
+        assertThat(messages(RESET + " --broker broker-b"))
+                .contains("The positions are held until a consumer reads them. Restart the consumers")
+                .doesNotContain("Attached");
+    }
+
+    @Test
+    void aResetOnMixedBrokersGivesAdviceForEachKind() {
+        node.lists(broker("broker-a", true), broker("broker-b", false));
+
+        assertThat(messages(RESET + " --all-brokers"))
+                .contains(
+                        "Attached: broker-a. A reset reaches",
+                        "Detached: broker-b. A detached broker gets the change only when it attaches again.",
+                        "On brokers without the broker plug-in, the positions are held");
+    }
+
+    @Test
+    void anImportAsAResetOnAnAttachedBrokerNeedsNoRestart(@TempDir Path directory) throws IOException {
+        node.lists(broker("broker-a", true));
+        Path file = Files.writeString(
+                directory.resolve("offsets.csv"), "topic,group,queueId,offset\norders,billing,0,200\n");
+
+        assertThat(messages("offsets import " + file + " --reset --execute"))
+                .contains("Attached: broker-a. A reset reaches", "Committed 1 position")
+                .doesNotContain("Restart");
+    }
+}

@@ -1,0 +1,132 @@
+package io.tidemark.cli;
+
+import static io.tidemark.cli.CommandRun.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.BrokerListBody.Broker;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.RequestCode;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class BrokersCommandTest {
+
+    private static final String HEADINGS =
+            "BROKER STATE OWNER EPOCH ACTING TOKEN LAST WRITE AGE MILLIS SKIPPED UNSEEN CHANGES";
+
+    private static final Broker ATTACHED = new Broker("broker-a", true, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0);
+    private static final Broker DETACHED =
+            new Broker("broker-b", false, false, "10.0.0.8:10911", 0, true, 57, 90_000, 4, 2);
+
+    private final TableNode node = new TableNode();
+
+    @AfterEach
+    void close() throws IOException {
+        node.close();
+    }
+
+    private CommandRun command(String words) {
+        return run("brokers " + words + " --server " + node.address());
+    }
+
+    @Test
+    void listShowsEveryBrokerInEachFormat() {
+        node.lists(ATTACHED, DETACHED);
+
+        CommandRun table = command("list");
+        assertThat(table.rows())
+                .containsExactly(
+                        HEADINGS,
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2");
+        assertThat(table.err()).isEmpty();
+        assertThat(command("list -o csv").out()).isEqualTo("""
+                broker,state,owner,epoch,acting,token,lastWriteAgeMillis,skipped,unseenChanges
+                broker-a,attached,10.0.0.7:10911,3,false,41,12,0,0
+                broker-b,detached,10.0.0.8:10911,0,true,57,90000,4,2
+                """);
+        assertThat(command("list -o json").out())
+                .contains(
+                        "{\"broker\":\"broker-b\",\"state\":\"detached\",\"owner\":\"10.0.0.8:10911\",\"epoch\":0,"
+                                + "\"acting\":true,\"token\":57,\"lastWriteAgeMillis\":90000,\"skipped\":4,\"unseenChanges\":2}");
+    }
+
+    @Test
+    void anOwnerThatLooksLikeAFormulaStaysTextInCsv() {
+        node.lists(new Broker("broker-a", true, true, "=SUM(1,2)", 0, false, 1, 0, 0, 0));
+
+        assertThat(command("list -o csv").out()).contains("broker-a,attached,\"'=SUM(1,2)\",0");
+        assertThat(command("list -o json").out()).contains("\"owner\":\"=SUM(1,2)\"");
+    }
+
+    @Test
+    void anEmptyListExplainsHowToAttachABroker() {
+        node.lists();
+
+        CommandRun result = command("list -o json");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.out()).isEqualTo("[]\n");
+        assertThat(result.err()).contains("No broker has attached", "tidemarkServers=");
+    }
+
+    @Test
+    void anOldNodeAndAClusterBelowLevel3NeedAnUpgrade() {
+        CommandRun oldNode = command("list");
+        node.lists(new BrokerListBody(false, List.of()));
+
+        assertThat(command("list")).isEqualTo(oldNode);
+        assertThat(oldNode.exitCode()).isZero();
+        assertThat(oldNode.rows()).containsExactly(HEADINGS);
+        assertThat(oldNode.err()).contains("'tidemark cluster upgrade'").doesNotContain("tidemarkServers");
+    }
+
+    @Test
+    void forgetShowsItsPlanAndChangesNothingWithoutExecute() {
+        node.lists(ATTACHED, DETACHED);
+
+        CommandRun plan = command("forget broker-a");
+
+        assertThat(plan.exitCode()).isZero();
+        assertThat(plan.rows()).containsExactly(HEADINGS, "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0");
+        assertThat(plan.err())
+                .contains("keeps its positions", "its master will claim it again", "Nothing was changed")
+                .doesNotContain("not confirmed");
+        assertThat(node.requests(RequestCode.FORGET_BROKER)).isZero();
+    }
+
+    @Test
+    void forgetRemovesOnlyTheNamedBrokerAndWarnsOfUnseenChanges() {
+        node.lists(ATTACHED, DETACHED);
+
+        CommandRun result = command("forget broker-b --execute");
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err()).contains("has not confirmed 2 changes", "Forgot broker-b at revision 101.");
+        assertThat(command("list").out()).contains("broker-a").doesNotContain("broker-b");
+    }
+
+    @Test
+    void forgettingAnUnknownBrokerIsNotFound() {
+        node.lists(ATTACHED);
+
+        CommandRun result = command("forget broker-x --execute");
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(result.err()).contains("there is no broker broker-x");
+        assertThat(node.requests(RequestCode.FORGET_BROKER)).isZero();
+    }
+
+    @Test
+    void forgetIsNotRepeatedAfterAnUnknownOutcome() {
+        node.lists(DETACHED);
+        node.fail(RequestCode.FORGET_BROKER, 0, ErrorKind.OUTCOME_UNKNOWN);
+
+        assertThat(command("forget broker-b --execute").exitCode()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
+        assertThat(node.requests(RequestCode.FORGET_BROKER)).isOne();
+    }
+}

@@ -1,0 +1,63 @@
+package io.tidemark.core.protocol;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * The JSON body of a successful response to {@link RequestCode#LIST_BROKERS}: the brokers that have a claim. Decoders
+ * skip unknown members.
+ *
+ * @param supported whether the cluster's format level allows claims
+ * @param brokers the brokers, sorted by name
+ */
+public record BrokerListBody(boolean supported, List<Broker> brokers) {
+
+    public BrokerListBody {
+        brokers = List.copyOf(brokers);
+    }
+
+    /**
+     * One broker's claim, as the responding node sees it.
+     *
+     * @param broker the broker's name; never empty, because the default broker has its configured name here
+     * @param defaultBroker whether this is the default broker, whose positions name no broker
+     * @param attached whether the broker has written recently
+     * @param owner the address of the process that holds the claim
+     * @param epoch RocketMQ's master epoch or DLedger term; 0 if the broker has neither
+     * @param acting whether the owner is a slave acting as master
+     * @param token the revision at which the claim was made
+     * @param lastWriteAgeMillis the time since the claim or its last write
+     * @param skipped the number of the broker's positions that Tidemark rejected
+     * @param unseenChanges the number of changes made in Tidemark that the broker has not confirmed yet
+     */
+    public record Broker(
+            String broker,
+            boolean defaultBroker,
+            boolean attached,
+            String owner,
+            long epoch,
+            boolean acting,
+            long token,
+            long lastWriteAgeMillis,
+            long skipped,
+            long unseenChanges) {
+
+        public Broker {
+            Objects.requireNonNull(broker, "broker");
+            Objects.requireNonNull(owner, "owner");
+        }
+    }
+
+    public byte[] encode() {
+        return JsonBody.encode(this);
+    }
+
+    /**
+     * Decodes a body.
+     *
+     * @throws InvalidFieldException if the body is malformed
+     */
+    public static BrokerListBody decode(byte[] bytes) {
+        return JsonBody.decode(bytes, BrokerListBody.class, "not a list of brokers");
+    }
+}
