@@ -140,3 +140,24 @@ groups:
           summary: 'The Raft log disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B free, now or projected within 4 hours'
           description: 'Below logFreeBytesMin, the leader rejects all commits. Free some disk space.'
           runbook: docs/operating/alerts.md#tidemarklogdiskfull
+
+      - alert: TidemarkBrokerDetached
+        # Only ready nodes count: a node that is cut off or has no leader sees no broker's writes.
+        expr: max by (job, broker) (tidemark_broker_attached and on (job, instance) tidemark_ready == 1) == 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Broker {{ $labels.broker }} is detached from {{ $labels.job }}'
+          description: 'The broker is down or cannot write to Tidemark; its broker.log says why. If it is retired, run "tidemark brokers forget".'
+          runbook: docs/operating/alerts.md#tidemarkbrokerdetached
+
+      - alert: TidemarkBrokerPositionsRejected
+        expr: max by (job, broker) (tidemark_broker_skipped_positions and on (job, instance) tidemark_ready == 1) > 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.job }} rejects {{ $value | humanize }} of the positions of broker {{ $labels.broker }}'
+          description: 'Only the broker stores those positions. Its broker.log names them and gives the reason.'
+          runbook: docs/operating/alerts.md#tidemarkbrokerpositionsrejected

@@ -180,3 +180,81 @@ tests:
               summary: 'The nodes of tidemark have different offsets'
               description: 'The nodes have applied the same log entries, but their table hashes differ. "tidemark cluster status" shows which node differs.'
               runbook: docs/operating/alerts.md#tidemarktablesdiffer
+
+  - name: a detached broker fires one alert until it is forgotten, and a short restart fires none
+    interval: 15s
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x20'
+      - series: 'tidemark_ready{job="tidemark", instance="n2"}'
+        values: '1x20'
+      - series: 'tidemark_broker_attached{job="tidemark", instance="n1", broker="broker-a"}'
+        values: '1 1 0x8 stale'
+      - series: 'tidemark_broker_attached{job="tidemark", instance="n2", broker="broker-a"}'
+        values: '1 1 0x8 stale'
+      - series: 'tidemark_broker_attached{job="tidemark", instance="n1", broker="broker-b"}'
+        values: '1 1 1 1 0 0 0 1x12'
+      - series: 'tidemark_broker_attached{job="tidemark", instance="n2", broker="broker-b"}'
+        values: '1 1 1 1 0 0 0 1x12'
+    alert_rule_test:
+      - alertname: TidemarkBrokerDetached
+        eval_time: 75s
+        exp_alerts: []
+      - alertname: TidemarkBrokerDetached
+        eval_time: 90s
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, broker: broker-a}
+            exp_annotations:
+              summary: 'Broker broker-a is detached from tidemark'
+              description: 'The broker is down or cannot write to Tidemark; its broker.log says why. If it is retired, run "tidemark brokers forget".'
+              runbook: docs/operating/alerts.md#tidemarkbrokerdetached
+      - alertname: TidemarkBrokerDetached
+        eval_time: 3m
+        exp_alerts: []
+
+  - name: the outdated brokers of a node that is cut off fire no alert
+    interval: 15s
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x30'
+      - series: 'tidemark_ready{job="tidemark", instance="n2"}'
+        values: '0x30'
+      - series: 'tidemark_broker_attached{job="tidemark", instance="n1", broker="broker-a"}'
+        values: '1x30'
+      - series: 'tidemark_broker_attached{job="tidemark", instance="n2", broker="broker-a"}'
+        values: '0x30'
+      - series: 'tidemark_broker_attached{job="tidemark", instance="n2", broker="forgotten"}'
+        values: '0x30'
+      - series: 'tidemark_broker_skipped_positions{job="tidemark", instance="n1", broker="broker-a"}'
+        values: '0x30'
+      - series: 'tidemark_broker_skipped_positions{job="tidemark", instance="n2", broker="broker-a"}'
+        values: '3x30'
+    alert_rule_test:
+      - alertname: TidemarkBrokerDetached
+        eval_time: 7m
+        exp_alerts: []
+      - alertname: TidemarkBrokerPositionsRejected
+        eval_time: 7m
+        exp_alerts: []
+
+  - name: positions of a broker are rejected
+    interval: 15s
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x30'
+      - series: 'tidemark_broker_skipped_positions{job="tidemark", instance="n1", broker="broker-a"}'
+        values: '0 3x29'
+      - series: 'tidemark_broker_skipped_positions{job="tidemark", instance="n1", broker="broker-b"}'
+        values: '0x30'
+    alert_rule_test:
+      - alertname: TidemarkBrokerPositionsRejected
+        eval_time: 4m
+        exp_alerts: []
+      - alertname: TidemarkBrokerPositionsRejected
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, broker: broker-a}
+            exp_annotations:
+              summary: 'tidemark rejects 3 of the positions of broker broker-a'
+              description: 'Only the broker stores those positions. Its broker.log names them and gives the reason.'
+              runbook: docs/operating/alerts.md#tidemarkbrokerpositionsrejected

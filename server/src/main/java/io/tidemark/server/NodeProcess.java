@@ -19,6 +19,7 @@ import io.tidemark.server.http.PageResources;
 import io.tidemark.server.metrics.NodeMetrics;
 import io.tidemark.server.remoting.ListenException;
 import io.tidemark.server.remoting.RemotingListener;
+import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.settings.ServerSettings;
 import io.tidemark.server.settings.SettingsException;
 import java.io.PrintStream;
@@ -147,6 +148,7 @@ final class NodeProcess {
                     http.address());
             OpenPorts.warnings(settings, access.servesStrangers()).forEach(LOG::warn);
             metrics.watch(store, health::isReady, listener::connections);
+            metrics.watchBrokers(store, new BrokerNames(settings.brokerName()));
             health.start(timer);
             StoreHost host = new StoreHost(
                     troubles,

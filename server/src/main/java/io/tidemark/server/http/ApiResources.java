@@ -1,5 +1,8 @@
 package io.tidemark.server.http;
 
+import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.server.remoting.LocalRequests;
@@ -12,23 +15,37 @@ import java.util.Map;
 public final class ApiResources {
 
     private final OffsetStore store;
+    private final RemotingResponses responses;
     private final List<ShownSetting> settings;
 
-    private ApiResources(OffsetStore store, List<ShownSetting> settings) {
+    private ApiResources(OffsetStore store, RemotingResponses responses, List<ShownSetting> settings) {
         this.store = store;
+        this.responses = responses;
         this.settings = settings;
     }
 
     /** Returns a node's API resources by path. */
     public static Map<String, HttpResource> of(OffsetStore store, LocalRequests requests, List<ShownSetting> settings) {
-        ApiResources resources = new ApiResources(store, settings);
-        GroupResources groups = new GroupResources(requests);
+        RemotingResponses responses = new RemotingResponses(requests);
+        ApiResources resources = new ApiResources(store, responses, settings);
+        GroupResources groups = new GroupResources(responses);
         return Map.of(
                 "/api/v1/cluster", new ClusterResource(store),
+                "/api/v1/brokers", resources::brokers,
                 "/api/v1/groups", groups::list,
                 "/api/v1/groups/", groups::describe,
                 "/api/v1/snapshots", resources::snapshots,
                 "/api/v1/settings", resources::settings);
+    }
+
+    private void brokers(HttpRequest request, HttpReply reply) throws IOException {
+        request.requireKnown();
+        responses.ask(
+                request.requester(),
+                RequestCode.LIST_BROKERS,
+                ExtFields.EMPTY,
+                reply,
+                answer -> BrokerListBody.decode(answer.body()));
     }
 
     private record Snapshots(

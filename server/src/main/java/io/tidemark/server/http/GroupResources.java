@@ -1,21 +1,16 @@
 package io.tidemark.server.http;
 
 import io.tidemark.core.offset.RowKey;
-import io.tidemark.core.protocol.AnswerHeader;
-import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.GroupListBody;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.PositionList;
-import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
-import io.tidemark.server.remoting.LocalRequests;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupResources {
 
-    private final LocalRequests requests;
+    private final RemotingResponses responses;
     private final OffsetRates rates = new OffsetRates(System::nanoTime);
 
-    GroupResources(LocalRequests requests) {
-        this.requests = requests;
+    GroupResources(RemotingResponses responses) {
+        this.responses = responses;
     }
 
     /**
@@ -72,24 +67,25 @@ final class GroupResources {
 
     void list(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(FieldName.SEARCH, FieldName.AFTER, FieldName.MAX, FieldName.CONSISTENCY);
-        ask(request.requester(), RequestCode.LIST_GROUPS, fields(request).build(), reply, answer -> {
-            PageResponseHeader page = PageResponseHeader.from(answer.extFields());
-            List<GroupListBody.Group> groups =
-                    GroupListBody.decode(answer.body()).groups();
-            return new Groups(
-                    System.currentTimeMillis(),
-                    page.revision(),
-                    page.stale(),
-                    groups,
-                    page.more() ? groups.get(groups.size() - 1).group() : null);
-        });
+        responses.ask(
+                request.requester(), RequestCode.LIST_GROUPS, fields(request).build(), reply, answer -> {
+                    PageResponseHeader page = PageResponseHeader.from(answer.extFields());
+                    List<GroupListBody.Group> groups =
+                            GroupListBody.decode(answer.body()).groups();
+                    return new Groups(
+                            System.currentTimeMillis(),
+                            page.revision(),
+                            page.stale(),
+                            groups,
+                            page.more() ? groups.get(groups.size() - 1).group() : null);
+                });
     }
 
     void describe(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(FieldName.AFTER, FieldName.CONSISTENCY);
         ExtFields fields =
                 fields(request).add(FieldName.CONSUMER_GROUP, request.name()).build();
-        ask(request.requester(), RequestCode.DESCRIBE_GROUP, fields, reply, answer -> {
+        responses.ask(request.requester(), RequestCode.DESCRIBE_GROUP, fields, reply, answer -> {
             PageResponseHeader page = PageResponseHeader.from(answer.extFields());
             GroupOffsetsBody body = GroupOffsetsBody.decode(answer.body());
             // All requesters of a page share its rates, and the key must not retain their credentials.
@@ -131,42 +127,5 @@ final class GroupResources {
     private static String lastRow(PositionList positions) {
         int row = positions.rowOf(positions.size() - 1);
         return RowKey.of(positions.broker(row), positions.topic(row), positions.group(row));
-    }
-
-    /** Converts a remoting response to the object that is sent as JSON. */
-    @FunctionalInterface
-    private interface Reader {
-
-        Object read(RemotingCommand answer);
-    }
-
-    private void ask(Requester requester, int code, ExtFields fields, HttpReply reply, Reader reader)
-            throws IOException {
-        requester.ask(requests, code, fields, reply, response -> {
-            if (response.code() == 0) {
-                reply.json(200, reader.read(response));
-                return;
-            }
-            ErrorKind kind = AnswerHeader.from(response.extFields()).errorKind();
-            String why = Objects.requireNonNullElse(response.remark(), "code " + response.code());
-            if (kind == ErrorKind.NO_PERMISSION && !requester.hasCredentials()) {
-                reply.unauthorized(why); // an account may have more permissions than anonymous
-            } else {
-                reply.error(status(kind), why);
-            }
-        });
-    }
-
-    private static int status(@Nullable ErrorKind kind) {
-        if (kind == null) {
-            return 500;
-        }
-        return switch (kind) {
-            case INVALID_FIELD -> 400;
-            case NO_PERMISSION -> 403;
-            case NOT_FOUND, STALE_NOT_FOUND -> 404;
-            case BUSY, UNAVAILABLE -> 503;
-            default -> 500;
-        };
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreObserver;
 import io.tidemark.server.http.HttpResource;
 import io.tidemark.server.remoting.RequestObserver;
+import io.tidemark.server.request.BrokerNames;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -31,6 +32,9 @@ public final class NodeMetrics implements AutoCloseable {
     /** Null until {@link #watch} is called. */
     private @Nullable NodeGauges gauges;
 
+    /** Null until {@link #watchBrokers} is called. */
+    private @Nullable BrokerGauges brokers;
+
     /** Created on the first scrape, because initializing JMX would slow the node's startup. */
     private @Nullable JvmMeters jvm;
 
@@ -54,6 +58,11 @@ public final class NodeMetrics implements AutoCloseable {
      */
     public synchronized void watch(OffsetStore store, BooleanSupplier ready, IntSupplier connections) {
         gauges = new NodeGauges(registry, store, ready, connections);
+    }
+
+    /** Registers the gauges of the brokers that have a claim in the store. Call once. */
+    public synchronized void watchBrokers(OffsetStore store, BrokerNames names) {
+        brokers = new BrokerGauges(registry, store, names);
     }
 
     /** Returns the observer for store events. */
@@ -91,6 +100,9 @@ public final class NodeMetrics implements AutoCloseable {
         }
         if (gauges != null) {
             gauges.refresh();
+        }
+        if (brokers != null) {
+            brokers.refresh();
         }
         return registry.scrape();
     }

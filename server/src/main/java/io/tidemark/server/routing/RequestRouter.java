@@ -11,7 +11,9 @@ import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.NoPermissionException;
 import io.tidemark.server.handler.admin.AdminRequestHandler;
+import io.tidemark.server.handler.admin.ForgetBrokerHandler;
 import io.tidemark.server.handler.admin.FormatLevelsHandler;
+import io.tidemark.server.handler.admin.ListBrokersHandler;
 import io.tidemark.server.handler.admin.NodeStatusHandler;
 import io.tidemark.server.handler.admin.ReadSnapshotHandler;
 import io.tidemark.server.handler.admin.WriteSnapshotHandler;
@@ -168,6 +170,8 @@ public final class RequestRouter {
         return Map.ofEntries(
                 entry(RequestCode.NODE_STATUS, new NodeStatusHandler(store, brokers, clientAddress)),
                 entry(RequestCode.FORMAT_LEVELS, new FormatLevelsHandler(store)),
+                entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(store, brokers)),
+                entry(RequestCode.FORGET_BROKER, new ForgetBrokerHandler(store, brokers)),
                 entry(RequestCode.UPGRADE_CLUSTER, AdminRequestHandler.upgradeCluster(store)),
                 entry(RequestCode.REPLACE_MEMBER, AdminRequestHandler.replaceMember(store)),
                 entry(RequestCode.TRANSFER_LEADERSHIP, AdminRequestHandler.transferLeadership(store)),

@@ -73,11 +73,13 @@ public enum ServedRequest {
     REMOVE_MEMBER(RequestCode.REMOVE_MEMBER, ADMIN, ServedRequest::everything),
     REPLACE_MEMBER(RequestCode.REPLACE_MEMBER, ADMIN, ServedRequest::everything),
     UPGRADE_CLUSTER(RequestCode.UPGRADE_CLUSTER, ADMIN, ServedRequest::everything),
+    FORGET_BROKER(RequestCode.FORGET_BROKER, ADMIN, ServedRequest::everything),
     TRANSFER_LEADERSHIP(RequestCode.TRANSFER_LEADERSHIP, ADMIN, ServedRequest::everything),
 
     // Open to every account: node addresses and status, queue counts, and responses that are the same for everyone.
     NODE_STATUS(RequestCode.NODE_STATUS),
     FORMAT_LEVELS(RequestCode.FORMAT_LEVELS),
+    LIST_BROKERS(RequestCode.LIST_BROKERS),
     GET_BROKER_CLUSTER_INFO(RequestCode.GET_BROKER_CLUSTER_INFO),
     GET_ROUTEINFO_BY_TOPIC(RequestCode.GET_ROUTEINFO_BY_TOPIC),
     GET_TOPIC_CONFIG(RequestCode.GET_TOPIC_CONFIG),
@@ -143,7 +145,7 @@ public enum ServedRequest {
     }
 
     /**
-     * Returns whether the request can change offsets. If so, later reads on the same connection wait for the request.
+     * Returns whether the request can change offsets or claims. If so, later reads on the same connection wait for the request.
      */
     boolean writesOffsets() {
         return switch (this) {
@@ -155,7 +157,8 @@ public enum ServedRequest {
                     DELETE_TOPIC_IN_BROKER,
                     DELETE_OFFSETS,
                     CLONE_GROUP_OFFSET,
-                    CLONE_GROUP -> true;
+                    CLONE_GROUP,
+                    FORGET_BROKER -> true;
             default -> false;
         };
     }
@@ -168,7 +171,7 @@ public enum ServedRequest {
      */
     boolean readsLinearizably(RemotingCommand request) {
         return switch (this) {
-            case READ_SNAPSHOT -> true;
+            case READ_SNAPSHOT, LIST_BROKERS -> true;
             case INVOKE_BROKER_TO_RESET_OFFSET -> request.extFields().get(FieldName.SHIFT) != null;
             default ->
                 (permission == GET || this == GET_ROUTEINFO_BY_TOPIC || this == GET_TOPIC_CONFIG)

@@ -10,10 +10,14 @@ import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.failover.wire.RawClient;
 import io.tidemark.server.Browser;
 import io.tidemark.server.InstalledProgram;
 import io.tidemark.server.http.HttpTestClient;
@@ -111,13 +115,31 @@ class MonitoredClusterTest {
             browser.awaitText("#headline", "The cluster is healthy");
             awaitLeaderOn(browser, cluster, cluster.nodes());
             prometheus.awaitTargets(3);
+            claimBroker(leader);
             awaitDataInEveryPanel(prometheus);
+            browser.awaitText("#brokers tbody", "broker-b");
 
             leader.kill();
             browser.awaitText("#headline", "The cluster works, but needs attention");
             browser.awaitText("#findings", leader + " is not responding");
             awaitLeaderOn(browser, cluster, cluster.others(leader));
             prometheus.awaitAlert("TidemarkNodeDown", leader);
+        }
+    }
+
+    private static void claimBroker(ClusterNode node) throws Exception {
+        ExtFields claim = ExtFields.builder()
+                .add("bname", "broker-b")
+                .add("previousToken", 0)
+                .add("epoch", 1)
+                .add("owner", "10.0.0.8:10911")
+                .add("session", 1)
+                .build();
+        ServerAddress address = node.address();
+        try (RawClient client = RawClient.connect(new InetSocketAddress(address.host(), address.port()))) {
+            assertThat(client.call(RemotingCommand.request(RequestCode.CLAIM_BROKER, 1, claim))
+                            .code())
+                    .isZero();
         }
     }
 

@@ -3,6 +3,8 @@ package io.tidemark.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.raft.FailureKind;
@@ -12,6 +14,7 @@ import io.tidemark.raft.StoreFigures.Peer;
 import io.tidemark.raft.StoreFigures.Snapshots;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.raft.StoreStatus.Member;
+import io.tidemark.raft.TableChange;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.remoting.ServedStore;
 import io.tidemark.server.settings.HttpSettings;
@@ -54,6 +57,22 @@ class ApiResourcesTest {
 
     private static String withoutTime(String body) {
         return body.replaceFirst("\"timeMillis\":\\d{13},", "");
+    }
+
+    @Test
+    void brokersAreListedWhileThereIsALeader() throws Exception {
+        assertThat(client.get("/api/v1/brokers").body()).isEqualTo("{\"supported\":false,\"brokers\":[]}");
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
+        served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "10.0.0.7:10911", 1, false)));
+
+        assertThat(client.get("/api/v1/brokers").body().replaceFirst("Millis\":\\d+", "Millis\":0"))
+                .isEqualTo("{\"supported\":true,\"brokers\":[{\"broker\":\"broker-a\",\"defaultBroker\":true,"
+                        + "\"attached\":true,\"owner\":\"10.0.0.7:10911\",\"epoch\":3,\"acting\":false,\"token\":2,"
+                        + "\"lastWriteAgeMillis\":0,\"skipped\":0,\"unseenChanges\":0}]}");
+        assertThat(client.get("/api/v1/brokers?max=1").statusCode()).isEqualTo(400);
+
+        served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
+        assertThat(client.get("/api/v1/brokers").statusCode()).isEqualTo(503);
     }
 
     @Test

@@ -3,9 +3,14 @@ package io.tidemark.server.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.raft.StoreStatus;
+import io.tidemark.raft.TableChange;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.Browser;
 import io.tidemark.server.remoting.ServedStore;
@@ -148,6 +153,42 @@ class WebPageTest {
             browser.emulate(0, "light");
         }
         assertThat(browser.evaluate(red).asInt()).as("dark letters").isLessThan(64);
+    }
+
+    @Test
+    void aBrokerAppearsWhenItClaimsAndItsOwnerStaysText() throws Exception {
+        show("");
+        browser.awaitText("#brokers", "tidemark cluster upgrade");
+        assertThat(browser.text("#brokers")).doesNotContain("Epoch");
+
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
+        served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "<b>host</b>:10911", 1, true)));
+
+        browser.awaitText("#brokers tbody", "<b>host</b>:10911 slave acting as master");
+        assertThat(browser.text("#brokers td")).isEqualTo("broker-a");
+    }
+
+    @Test
+    void brokersThatNeedAttentionComeFirstAndAreInTheHealthSummary() throws Exception {
+        BrokerListBody list = new BrokerListBody(
+                true,
+                List.of(
+                        new Broker("broker-a", true, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0),
+                        new Broker("broker-b", false, true, "10.0.0.8:10911", 1, false, 42, 12, 4, 0),
+                        new Broker("broker-c", false, false, "10.0.0.9:10911", 0, false, 43, 90_000, 0, 2)));
+        resources.put("/api/v1/brokers", (request, reply) -> reply.json(200, list));
+        listener.close();
+        listener = HttpListener.start(new HttpSettings("127.0.0.1", 0, Optional.empty()), resources, new Troubles());
+
+        show("");
+
+        browser.awaitText("#headline", "needs attention");
+        assertThat(browser.text("#findings")).contains("broker-c is detached", "rejects positions of broker-b");
+        assertThat(browser.text("#brokers tbody").lines())
+                .containsExactly(
+                        "broker-c\tDetached\t10.0.0.9:10911\t0\t90 s\t0\t2",
+                        "broker-b\tAttached\t10.0.0.8:10911\t1\t0 s\t4\t0",
+                        "broker-a\tAttached\t10.0.0.7:10911\t3\t0 s\t0\t0");
     }
 
     @Test

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.raft.TableChange;
 import io.tidemark.server.InstalledProgram;
 import io.tidemark.server.remoting.FakeOffsetStore;
+import io.tidemark.server.request.BrokerNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,6 +63,9 @@ class MonitoringFilesTest {
         try (FakeOffsetStore store = new FakeOffsetStore();
                 NodeMetrics metrics = new NodeMetrics(Duration.ZERO)) {
             metrics.watch(store, () -> true, () -> 0);
+            metrics.watchBrokers(store, new BrokerNames(""));
+            store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
+            store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.7:10911", 1, false)));
             exported = found(TYPE, metrics.scrape());
         }
         Set<String> documented = documented();

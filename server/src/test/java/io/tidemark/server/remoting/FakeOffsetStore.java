@@ -60,6 +60,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     private volatile @Nullable StoreStatus status;
     private volatile StoreFigures figures = StoreFigures.NONE;
     private volatile byte[] snapshot = new byte[0];
+    private volatile String leaderAddress = "127.0.0.1:10911";
     private volatile int partBytes = 1;
     private volatile FreeCapacity capacity = FreeCapacity.UNLIMITED;
     private final BrokerWatches watches = new BrokerWatches(table, 100);
@@ -73,6 +74,11 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     /** Says this of itself and its cluster from now on. */
     public void statusIs(StoreStatus now) {
         status = now;
+    }
+
+    /** Reports this client address as the leader's from now on. */
+    void leaderIsAt(String address) {
+        leaderAddress = address;
     }
 
     /** Throws out of every method from now on, or no longer. */
@@ -354,11 +360,11 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
                 "cluster",
                 StoreStatus.Role.LEADER,
                 "n1",
-                "127.0.0.1:10911",
+                leaderAddress,
                 1,
                 table.summary(),
                 List.of(
-                        new StoreStatus.Member("n1", "127.0.0.1:10912", true, "127.0.0.1:10911"),
+                        new StoreStatus.Member("n1", "127.0.0.1:10912", true, leaderAddress),
                         new StoreStatus.Member("n2", "127.0.0.1:10922", false, "")),
                 List.of("the disk is nearly full"));
     }

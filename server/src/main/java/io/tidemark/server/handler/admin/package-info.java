@@ -1,5 +1,5 @@
 /**
- * Handlers for node status, membership, leadership, format levels and snapshots. May use {@code request}.
+ * Handlers for node status, membership, leadership, format levels, snapshots and the list of brokers. May use {@code request}.
  *
  * <p>Internal: types are public only for the other packages of the server.
  */

@@ -9,6 +9,7 @@ import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
+import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.SelectedRows;

@@ -7,6 +7,7 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.BatchRows;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 

@@ -26,14 +26,15 @@ export class ClusterView {
     /**
      * @param cluster the response of /api/v1/cluster
      * @param health the response of /health/ready
+     * @param brokers the brokers in the response of /api/v1/brokers
      */
-    show(cluster, health) {
+    show(cluster, health, brokers) {
         this.#node = cluster.node;
         this.#answeredAt = timeOfDay(Date.now());
         document.body.classList.remove("outdated");
         setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}`);
         fillTable(document.getElementById("members"), cluster.members.map(memberRow));
-        showVerdict(judge(cluster, health));
+        showVerdict(judge(cluster, health, brokers));
     }
 
     showSilence() {

@@ -1,7 +1,8 @@
-/** The page's entry point. Polls the cluster state every second, and the groups less often, depending on their cost. */
+/** The page's entry point. Polls the cluster state every second, and the brokers and groups less often. */
 
 import {ActivityView} from "./activity-view.js";
 import {ask} from "./ask.js";
+import {BrokersView} from "./brokers-view.js";
 import {ClusterView} from "./cluster-view.js";
 import {currentView} from "./address.js";
 import {GroupView} from "./group-view.js";
@@ -9,6 +10,7 @@ import {GroupsView} from "./groups-view.js";
 import {repeat} from "./repeat.js";
 
 const CLUSTER_MILLIS = 1_000;
+const BROKERS_MILLIS = 2_000;
 const GROUPS_MILLIS = {least: 2_000, most: 15_000};
 
 /** Listing groups scans the whole table, so pause for this multiple of the last request's duration. */
@@ -16,6 +18,7 @@ const GROUPS_IDLE_PARTS = 10;
 
 const clusterView = new ClusterView();
 const activityView = new ActivityView();
+const brokersView = new BrokersView();
 const groupView = new GroupView();
 const groupsView = new GroupsView(showAddress);
 let endRefresh = () => {};
@@ -43,7 +46,7 @@ async function lookAtCluster(signal) {
         return;
     }
     clusterId = known;
-    clusterView.show(cluster, health);
+    clusterView.show(cluster, health, brokersView.brokers());
     activityView.show(cluster.node, activity);
 }
 
@@ -68,4 +71,6 @@ addEventListener("hashchange", () => {
     document.getElementById(currentView().group === "" ? "groups" : "group").scrollIntoView();
 });
 showAddress();
+// In a loop of its own, because this request waits for a leader and must not delay the health summary.
+repeat((signal) => brokersView.refresh(signal), () => BROKERS_MILLIS);
 repeat(lookAtCluster, () => CLUSTER_MILLIS);

@@ -14,13 +14,14 @@ const ENTRIES_BEHIND_MAX = 10_000;
 /**
  * @param cluster what /api/v1/cluster answered
  * @param health what /health/ready answered
+ * @param brokers the brokers in the response of /api/v1/brokers
  * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[]}}
  */
-export function judge(cluster, health) {
+export function judge(cluster, health, brokers = []) {
     if (cluster.members.length === 0) {
         return starting(cluster, health);
     }
-    const findings = cluster.members.flatMap(findingsOf);
+    const findings = [...cluster.members.flatMap(findingsOf), ...brokerFindings(brokers)];
     if (!health.ready) {
         return notReady(cluster, health, findings);
     }
@@ -91,6 +92,26 @@ function findingsOf(member) {
         findings.push({
             what: `${member.name} is ${number(member.behind)} log entries behind`,
             advice: "A member catches up after a restart. If the lag keeps growing, its disk or network is too slow.",
+        });
+    }
+    return findings;
+}
+
+function brokerFindings(brokers) {
+    const findings = [];
+    const detached = brokers.filter((broker) => !broker.attached);
+    if (detached.length > 0) {
+        findings.push({
+            what: detached.length === 1 ? `${detached[0].broker} is detached` : `${detached.length} brokers are detached`,
+            advice: "A detached broker is down or cannot write to Tidemark; its broker.log says why. "
+                + "If it is retired: tidemark brokers forget NAME",
+        });
+    }
+    const skipping = brokers.filter((broker) => broker.skipped > 0);
+    if (skipping.length > 0) {
+        findings.push({
+            what: `Tidemark rejects positions of ${skipping.length === 1 ? skipping[0].broker : `${skipping.length} brokers`}`,
+            advice: "Only the broker stores those positions. Its broker.log names them and gives the reason.",
         });
     }
     return findings;

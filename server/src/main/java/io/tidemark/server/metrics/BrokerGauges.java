@@ -1,0 +1,59 @@
+package io.tidemark.server.metrics;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.tidemark.core.protocol.BrokerListBody.Broker;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.BrokerStates;
+import java.util.List;
+import java.util.function.ToDoubleFunction;
+
+/** Gauges with one series per broker that has a claim in this node's table. Not thread-safe. */
+final class BrokerGauges {
+
+    private final OffsetStore store;
+    private final BrokerNames names;
+    private final MultiGauge attached;
+    private final MultiGauge lastWriteAge;
+    private final MultiGauge epoch;
+    private final MultiGauge skipped;
+
+    BrokerGauges(MeterRegistry registry, OffsetStore store, BrokerNames names) {
+        this.store = store;
+        this.names = names;
+        this.attached = MultiGauge.builder("tidemark.broker.attached")
+                .description("1 if the broker has written in the last 10 s")
+                .register(registry);
+        this.lastWriteAge = MultiGauge.builder("tidemark.broker.last.write.age")
+                .description("Time since the broker's claim or last write")
+                .baseUnit("seconds")
+                .register(registry);
+        this.epoch = MultiGauge.builder("tidemark.broker.epoch")
+                .description("RocketMQ's master epoch or DLedger term; 0 if the broker has neither")
+                .register(registry);
+        this.skipped = MultiGauge.builder("tidemark.broker.skipped")
+                .description("The broker's positions that Tidemark rejected")
+                .baseUnit("positions")
+                .register(registry);
+    }
+
+    /** Takes a new sample, and removes the series of forgotten brokers. */
+    void refresh() {
+        List<Broker> brokers = BrokerStates.of(store.claims(), names, System.currentTimeMillis());
+        set(attached, brokers, broker -> broker.attached() ? 1 : 0);
+        set(lastWriteAge, brokers, broker -> broker.lastWriteAgeMillis() / 1e3);
+        set(epoch, brokers, Broker::epoch);
+        set(skipped, brokers, Broker::skipped);
+    }
+
+    private static void set(MultiGauge gauge, List<Broker> brokers, ToDoubleFunction<Broker> value) {
+        gauge.register(
+                brokers.stream()
+                        .map(broker ->
+                                MultiGauge.Row.of(Tags.of("broker", broker.broker()), value.applyAsDouble(broker)))
+                        .toList(),
+                true);
+    }
+}

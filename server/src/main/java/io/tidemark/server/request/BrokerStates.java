@@ -1,0 +1,41 @@
+package io.tidemark.server.request;
+
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.protocol.BrokerListBody.Broker;
+import java.util.Comparator;
+import java.util.List;
+
+/** Derives each broker's state from its claim. The command line, the web page and the metrics all show this result. */
+public final class BrokerStates {
+
+    /** Time without a write from which a broker is detached. A running master writes at least once a second. */
+    private static final long DETACHED_MILLIS = 10_000;
+
+    private BrokerStates() {}
+
+    /**
+     * Returns the brokers, sorted by the names that clients see.
+     *
+     * @param nowMillis this node's time, in milliseconds since the epoch
+     */
+    public static List<Broker> of(List<Claim> claims, BrokerNames names, long nowMillis) {
+        return claims.stream()
+                .map(claim -> of(claim, names, claim.idleMillis(nowMillis)))
+                .sorted(Comparator.comparing(Broker::broker))
+                .toList();
+    }
+
+    private static Broker of(Claim claim, BrokerNames names, long idleMillis) {
+        return new Broker(
+                names.told(claim.broker()),
+                claim.broker().isEmpty(),
+                idleMillis < DETACHED_MILLIS,
+                claim.claimant().owner(),
+                claim.claimant().epoch(),
+                claim.claimant().acting(),
+                claim.token(),
+                idleMillis,
+                claim.progress().skipped(),
+                claim.unseenChanges());
+    }
+}

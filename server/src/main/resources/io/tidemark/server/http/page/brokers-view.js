@@ -1,0 +1,58 @@
+/** The brokers that use the broker plug-in. */
+
+import {ask} from "./ask.js";
+import {fillTable, setText} from "./rows.js";
+import {ago, number} from "./words.js";
+
+export class BrokersView {
+
+    #section = document.getElementById("brokers");
+    #brokers = [];
+
+    /** Returns the brokers of the last refresh; none if it failed. */
+    brokers() {
+        return this.#brokers;
+    }
+
+    async refresh(signal) {
+        let list;
+        try {
+            list = await ask("/api/v1/brokers", {}, signal);
+        } catch (failure) {
+            this.#show([], `The brokers cannot be shown: ${failure.message}`);
+            return;
+        }
+        this.#show(list.brokers, list.brokers.length > 0 ? "" : nothing(list));
+    }
+
+    #show(brokers, message) {
+        this.#brokers = brokers;
+        // A long list scrolls, so the brokers that need attention come first.
+        const ordered = brokers.toSorted((a, b) => urgency(b) - urgency(a));
+        fillTable(this.#section.querySelector("table"), ordered.map(brokerRow));
+        this.#section.querySelector(".scrolling").hidden = brokers.length === 0;
+        setText(this.#section.querySelector(".message"), message);
+    }
+}
+
+function urgency(broker) {
+    return (broker.attached ? 0 : 2) + (broker.skipped > 0 ? 1 : 0);
+}
+
+function brokerRow(broker) {
+    return [
+        broker.broker,
+        broker.attached ? {text: "Attached", sign: "well"} : {text: "Detached", sign: "warning"},
+        {text: broker.owner, note: broker.acting ? "slave acting as master" : ""},
+        number(broker.epoch),
+        ago(broker.lastWriteAgeMillis),
+        {text: number(broker.skipped), sign: broker.skipped > 0 ? "warning" : ""},
+        number(broker.unseenChanges),
+    ];
+}
+
+function nothing(list) {
+    return list.supported
+        ? "No broker has attached. Copy the tidemark-broker jar into a broker's lib/ directory, and set tidemarkServers in its broker.conf."
+        : "Brokers cannot attach until you run “tidemark cluster upgrade”.";
+}

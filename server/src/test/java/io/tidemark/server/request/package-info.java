@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.request;
+
+import org.jspecify.annotations.NullMarked;
