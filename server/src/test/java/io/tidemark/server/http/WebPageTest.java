@@ -184,6 +184,7 @@ class WebPageTest {
 
         browser.awaitText("#headline", "needs attention");
         assertThat(browser.text("#findings")).contains("broker-c is detached", "rejects positions of broker-b");
+        assertThat(browser.text("#brokers .message")).isEqualTo("2 of 3 attached.");
         assertThat(browser.text("#brokers tbody").lines())
                 .containsExactly(
                         "broker-c\tDetached\t10.0.0.9:10911\t0\t90 s\t0\t2",

@@ -22,7 +22,7 @@ export class BrokersView {
             this.#show([], `The brokers cannot be shown: ${failure.message}`);
             return;
         }
-        this.#show(list.brokers, list.brokers.length > 0 ? "" : nothing(list));
+        this.#show(list.brokers, list.brokers.length > 0 ? totals(list.brokers) : nothing(list));
     }
 
     #show(brokers, message) {
@@ -49,6 +49,10 @@ function brokerRow(broker) {
         {text: number(broker.skipped), sign: broker.skipped > 0 ? "warning" : ""},
         number(broker.unseenChanges),
     ];
+}
+
+function totals(brokers) {
+    return `${number(brokers.filter((broker) => broker.attached).length)} of ${number(brokers.length)} attached.`;
 }
 
 function nothing(list) {
