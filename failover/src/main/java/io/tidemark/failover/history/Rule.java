@@ -25,7 +25,20 @@ public enum Rule {
     ABOVE_ATTEMPTED("no read returns more than the last commit that was tried"),
 
     /** Of {@link ReadYourWritesChecker}. */
-    READ_YOUR_WRITES("a linearizable read sees the successful commits that were sent before it on its connection");
+    READ_YOUR_WRITES("a linearizable read sees the successful commits that were sent before it on its connection"),
+
+    /** Rules of the checkers for claims. */
+    SUPERSEDED_TOKEN("no write is accepted under a token that another claim has superseded"),
+    OLD_SEQUENCE("no write is accepted unless its sequence number is above the claim's"),
+    EPOCH_FELL("the epoch of a broker's claim never falls"),
+    CLAIM_CHAIN("each claim replaces the claim whose token it names, and stays until it is replaced"),
+    WRONGLY_FENCED("a write with the current token and a new sequence number is not fenced"),
+    WRITE_LOST("a read returns the newest write or change that was applied at or below its revision"),
+
+    /** Rules of the checkers for the watch. */
+    CHANGE_MISSED("a watch returns every acknowledged change between its two revisions, or asks for a relist"),
+    CHANGE_UNDONE("no write undoes a change that its sender had not seen"),
+    MIRROR_DIFFERS("a mirror that is kept through the watch equals the table in the end");
 
     private final String says;
 

@@ -24,7 +24,8 @@ public sealed interface Verdict {
      * A rule is broken.
      *
      * @param explanation what was seen, in one sentence
-     * @param window the operations that show it, and no others, in the order in which they began
+     * @param window the operations that show it, and no others, in the order in which they began; empty if the
+     *     explanation lists them
      */
     record Violation(String checker, Rule rule, String explanation, List<Operation> window) implements Verdict {
 
@@ -35,7 +36,7 @@ public sealed interface Verdict {
         @Override
         public String text() {
             return "%s: VIOLATION of %s (%s): %s%n%s"
-                    .formatted(checker, rule, rule.says(), explanation, WindowText.of(window));
+                    .formatted(checker, rule, rule.says(), explanation, window.isEmpty() ? "" : WindowText.of(window));
         }
     }
 
