@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.catalog;
 
+import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.run.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ public final class ScenarioCatalog {
         for (Platform platform : Platform.values()) {
             all.add(new Restart(platform));
         }
+        all.addAll(ReplicatedScenarios.all());
         return all;
     }
 }

@@ -1,0 +1,127 @@
+package io.tidemark.scenarios.replicated;
+
+import io.tidemark.client.TidemarkException;
+import io.tidemark.failover.cluster.Signals;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Sides;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.scenarios.traffic.Producer;
+import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+
+/** A switch-over in controller mode. Then, with the plug-in only, a master is paused, replaced and resumed. */
+record ControllerSwitchOver() implements Scenario {
+    /** A slave checks every 3 s whether more than 10 s have passed. */
+    private static final Duration SYNC_INTERVAL = Duration.ofSeconds(12);
+
+    /** A group without a consumer, whose commits the scenario sends itself. */
+    private static final String PROBE_GROUP = "probe";
+
+    @Override
+    public String name() {
+        return "controller";
+    }
+
+    @Override
+    public String description() {
+        return "controller mode: the master is killed; later a paused master resumes after its replacement";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Replication replication = Replication.Controller.onFreePort(false);
+        replication.startStage(stage);
+        Sides<Tally> tallies = stage.sideBySide(side -> run(side, replication));
+        stage.report().compare("controller switch-over, " + Distribution.V5_3.version(), tallies, 10);
+    }
+
+    private static Tally run(Side side, Replication replication) throws Exception {
+        ReplicaSet replicas = new ReplicaSet(side, replication);
+        Broker first = replicas.awaitMaster();
+        Traffic traffic = replicas.traffic(first);
+        traffic.start();
+        SwitchOver switchOver = new SwitchOver(side, replicas, traffic, SYNC_INTERVAL);
+        Broker master = switchOver.repeat(first);
+        Tally tally = side.finish(traffic, master);
+        if (side.hasPlugin()) {
+            switchOver.restartKilledMembers(master);
+            pauseAndResume(side, replicas, traffic, master);
+        }
+        traffic.consumer().kill();
+        replicas.kill();
+        return tally;
+    }
+
+    private static void pauseAndResume(Side side, ReplicaSet replicas, Traffic traffic, Broker old) throws Exception {
+        Report report = side.stage().report();
+        replicas.createGroup(PROBE_GROUP);
+        old.admin().commit(traffic.topic(), PROBE_GROUP, 0, 5);
+        traffic.producer().send(Producer.MESSAGES_PER_SECOND);
+        Signals.send("STOP", old.process().process());
+        traffic.consumer().kill();
+
+        Broker master = replicas.awaitMasterAmong(replicas.others(old));
+        master.admin().commit(traffic.topic(), PROBE_GROUP, 0, 20);
+        traffic.consumer().start();
+        // This commit waits in the old master's socket, so the old master has a change to write when it resumes.
+        FutureTask<RemotingCommand> lateCommit = new FutureTask<>(() -> side.stage()
+                .remoting()
+                .send(
+                        old.address(),
+                        RequestCode.UPDATE_CONSUMER_OFFSET,
+                        Map.of("topic", traffic.topic(), "consumerGroup", PROBE_GROUP, "queueId", 0, "commitOffset", 7),
+                        null));
+        new Thread(lateCommit, "late-commit").start();
+        traffic.producer().start();
+        traffic.awaitFlow();
+        Tally tally = side.finish(traffic, master);
+        report.require("after the pause, %d messages skipped".formatted(tally.skipped()), tally.skipped() == 0);
+        traffic.consumer().kill();
+
+        Observation before = Observation.of(side, master);
+        Set<Observation> seen = ConcurrentHashMap.newKeySet();
+        Signals.send("CONT", old.process().process());
+        old.process().await(old + " becomes a slave", () -> {
+            seen.add(Observation.of(side, master));
+            return lateCommit.isDone()
+                    && "SLAVE".equals(old.admin().runtimeInfo().get("tidemarkState"));
+        });
+        report.note("the old master's response to the late commit has code "
+                + lateCommit.get().getCode());
+        replicas.awaitReplicated(master);
+        seen.add(Observation.of(side, master));
+        report.check(
+                "the resumed master changes no offset, and the claim stays with the new master",
+                () -> Report.requireEqual("claim and offsets", seen, Set.of(before)));
+        report.check("the new master is still attached", () -> replicas.awaitClaim(master));
+    }
+
+    /** The claim's token, and the offsets of both groups in Tidemark and in the master. */
+    private record Observation(String token, List<Map<Integer, Long>> inTidemark, List<Map<Integer, Long>> inMaster) {
+        static Observation of(Side side, Broker master) throws IOException, TidemarkException {
+            Tidemark tidemark = side.stage().tidemark();
+            return new Observation(
+                    String.valueOf(tidemark.claim(master).get("token")),
+                    List.of(
+                            tidemark.offsets(master, side.topic(), side.group()),
+                            tidemark.offsets(master, side.topic(), PROBE_GROUP)),
+                    List.of(
+                            master.admin().offsets(side.topic(), side.group()),
+                            master.admin().offsets(side.topic(), PROBE_GROUP)));
+        }
+    }
+}

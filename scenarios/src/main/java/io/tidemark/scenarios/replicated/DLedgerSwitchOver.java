@@ -1,0 +1,47 @@
+package io.tidemark.scenarios.replicated;
+
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Sides;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.time.Duration;
+
+/**
+ * The leader of three DLedger members is killed together with the consumer.
+ *
+ * @param syncInterval the time between two copies of the leader's offsets to a follower in this release
+ */
+record DLedgerSwitchOver(Distribution release, Duration syncInterval) implements Scenario {
+    @Override
+    public String name() {
+        return "dledger-" + release.version();
+    }
+
+    @Override
+    public String description() {
+        return "RocketMQ " + release.version() + " with DLedger: leader and consumer are killed";
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Replication replication = new Replication.DLedger(release);
+        replication.startStage(stage);
+        Sides<Tally> tallies = stage.sideBySide(side -> run(side, replication));
+        stage.report().compare("DLedger switch-over, " + release.version(), tallies, 10);
+    }
+
+    private Tally run(Side side, Replication replication) throws Exception {
+        ReplicaSet replicas = new ReplicaSet(side, replication);
+        Broker first = replicas.awaitMaster();
+        Traffic traffic = replicas.traffic(first);
+        traffic.start();
+        Tally tally = side.finish(traffic, new SwitchOver(side, replicas, traffic, syncInterval).repeat(first));
+        traffic.consumer().kill();
+        replicas.kill();
+        return tally;
+    }
+}

@@ -1,0 +1,143 @@
+package io.tidemark.scenarios.replicated;
+
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.rocketmq.client.exception.MQClientException;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
+
+/** The brokers of one side, which share a broker name and a log. Owned by one thread. */
+final class ReplicaSet {
+    private static final String OFFSET_SYNC_LINE = "Update slave consumer offset from master";
+
+    private final Side side;
+    private final Replication replication;
+    private final List<Broker> members;
+
+    /** Starts the members, and waits until one is master and the others replicate its log. */
+    ReplicaSet(Side side, Replication replication) throws IOException {
+        this.side = side;
+        this.replication = replication;
+        this.members = replication.startMembers(side);
+        awaitReplicated(awaitMaster());
+    }
+
+    /** Creates the side's topic and group, and returns their traffic, not yet started. */
+    Traffic traffic(Broker master) throws IOException, MQClientException {
+        // A slave would copy them from its master, but only after up to a minute.
+        for (Broker slave : others(master)) {
+            side.createTopicAndGroup(slave);
+        }
+        return side.traffic(master);
+    }
+
+    /** Creates another group on all members. */
+    void createGroup(String group) throws IOException {
+        for (Broker member : members) {
+            member.admin().createGroup(group);
+        }
+    }
+
+    List<Broker> others(Broker member) {
+        return members.stream().filter(other -> !other.equals(member)).toList();
+    }
+
+    /** Waits until the name server lists a running member as master. With the plug-in, it must hold the claim. */
+    Broker awaitMaster() {
+        return awaitMasterAmong(members);
+    }
+
+    /** As {@link #awaitMaster()}, for a master that is one of the candidates. */
+    Broker awaitMasterAmong(List<Broker> candidates) {
+        Broker master = awaitElected(candidates);
+        awaitClaim(master);
+        return master;
+    }
+
+    /** Waits until the name server lists a running candidate as master, whatever the state of its plug-in. */
+    Broker awaitElected(List<Broker> candidates) {
+        return await("one of " + candidates + " is master")
+                .atMost(ClusterNode.PATIENCE)
+                .ignoreExceptions()
+                .until(() -> registeredMaster(candidates), Optional::isPresent)
+                .orElseThrow();
+    }
+
+    /** Waits until a broker is attached and owns the claim. Does nothing on the stock side. */
+    void awaitClaim(Broker master) {
+        if (side.hasPlugin()) {
+            master.awaitPluginState("ATTACHED");
+            Tidemark.awaitValue(
+                    "the owner of the claim",
+                    () -> side.stage().tidemark().claim(master).get("owner"),
+                    master.address());
+        }
+    }
+
+    /** Waits until all other members are in sync, and have the log that the master has now. */
+    void awaitReplicated(Broker master) throws IOException {
+        if (replication.reportsSlaves()) {
+            master.process()
+                    .await(master + " has its slaves in sync", () -> slavesInSync(master) == members.size() - 1);
+        }
+        long end = logEnd(master);
+        for (Broker slave : others(master)) {
+            slave.process().await(slave + " has the log up to " + end, () -> logEnd(slave) >= end);
+            if (side.hasPlugin()) {
+                slave.awaitPluginState("SLAVE");
+            }
+        }
+    }
+
+    /** Waits until a slave next copies its master's offsets. */
+    static void awaitOffsetSync(Broker slave) {
+        long before = offsetSyncs(slave);
+        slave.process().await(slave + " copies its master's offsets", () -> offsetSyncs(slave) > before);
+    }
+
+    /** Ends all members, so that they take no CPU time from the other side. */
+    void kill() {
+        members.forEach(Broker::kill);
+    }
+
+    private Optional<Broker> registeredMaster(List<Broker> candidates) throws IOException {
+        Stage stage = side.stage();
+        String address = stage.remoting()
+                .callForJson(stage.nameServer().address(), RequestCode.GET_BROKER_CLUSTER_INFO, Map.of())
+                .at("/brokerAddrTable/" + members.get(0).name() + "/brokerAddrs/0")
+                .asText();
+        return candidates.stream()
+                .filter(candidate ->
+                        candidate.isRunning() && candidate.address().equals(address))
+                .findAny();
+    }
+
+    private int slavesInSync(Broker master) throws IOException {
+        return side.stage()
+                .remoting()
+                .callForJson(master.address(), RequestCode.GET_BROKER_HA_STATUS, Map.of())
+                .path("inSyncSlaveNums")
+                .asInt();
+    }
+
+    private static long logEnd(Broker broker) throws IOException {
+        return Long.parseLong(
+                Objects.requireNonNull(broker.admin().runtimeInfo().get("commitLogMaxOffset")));
+    }
+
+    private static long offsetSyncs(Broker slave) {
+        return slave.log().stream()
+                .filter(line -> line.contains(OFFSET_SYNC_LINE))
+                .count();
+    }
+}

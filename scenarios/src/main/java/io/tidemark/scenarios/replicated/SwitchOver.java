@@ -1,0 +1,67 @@
+package io.tidemark.scenarios.replicated;
+
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+
+/**
+ * Kills an elected master together with the consumer, and lets RocketMQ elect another member.
+ *
+ * @param syncInterval the time between two copies of the master's offsets to a stock slave
+ */
+record SwitchOver(Side side, ReplicaSet replicas, Traffic traffic, Duration syncInterval) {
+    /** Performs the run's number of switch-overs, and returns the last master. The one before it stays down. */
+    Broker repeat(Broker firstMaster) throws IOException, InterruptedException {
+        Broker master = firstMaster;
+        for (int kill = 0; kill < side.stage().options().kills(); kill++) {
+            restartKilledMembers(master);
+            awaitKillPhase(master, kill);
+            long epochBefore = side.hasPlugin() ? epoch(master) : 0;
+            traffic.killWith(master);
+            master = replicas.awaitMaster();
+            if (side.hasPlugin()) {
+                long epoch = epoch(master);
+                side.stage()
+                        .report()
+                        .require(
+                                "the new master holds the claim, whose epoch rose from %d to %d"
+                                        .formatted(epochBefore, epoch),
+                                epoch > epochBefore);
+            }
+            traffic.consumer().start();
+            traffic.awaitFlow();
+        }
+        return master;
+    }
+
+    /** Starts the members that are down, and waits until they are in sync. */
+    void restartKilledMembers(Broker master) throws IOException {
+        for (Broker member : replicas.others(master)) {
+            if (!member.isRunning()) {
+                member.launch();
+                member.awaitStarted();
+            }
+        }
+        replicas.awaitReplicated(master);
+    }
+
+    /** Returns on both sides at once. The kills are spread evenly over the stock slave's sync cycle. */
+    private void awaitKillPhase(Broker master, int kill) throws InterruptedException {
+        side.meet();
+        if (!side.hasPlugin()) {
+            ReplicaSet.awaitOffsetSync(replicas.others(master).get(0));
+            Thread.sleep(syncInterval.toMillis()
+                    * (2L * kill + 1)
+                    / (2L * side.stage().options().kills()));
+        }
+        side.meet();
+    }
+
+    private long epoch(Broker master) throws IOException {
+        return Long.parseLong(
+                Objects.requireNonNull(side.stage().tidemark().claim(master).get("epoch")));
+    }
+}
