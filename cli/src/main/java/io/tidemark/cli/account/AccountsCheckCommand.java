@@ -9,11 +9,13 @@ import io.tidemark.core.access.AccountLimit;
 import io.tidemark.core.access.Accounts;
 import io.tidemark.core.access.AccountsException;
 import io.tidemark.core.access.Grant;
+import io.tidemark.core.access.NamePattern;
 import io.tidemark.core.file.SecretFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -63,7 +65,13 @@ final class AccountsCheckCommand implements Callable<Integer> {
                             grant.group().toString(),
                             grant.permission().name());
                 }
-                if (account.grants().isEmpty()) {
+                if (!account.brokers().isEmpty()) {
+                    terminal.say(account.name()
+                            + " may read and write all offsets of these brokers through the broker plug-in: "
+                            + account.brokers().stream()
+                                    .map(NamePattern::toString)
+                                    .collect(Collectors.joining(", ")));
+                } else if (account.grants().isEmpty()) {
                     terminal.say(account.name() + " cannot read any offsets: it has no entry " + account.name()
                             + ".TOPIC@GROUP=PERMISSION");
                 }

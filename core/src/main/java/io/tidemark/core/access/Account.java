@@ -15,16 +15,23 @@ public final class Account {
     private final String name;
     private final List<RequestSigner> signers;
     private final List<Grant> grants;
+    private final List<NamePattern> brokers;
     private final Map<AccountLimit, Integer> limits;
 
     /**
      * @param signers one signer per accepted secret, including the previous secret during rotation; empty for the
      *     anonymous account
      */
-    Account(String name, List<RequestSigner> signers, List<Grant> grants, Map<AccountLimit, Integer> limits) {
+    Account(
+            String name,
+            List<RequestSigner> signers,
+            List<Grant> grants,
+            List<NamePattern> brokers,
+            Map<AccountLimit, Integer> limits) {
         this.name = name;
         this.signers = List.copyOf(signers);
         this.grants = List.copyOf(grants);
+        this.brokers = List.copyOf(brokers);
         this.limits = Map.copyOf(limits);
     }
 
@@ -66,6 +73,24 @@ public final class Account {
     /** Returns whether a DENY entry covers any part of the topic and group, which are given as for {@link #may}. */
     public boolean isDenied(String topic, String group) {
         return grants.stream().anyMatch(grant -> grant.denies(topic, group));
+    }
+
+    /**
+     * Returns whether the account's {@code brokers} entry lets it send the broker plug-in's requests for a broker.
+     * Grants, including DENY, do not affect this, because a broker owns all of its offsets.
+     */
+    public boolean mayActAs(String brokerName) {
+        for (NamePattern pattern : brokers) {
+            if (pattern.covers(brokerName)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the patterns of the account's {@code brokers} entry, in file order. */
+    public List<NamePattern> brokers() {
+        return brokers;
     }
 
     /** Returns the account's own limit, where 0 means unlimited, or empty if the default applies. */

@@ -27,13 +27,14 @@ import java.util.regex.Pattern;
 
 /**
  * A single-use parser for an accounts file, with lines of {@code ACCOUNT.secretKey=SECRET},
- * {@code ACCOUNT.TOPIC@GROUP=PERMISSION} and limits. Its messages never include a secret, or text that might be a
+ * {@code ACCOUNT.TOPIC@GROUP=PERMISSION}, {@code ACCOUNT.brokers=NAMES} and limits. Its messages never include a secret, or text that might be a
  * mistyped secret.
  */
 final class AccountsFile {
 
     private static final String SECRET_KEY = "secretKey";
     private static final String PREVIOUS_SECRET_KEY = "previousSecretKey";
+    private static final String BROKERS = "brokers";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
@@ -47,8 +48,8 @@ final class AccountsFile {
     private static final Pattern LIMIT = Pattern.compile("[0-9]{1,7}");
 
     private static final String EXPECTED = "expected ACCOUNT.secretKey=SECRET, ACCOUNT.previousSecretKey=SECRET,"
-            + " ACCOUNT.TOPIC@GROUP=PERMISSION, ACCOUNT.connectionsMax=NUMBER, ACCOUNT.commitsPerSecondMax=NUMBER"
-            + " or ACCOUNT.positionsMax=NUMBER";
+            + " ACCOUNT.TOPIC@GROUP=PERMISSION, ACCOUNT.brokers=NAME,NAME, ACCOUNT.connectionsMax=NUMBER,"
+            + " ACCOUNT.commitsPerSecondMax=NUMBER or ACCOUNT.positionsMax=NUMBER";
 
     private final Path file;
     private final List<Problem> problems = new ArrayList<>();
@@ -62,7 +63,12 @@ final class AccountsFile {
     private record Problem(int line, String text) {}
 
     /** The entries parsed so far for one account, and the line of its first entry. */
-    private record Found(int firstLine, List<String> secrets, List<Grant> grants, Map<AccountLimit, Integer> limits) {}
+    private record Found(
+            int firstLine,
+            List<String> secrets,
+            List<Grant> grants,
+            List<NamePattern> brokers,
+            Map<AccountLimit, Integer> limits) {}
 
     AccountsFile(Path file) {
         this.file = file;
@@ -102,6 +108,7 @@ final class AccountsFile {
                         name,
                         found.secrets().stream().map(RequestSigner::new).toList(),
                         found.grants(),
+                        found.brokers(),
                         found.limits())));
         return new Accounts(Collections.unmodifiableMap(read), warnings);
     }
@@ -145,6 +152,8 @@ final class AccountsFile {
             readSecret(line, name, what, value);
         } else if (what.indexOf('@') >= 0) {
             readGrant(line, name, what, unquoted(line, value));
+        } else if (what.equals(BROKERS)) {
+            readBrokers(line, name, unquoted(line, value));
         } else {
             Arrays.stream(AccountLimit.values())
                     .filter(limit -> limit.key().equals(what))
@@ -168,7 +177,12 @@ final class AccountsFile {
     private Found found(String name, int line) {
         return accounts.computeIfAbsent(
                 name,
-                first -> new Found(line, new ArrayList<>(), new ArrayList<>(), new EnumMap<>(AccountLimit.class)));
+                first -> new Found(
+                        line,
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        new ArrayList<>(),
+                        new EnumMap<>(AccountLimit.class)));
     }
 
     private void readSecret(int line, String name, String what, String secret) {
@@ -219,6 +233,31 @@ final class AccountsFile {
             problem(line, name + '.' + limit.key() + ", expected a number of up to 7 digits, or 0 for no limit");
         } else {
             account.limits().put(limit, Integer.valueOf(value));
+        }
+    }
+
+    private void readBrokers(int line, String name, String value) {
+        Found account = found(name, line);
+        String[] names = value.split(",", -1);
+        for (int i = 0; i < names.length; i++) {
+            NamePattern broker = NamePattern.of(names[i].strip());
+            Optional<String> fault = brokerFault(example(broker));
+            if (fault.isPresent()) {
+                problem(
+                        line,
+                        name + '.' + BROKERS + ", expected broker names separated by ',', each optionally ending in"
+                                + " '*'; name " + (i + 1) + ": " + fault.get());
+                return;
+            }
+            account.brokers().add(broker);
+        }
+    }
+
+    private static Optional<String> brokerFault(String broker) {
+        try {
+            return RowKey.requireBroker(broker).isEmpty() ? Optional.of("it is empty") : Optional.empty();
+        } catch (InvalidPositionException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 

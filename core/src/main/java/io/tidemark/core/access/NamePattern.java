@@ -1,7 +1,7 @@
 package io.tidemark.core.access;
 
 /**
- * A pattern for topics or groups: an exact name, a prefix, or all names.
+ * A pattern for topics, groups or brokers: an exact name, a prefix, or all names.
  *
  * @param start the exact name or the prefix
  * @param open whether {@code start} is a prefix

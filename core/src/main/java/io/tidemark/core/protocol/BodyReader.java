@@ -81,6 +81,23 @@ final class BodyReader {
         return text;
     }
 
+    /** Skips a string, and returns its place for {@link #textAt}. */
+    int skipText() {
+        int place = at;
+        int length = count("stringBytes", 1);
+        at += length;
+        return place;
+    }
+
+    /** Decodes a string that was skipped. */
+    String textAt(int place) {
+        int resume = at;
+        at = place;
+        String text = text();
+        at = resume;
+        return text;
+    }
+
     void end() {
         if (remaining() != 0) {
             throw damaged("at=" + at + " remainingBytes=" + remaining() + ", expected the end");

@@ -1,7 +1,9 @@
 package io.tidemark.core.protocol;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * The rows of one broker, as the broker plug-in writes and reads them. Only the encoding is validated here; names,
@@ -64,13 +66,44 @@ public final class BrokerRowsBody {
         return decode(bytes, Integer.MAX_VALUE, Integer.MAX_VALUE, HELD);
     }
 
-    private static BrokerRowsBody decode(byte[] bytes, int rowsMax, int positionsMax, int positionFlags) {
+    /**
+     * Returns the keys of the rows that a request deletes. Cheaper than {@link #decodeRequest}: it allocates nothing for
+     * the other rows, and does not validate them fully.
+     *
+     * @throws InvalidFieldException if the body is too malformed to find the rows
+     */
+    public static List<String> deletedRows(byte[] bytes) {
         BodyReader in = new BodyReader(bytes);
         in.version(VERSION);
+        List<String> deleted = new ArrayList<>();
+        for (int rows = readRowCount(in, ROWS_MAX); rows > 0; rows--) {
+            int key = in.skipText();
+            boolean replace = in.flags(REPLACE) != 0;
+            int positions = in.count(FieldName.POSITIONS, ELEMENT_BYTES_MIN);
+            if (replace && positions == 0) {
+                deleted.add(in.textAt(key));
+            }
+            for (int i = 0; i < positions; i++) {
+                in.varint();
+                in.varint();
+                in.flags(0);
+            }
+        }
+        return deleted;
+    }
+
+    private static int readRowCount(BodyReader in, int rowsMax) {
         int rows = in.count("rows", ELEMENT_BYTES_MIN);
         if (rows > rowsMax) {
             throw BodyReader.damaged("rows=" + rows + ", expected at most " + rowsMax);
         }
+        return rows;
+    }
+
+    private static BrokerRowsBody decode(byte[] bytes, int rowsMax, int positionsMax, int positionFlags) {
+        BodyReader in = new BodyReader(bytes);
+        in.version(VERSION);
+        int rows = readRowCount(in, rowsMax);
         Builder content = new Builder(rows, rows);
         for (int row = 0; row < rows; row++) {
             content.row(in.text(), in.flags(REPLACE) != 0);

@@ -116,8 +116,10 @@ public final class AccessControl {
         }
         Optional<Account> account = accounts.current().find(caller.account());
         for (Need need : needs.get()) {
-            if (account.isEmpty() || !account.get().may(need.permission(), need.topic(), need.group())) {
-                boolean denied = account.isPresent() && account.get().isDenied(need.topic(), need.group());
+            if (account.isEmpty() || !need.isMetBy(account.get())) {
+                boolean denied = account.isPresent()
+                        && need.broker().isEmpty()
+                        && account.get().isDenied(need.topic(), need.group());
                 throw new NoPermissionException(
                         caller,
                         "account=" + caller.account() + " lacks the permission " + need

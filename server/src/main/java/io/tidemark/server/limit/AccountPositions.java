@@ -12,6 +12,7 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.access.AccessControl;
+import io.tidemark.server.request.BrokerNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Counts the positions that each account may commit to, for accounts with a position limit. The table does not record
- * who created a position, so a position counts for every account that may commit to it. A dedicated thread recounts
+ * who created a position, so a position counts for every account that may commit to it or act as its broker. A dedicated thread recounts
  * periodically; any thread may read the result.
  */
 final class AccountPositions implements AutoCloseable {
@@ -44,6 +45,7 @@ final class AccountPositions implements AutoCloseable {
 
     private final AccessControl access;
     private final OffsetStore store;
+    private final BrokerNames brokers;
     private final LongSupplier nanoClock;
     private final ExecutorService thread = Threads.pool("tidemark-account-positions", 1);
 
@@ -68,9 +70,10 @@ final class AccountPositions implements AutoCloseable {
             long endedNanos,
             long pauseNanos) {}
 
-    AccountPositions(AccessControl access, OffsetStore store, LongSupplier nanoClock) {
+    AccountPositions(AccessControl access, OffsetStore store, BrokerNames brokers, LongSupplier nanoClock) {
         this.access = access;
         this.store = store;
+        this.brokers = brokers;
         this.nanoClock = nanoClock;
         this.last = new Count(List.of(), TableSummary.EMPTY, Map.of(), nanoClock.getAsLong(), 0);
     }
@@ -114,8 +117,9 @@ final class AccountPositions implements AutoCloseable {
         table.<RuntimeException>forEachRow((row, offsets) -> {
             String topic = RowKey.topic(row);
             String group = RowKey.group(row);
+            String broker = brokers.told(RowKey.broker(row));
             for (Account account : limited) {
-                if (account.may(Permission.COMMIT, topic, group)) {
+                if (account.may(Permission.COMMIT, topic, group) || account.mayActAs(broker)) {
                     byAccount.merge(account.name(), (long) offsets.size(), Long::sum);
                 }
             }

@@ -4,7 +4,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.util.AttributeKey;
 import io.tidemark.core.access.AccountLimit;
+import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.raft.FreeCapacity;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.server.access.AccessControl;
@@ -13,6 +15,8 @@ import io.tidemark.server.limit.ClientShares.Share;
 import io.tidemark.server.remoting.ClientLimit;
 import io.tidemark.server.remoting.RateLimitedLog;
 import io.tidemark.server.remoting.RequestObserver;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.Excess;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestQuota;
 import io.tidemark.server.settings.LimitSettings;
@@ -35,6 +39,7 @@ public final class ClientLimits implements AutoCloseable {
     private final RequestObserver observer;
     private final RateLimitedLog log;
     private final LongSupplier nanoClock;
+    private final String reserveReason;
     private final ClientShares addresses;
     private final ClientShares accounts;
     private final AccountPositions accountPositions;
@@ -43,6 +48,7 @@ public final class ClientLimits implements AutoCloseable {
             LimitSettings settings,
             AccessControl access,
             OffsetStore store,
+            BrokerNames brokers,
             RequestObserver observer,
             RateLimitedLog log,
             LongSupplier nanoClock) {
@@ -52,9 +58,11 @@ public final class ClientLimits implements AutoCloseable {
         this.observer = observer;
         this.log = log;
         this.nanoClock = nanoClock;
+        this.reserveReason = "the only capacity left is positionsReserved=" + settings.positionsReserved()
+                + " of positionsMax=" + settings.positionsMax() + "; delete unused groups or raise positionsMax";
         this.addresses = new ClientShares(nanoClock);
         this.accounts = new ClientShares(nanoClock);
-        this.accountPositions = new AccountPositions(access, store, nanoClock);
+        this.accountPositions = new AccountPositions(access, store, brokers, nanoClock);
     }
 
     /**
@@ -163,6 +171,51 @@ public final class ClientLimits implements AutoCloseable {
                     || refuseToAdd(commit, exchange)
                     || refuseToAddForAddress(commit, exchange)
                     || refuseTooFast(commit.positions().size(), exchange);
+        }
+
+        /** The hourly limit per address does not apply, because a broker's first start imports all of its positions. */
+        @Override
+        public Excess excess(BrokerRows rows) {
+            FreeCapacity free = store.freeCapacity();
+            ClientLimit limit = null;
+            if (settings.positionsReserved() > 0) {
+                long unreserved = settings.positionsMax()
+                        - settings.positionsReserved()
+                        - store.status().table().positions();
+                if (unreserved < free.positions()) {
+                    free = new FreeCapacity(Math.max(0, unreserved), reserveReason);
+                    limit = ClientLimit.NEW_POSITIONS;
+                }
+            }
+            FreeCapacity ofAccount = accountCapacity();
+            if (ofAccount.positions() < free.positions()) {
+                free = ofAccount;
+                limit = ClientLimit.ACCOUNT_POSITIONS;
+            }
+            Excess excess = Excess.beyond(free, rows, store);
+            if (limit != null && !excess.isEmpty()) {
+                recordRejection(
+                        limit,
+                        "rejected positions=" + excess.positions().cardinality() + " from remote="
+                                + connection.remoteAddress() + ": " + excess.reason());
+            }
+            return excess;
+        }
+
+        private FreeCapacity accountCapacity() {
+            Share signer = account;
+            if (signer == null) {
+                return FreeCapacity.UNLIMITED;
+            }
+            String name = signer.client();
+            int positionsMax = access.limit(name, AccountLimit.POSITIONS).orElse(0);
+            if (positionsMax == 0) {
+                return FreeCapacity.UNLIMITED;
+            }
+            return new FreeCapacity(
+                    Math.max(0, positionsMax - accountPositions.of(name)),
+                    "the account cannot exceed " + name + '.' + AccountLimit.POSITIONS.key() + '=' + positionsMax
+                            + "; delete unused groups, or raise the limit in the accounts file");
         }
 
         @Override

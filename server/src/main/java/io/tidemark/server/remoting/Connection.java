@@ -13,6 +13,7 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.ResponseCode;
+import io.tidemark.raft.Watch;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.limit.ClientLimits;
 import io.tidemark.server.request.ErrorDelivery;
@@ -29,6 +30,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,6 +64,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     private final ClientLimits.@Nullable Quota quota;
     private final RequestRouter router;
     private final ReadBarrier barrier;
+    private final OpenWatches watches = new OpenWatches();
     private final ListenSettings settings;
     private final RequestObserver observer;
     private final StalledBytes.Share stalled;
@@ -100,6 +103,11 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
 
     /** Bytes of responses that were passed to the channel and have not been written to the socket yet. */
     private long unwrittenBytes;
+
+    /** The user events that the listener sends to its connections. */
+    enum Event {
+        NODE_STOPPING
+    }
 
     /** @param stalled accounts for the response bytes that the client has not read */
     Connection(
@@ -158,6 +166,17 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     }
 
     @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        watches.cancelAll();
+        context.fireChannelInactive();
+    }
+
+    @Override
+    public void watch(RequestExchange exchange, Supplier<Watch> start) {
+        watches.start(exchange, start);
+    }
+
+    @Override
     public void answered(RequestExchange exchange) {
         if (channel.eventLoop().inEventLoop() && inRead) {
             if (answeredAtOnce.isEmpty()) {
@@ -202,6 +221,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
             }
             openRequests--;
             openRequestBytes -= next.frameBytes();
+            watches.answered(next);
             barrier.answered(next);
             RemotingCommand response = deliverable(next);
             disconnect |= response == null && next.response() != null;
@@ -348,12 +368,13 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     /**
      * Applies backpressure by switching auto-read on or off. Reading pauses while the client is not reading its
      * responses, or has too many requests in flight. It resumes once the requests in flight are down to half the limit.
+     * Watches do not count as requests in flight, because they can wait for a long time.
      */
     private void readOrPause() {
         boolean reading = channel.config().isAutoRead();
         int divisor = reading ? 1 : 2;
         boolean read = channel.isWritable()
-                && openRequests <= settings.connectionRequestsMax() / divisor
+                && openRequests - watches.size() <= settings.connectionRequestsMax() / divisor
                 && openRequestBytes <= settings.connectionRequestBytesMax() / divisor;
         if (read != reading) {
             channel.config().setAutoRead(read);
@@ -362,9 +383,16 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event == Event.NODE_STOPPING) {
+            watches.failAll();
+            return;
+        }
         if (event instanceof IdleStateEvent) {
-            LOG.debug("closing connection remote={}: idle timeout", channel.remoteAddress());
-            ChannelFuture unused = context.close();
+            // A client that waits for a watch is not idle.
+            if (watches.size() == 0) {
+                LOG.debug("closing connection remote={}: idle timeout", channel.remoteAddress());
+                ChannelFuture unused = context.close();
+            }
             return;
         }
         SslHandler tls = context.pipeline().get(SslHandler.class);

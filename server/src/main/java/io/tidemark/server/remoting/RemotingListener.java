@@ -86,10 +86,10 @@ public final class RemotingListener implements AutoCloseable {
         this.scans = new TableScans(store, settings.frameBytesMax());
         this.access = access;
         this.audit = new AuditLog(store);
-        this.router = RequestRouter.of(
-                store, new BrokerNames(brokerName), clientAddress, scans, access, new RequestAudit(audit));
+        BrokerNames brokers = new BrokerNames(brokerName);
+        this.router = RequestRouter.of(store, brokers, clientAddress, scans, access, new RequestAudit(audit));
         this.stalled = new StalledBytes(settings.stalledBytesMax());
-        this.limits = new ClientLimits(settings.limits(), access, store, observer, limitLog, System::nanoTime);
+        this.limits = new ClientLimits(settings.limits(), access, store, brokers, observer, limitLog, System::nanoTime);
         this.bound = new ConnectionBound(connectionsMax, limits, observer, surplusLog);
         this.loops = EventLoops.start(settings.workerThreads());
         this.connections = new DefaultChannelGroup(loops.acceptor().next());
@@ -163,9 +163,10 @@ public final class RemotingListener implements AutoCloseable {
         logs.forEach(RateLimitedLog::write);
     }
 
-    /** Stops accepting connections. Open connections are still served. */
+    /** Stops accepting connections. Open connections are still served, but their watches fail at once. */
     public void stopAccepting() {
         acceptor.close().awaitUninterruptibly();
+        connections.forEach(connection -> connection.pipeline().fireUserEventTriggered(Connection.Event.NODE_STOPPING));
     }
 
     /** Writes the responses that are ready, then closes all connections. */

@@ -3,9 +3,10 @@ package io.tidemark.server.request;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 
-/** Reads topic and group names from requests, and validates them by the same rules as the names in a position. */
+/** Reads topic, group and broker names from requests, and validates them by the same rules as the names in a position. */
 public final class NameFields {
 
     private NameFields() {}
@@ -33,6 +34,36 @@ public final class NameFields {
         String group = fields.require(field);
         try {
             return RowKey.requireGroup(group);
+        } catch (InvalidPositionException e) {
+            throw WireNames.invalid(field, e);
+        }
+    }
+
+    /**
+     * Returns the broker in the field {@code bname} as row keys name it: "" for the default broker.
+     *
+     * @throws InvalidFieldException if the field is missing, empty or not a valid broker name
+     */
+    public static String requireBroker(ExtFields fields, BrokerNames brokers) {
+        String broker = fields.require(FieldName.BROKER_NAME);
+        if (broker.isEmpty()) {
+            throw InvalidFieldException.bad(FieldName.BROKER_NAME, broker, "a broker's name");
+        }
+        try {
+            return brokers.resolve(RowKey.requireBroker(broker));
+        } catch (InvalidPositionException e) {
+            throw WireNames.invalid(FieldName.BROKER_NAME, e);
+        }
+    }
+
+    /**
+     * Returns the key of a broker's row, given the {@code topic@group} value of a field.
+     *
+     * @throws InvalidFieldException if the topic or the group is invalid
+     */
+    public static String requireRow(String broker, String topicAtGroup, String field) {
+        try {
+            return RowKey.of(broker, topicAtGroup);
         } catch (InvalidPositionException e) {
             throw WireNames.invalid(field, e);
         }

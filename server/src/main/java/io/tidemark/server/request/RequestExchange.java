@@ -1,14 +1,18 @@
 package io.tidemark.server.request;
 
+import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.raft.OffsetCommit;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.Watch;
 import io.tidemark.server.access.Caller;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +101,24 @@ public final class RequestExchange {
      */
     public boolean refuseBeyondRate(int positions) {
         return quota != null && !quota.isSigned() && quota.refuseTooFast(positions, this);
+    }
+
+    /**
+     * Rejects a broker's write that exceeds the sender's commit rate, and returns whether it did. A write without
+     * positions is never rejected.
+     */
+    public boolean refuseBeyondRate(BrokerRows rows) {
+        return quota != null && rows.positions() > 0 && quota.refuseTooFast(rows.positions(), this);
+    }
+
+    /** Returns the new positions of a broker's write that exceed the table's capacity or the sender's limits. */
+    public Excess excess(BrokerRows rows, OffsetStore store) {
+        return quota == null ? Excess.beyond(store.freeCapacity(), rows, store) : quota.excess(rows);
+    }
+
+    /** Starts a watch that ends with the sender's connection, or rejects the request; see {@link ResponseSink#watch}. */
+    public void watch(Supplier<Watch> start) {
+        sink.watch(this, start);
     }
 
     /** Returns the response to write; null for a oneway request, and before the exchange is completed. */

@@ -1,5 +1,6 @@
 package io.tidemark.server.request;
 
+import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.server.access.Caller;
 
@@ -17,6 +18,12 @@ public interface RequestQuota {
 
     /** Rejects a request that sets more positions than the sender's rate allows. */
     boolean refuseTooFast(int positions, RequestExchange exchange);
+
+    /**
+     * Returns the new positions of a broker's write that exceed the table's capacity or the sender's position limit, or would use the reserve. The
+     * rest of the write is still allowed.
+     */
+    Excess excess(BrokerRows rows);
 
     /** Returns whether an account signed the current request. */
     boolean isSigned();

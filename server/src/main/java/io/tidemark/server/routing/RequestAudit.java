@@ -2,6 +2,7 @@ package io.tidemark.server.routing;
 
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
@@ -15,13 +16,14 @@ import io.tidemark.server.audit.AuditLog;
 import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.RequestExchange;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates audit events. An event records either an operator's request and its outcome, or a request whose sender lacks
+ * Creates audit events. An event records either an audited request and its outcome, or a request whose sender lacks
  * a required permission.
  */
 public final class RequestAudit {
@@ -31,6 +33,9 @@ public final class RequestAudit {
      * topic.
      */
     private static final int POSITIONS_LOGGED_MAX = 100;
+
+    /** Maximum number of a broker's deleted rows that are logged by name. */
+    private static final int ROWS_LOGGED_MAX = 100;
 
     /** The request fields that are logged. Other fields may hold secrets, and a request may have thousands. */
     private static final Set<String> LOGGED_FIELDS = Set.of(
@@ -47,6 +52,11 @@ public final class RequestAudit {
             FieldName.QUEUE_ID,
             FieldName.OFFSET,
             FieldName.SHIFT,
+            FieldName.OWNER,
+            FieldName.EPOCH,
+            FieldName.ACTING,
+            FieldName.PREVIOUS_TOKEN,
+            FieldName.TOKEN,
             FieldName.NODE,
             FieldName.RAFT);
 
@@ -109,6 +119,16 @@ public final class RequestAudit {
             CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
             about.put(FieldName.POSITIONS, body.positions().size());
             about.put("offsets", offsets(body));
+        }
+        if (served == ServedRequest.WRITE_BROKER_OFFSETS) {
+            List<String> deleted = BrokerRowsBody.deletedRows(request.body());
+            about.put("deletedRows", deleted.size());
+            about.put(
+                    "rows",
+                    deleted.stream()
+                            .limit(ROWS_LOGGED_MAX)
+                            .map(RequestAudit::bounded)
+                            .toList());
         }
         return about;
     }

@@ -17,6 +17,10 @@ import io.tidemark.server.handler.admin.ListBrokersHandler;
 import io.tidemark.server.handler.admin.NodeStatusHandler;
 import io.tidemark.server.handler.admin.ReadSnapshotHandler;
 import io.tidemark.server.handler.admin.WriteSnapshotHandler;
+import io.tidemark.server.handler.broker.BrokerWriteHandlers;
+import io.tidemark.server.handler.broker.ClaimHandlers;
+import io.tidemark.server.handler.broker.ListBrokerOffsetsHandler;
+import io.tidemark.server.handler.broker.WatchBrokerHandler;
 import io.tidemark.server.handler.group.CloneGroupHandler;
 import io.tidemark.server.handler.group.DeleteOffsetsHandler;
 import io.tidemark.server.handler.group.DescribeGroupHandler;
@@ -93,6 +97,7 @@ public final class RequestRouter {
         Map<Integer, RequestHandler> handlers = new HashMap<>();
         handlers.putAll(commitsAndReads(store, brokers, scans));
         handlers.putAll(changes(store, brokers, scans));
+        handlers.putAll(brokerPlugin(store, brokers, scans));
         handlers.putAll(queriesOfTools(brokers, clientAddress, scans));
         handlers.putAll(nameServer(store, brokers, clientAddress, scans));
         handlers.putAll(administration(store, brokers, clientAddress));
@@ -128,6 +133,18 @@ public final class RequestRouter {
                 entry(RequestCode.CLONE_GROUP, clones),
                 entry(RequestCode.RESET_OFFSETS, new ResetOffsetsHandler(store, brokers)),
                 entry(RequestCode.WRITE_SNAPSHOT, snapshots));
+    }
+
+    private static Map<Integer, RequestHandler> brokerPlugin(OffsetStore store, BrokerNames brokers, TableScans scans) {
+        ClaimHandlers claims = new ClaimHandlers(store, brokers);
+        BrokerWriteHandlers writes = new BrokerWriteHandlers(store, brokers);
+        return Map.ofEntries(
+                entry(RequestCode.DESCRIBE_CLAIM, claims::describe),
+                entry(RequestCode.CLAIM_BROKER, claims::claim),
+                entry(RequestCode.WRITE_BROKER_OFFSETS, writes::write),
+                entry(RequestCode.ADVANCE_BROKER_OFFSETS, writes::advance),
+                entry(RequestCode.LIST_BROKER_OFFSETS, new ListBrokerOffsetsHandler(store, brokers, scans)),
+                entry(RequestCode.WATCH_BROKER, new WatchBrokerHandler(store, brokers, scans.bodyBytesMax())));
     }
 
     /** Returns the handlers for the group queries that RocketMQ's tools send to a broker. */

@@ -5,6 +5,7 @@ import static io.tidemark.core.access.Permission.COMMIT;
 import static io.tidemark.core.access.Permission.GET;
 
 import io.tidemark.core.access.Permission;
+import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.CloneGroupRequestHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.Consistency;
@@ -75,6 +76,14 @@ public enum ServedRequest {
     UPGRADE_CLUSTER(RequestCode.UPGRADE_CLUSTER, ADMIN, ServedRequest::everything),
     FORGET_BROKER(RequestCode.FORGET_BROKER, ADMIN, ServedRequest::everything),
     TRANSFER_LEADERSHIP(RequestCode.TRANSFER_LEADERSHIP, ADMIN, ServedRequest::everything),
+
+    // The broker plug-in's requests. An account's brokers entry allows them without ADMIN.
+    DESCRIBE_CLAIM(RequestCode.DESCRIBE_CLAIM, ADMIN, ServedRequest::broker),
+    CLAIM_BROKER(RequestCode.CLAIM_BROKER, ADMIN, ServedRequest::broker),
+    WRITE_BROKER_OFFSETS(RequestCode.WRITE_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
+    ADVANCE_BROKER_OFFSETS(RequestCode.ADVANCE_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
+    LIST_BROKER_OFFSETS(RequestCode.LIST_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
+    WATCH_BROKER(RequestCode.WATCH_BROKER, ADMIN, ServedRequest::broker),
 
     // Open to every account: node addresses and status, queue counts, and responses that are the same for everyone.
     NODE_STATUS(RequestCode.NODE_STATUS),
@@ -156,6 +165,9 @@ public enum ServedRequest {
                     DELETE_SUBSCRIPTIONGROUP,
                     DELETE_TOPIC_IN_BROKER,
                     DELETE_OFFSETS,
+                    CLAIM_BROKER,
+                    WRITE_BROKER_OFFSETS,
+                    ADVANCE_BROKER_OFFSETS,
                     CLONE_GROUP_OFFSET,
                     CLONE_GROUP,
                     FORGET_BROKER -> true;
@@ -166,12 +178,13 @@ public enum ServedRequest {
     /**
      * Returns whether the request reads the table linearizably, and so waits for earlier writes on its connection. A
      * clone does not need to wait: it reads its source when its log entry is applied, which is after those writes.
+     * A watch does not wait either, because it reports only the changes of other clients.
      *
      * @throws InvalidFieldException if the field {@code consistency} is invalid
      */
     boolean readsLinearizably(RemotingCommand request) {
         return switch (this) {
-            case READ_SNAPSHOT, LIST_BROKERS -> true;
+            case DESCRIBE_CLAIM, LIST_BROKER_OFFSETS, READ_SNAPSHOT, LIST_BROKERS -> true;
             case INVOKE_BROKER_TO_RESET_OFFSET -> request.extFields().get(FieldName.SHIFT) != null;
             default ->
                 (permission == GET || this == GET_ROUTEINFO_BY_TOPIC || this == GET_TOPIC_CONFIG)
@@ -179,10 +192,20 @@ public enum ServedRequest {
         };
     }
 
-    /** Returns whether the request is audited: ADMIN requests, and commits that are flagged as an operator's. */
+    /**
+     * Returns whether the request is audited: an operator's changes, claims, and a broker's writes that delete rows.
+     *
+     * @throws InvalidFieldException if a field or body that decides this is invalid
+     */
     boolean isAudited(RemotingCommand request) {
-        return permission == ADMIN
-                || (this == COMMIT_OFFSETS && request.extFields().flag(FieldName.BY_OPERATOR));
+        return switch (this) {
+            case COMMIT_OFFSETS -> request.extFields().flag(FieldName.BY_OPERATOR);
+            case WRITE_BROKER_OFFSETS ->
+                !BatchBounds.isTooLarge(request)
+                        && !BrokerRowsBody.deletedRows(request.body()).isEmpty();
+            case DESCRIBE_CLAIM, ADVANCE_BROKER_OFFSETS, LIST_BROKER_OFFSETS, WATCH_BROKER -> false;
+            default -> permission == ADMIN;
+        };
     }
 
     /**
@@ -214,6 +237,11 @@ public enum ServedRequest {
 
     private static List<Need> everything(Permission permission, RemotingCommand request) {
         return List.of(new Need(permission, "", ""));
+    }
+
+    /** Requires the permission for everything, or a brokers entry that matches the name as it was sent. */
+    private static List<Need> broker(Permission permission, RemotingCommand request) {
+        return List.of(new Need(permission, "", "", request.extFields().require(FieldName.BROKER_NAME)));
     }
 
     /**

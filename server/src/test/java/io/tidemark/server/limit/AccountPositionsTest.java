@@ -12,6 +12,7 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.remoting.FakeOffsetStore;
+import io.tidemark.server.request.BrokerNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class AccountPositionsTest {
     void open() throws Exception {
         write(ACCOUNTS + LIMITS);
         access = AccessControl.by(directory.resolve("accounts.conf"), new Troubles());
-        positions = new AccountPositions(access, store, nanos::get);
+        positions = new AccountPositions(access, store, new BrokerNames("broker-a"), nanos::get);
         commit("orders", "billing", 0);
         commit("orders", "billing", 1);
         commit("%RETRY%billing", "billing", 0);

@@ -15,6 +15,7 @@ import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.limit.ClientLimits;
+import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.settings.LimitSettings;
 import java.nio.file.Files;
@@ -58,7 +59,7 @@ class ClientQuotaTest {
             }
         };
         RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(ClientQuotaTest.class));
-        return new ClientLimits(settings, access, store, observer, log, () -> nanos);
+        return new ClientLimits(settings, access, store, new BrokerNames(""), observer, log, () -> nanos);
     }
 
     private static ClientLimits.Quota connect(ClientLimits limits, EmbeddedChannel connection) {

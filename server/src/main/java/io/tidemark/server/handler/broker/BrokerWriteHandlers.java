@@ -1,0 +1,67 @@
+package io.tidemark.server.handler.broker;
+
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.BrokerWrite;
+import io.tidemark.core.protocol.AdvanceBrokerRequestHeader;
+import io.tidemark.core.protocol.BrokerRowsBody;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.WriteBrokerRequestHeader;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.TableChange;
+import io.tidemark.server.request.BatchBounds;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
+import java.util.function.Function;
+
+/**
+ * Handles {@code WRITE_BROKER_OFFSETS} and {@code ADVANCE_BROKER_OFFSETS}. A position that cannot be stored is left out
+ * and listed in the response, so that it blocks none of the broker's other positions.
+ */
+public final class BrokerWriteHandlers {
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+
+    public BrokerWriteHandlers(OffsetStore store, BrokerNames brokers) {
+        this.store = store;
+        this.brokers = brokers;
+    }
+
+    /** Writes a master's positions in one log entry. */
+    public void write(RemotingCommand request, RequestExchange exchange) {
+        WriteBrokerRequestHeader header = WriteBrokerRequestHeader.from(request.extFields());
+        long mark = header.mark() == WriteBrokerRequestHeader.NO_MARK ? BrokerWrite.NO_MARK : header.mark();
+        propose(
+                request,
+                exchange,
+                rows -> TableChange.write(new BrokerWrite(
+                        header.token(),
+                        header.sequence(),
+                        header.seen(),
+                        header.logPosition(),
+                        mark,
+                        header.skipped(),
+                        rows)));
+    }
+
+    /** Moves positions forward for a slave, in one log entry. */
+    public void advance(RemotingCommand request, RequestExchange exchange) {
+        AdvanceBrokerRequestHeader header = AdvanceBrokerRequestHeader.from(request.extFields());
+        propose(request, exchange, rows -> TableChange.advance(header.token(), header.sequence(), rows));
+    }
+
+    private void propose(RemotingCommand request, RequestExchange exchange, Function<BrokerRows, TableChange> change) {
+        String broker = NameFields.requireBroker(request.extFields(), brokers);
+        if (BatchBounds.refuseTooLarge(request, exchange)) {
+            return;
+        }
+        AdmittedRows admitted = new AdmittedRows(broker, BrokerRowsBody.decodeRequest(request.body()));
+        admitted.leaveOut(exchange.excess(admitted.rows(), store));
+        if (!exchange.refuseBeyondRate(admitted.rows())) {
+            store.change(
+                    change.apply(admitted.rows()),
+                    new WriteResponder(exchange, admitted.rejections().encode()));
+        }
+    }
+}

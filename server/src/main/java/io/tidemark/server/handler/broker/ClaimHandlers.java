@@ -1,0 +1,66 @@
+package io.tidemark.server.handler.broker;
+
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
+import io.tidemark.core.protocol.ClaimResponseHeader;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.TableChange;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
+import java.util.Optional;
+
+/** Handles {@code DESCRIBE_CLAIM} and {@code CLAIM_BROKER}. */
+public final class ClaimHandlers {
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+
+    public ClaimHandlers(OffsetStore store, BrokerNames brokers) {
+        this.store = store;
+        this.brokers = brokers;
+    }
+
+    /** Returns a broker's claim, or the token 0 if it has none. */
+    public void describe(RemotingCommand request, RequestExchange exchange) {
+        store.readClaim(
+                NameFields.requireBroker(request.extFields(), brokers),
+                new ReadResponder<>(
+                        exchange,
+                        (revision, claim) ->
+                                exchange.succeed(header(revision, claim).toFields())));
+    }
+
+    /** Replaces a broker's claim by compare-and-set. */
+    public void claim(RemotingCommand request, RequestExchange exchange) {
+        String broker = NameFields.requireBroker(request.extFields(), brokers);
+        ClaimBrokerRequestHeader header = ClaimBrokerRequestHeader.from(request.extFields());
+        Claimant claimant = new Claimant(header.epoch(), header.owner(), header.session(), header.acting());
+        store.change(
+                TableChange.claim(broker, header.previousToken(), claimant), new WriteResponder(exchange, new byte[0]));
+    }
+
+    private static ClaimResponseHeader header(long revision, Optional<Claim> found) {
+        if (found.isEmpty()) {
+            return ClaimResponseHeader.unclaimed(revision);
+        }
+        Claim claim = found.get();
+        Claimant claimant = claim.claimant();
+        Claim.Progress progress = claim.progress();
+        return new ClaimResponseHeader(
+                revision,
+                claim.token(),
+                claimant.epoch(),
+                claimant.owner(),
+                claimant.session(),
+                claimant.acting(),
+                claim.sequence(),
+                claim.idleMillis(System.currentTimeMillis()),
+                progress.mark(),
+                progress.markEpoch(),
+                progress.logPosition(),
+                progress.skipped());
+    }
+}

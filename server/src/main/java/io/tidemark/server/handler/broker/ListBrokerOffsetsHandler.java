@@ -1,0 +1,125 @@
+package io.tidemark.server.handler.broker;
+
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.BrokerRowsBody;
+import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.ListBrokerRequestHeader;
+import io.tidemark.core.protocol.PageResponseHeader;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.StoreFailures;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
+
+/**
+ * Handles {@code LIST_BROKER_OFFSETS}: returns one broker's positions in pages of whole rows, or a single row. All pages
+ * of a listing together make one pass over the table.
+ */
+public final class ListBrokerOffsetsHandler implements RequestHandler {
+
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+    private final TableScans scans;
+
+    public ListBrokerOffsetsHandler(OffsetStore store, BrokerNames brokers, TableScans scans) {
+        this.store = store;
+        this.brokers = brokers;
+        this.scans = scans;
+    }
+
+    @Override
+    public void handle(RemotingCommand request, RequestExchange exchange) {
+        String broker = NameFields.requireBroker(request.extFields(), brokers);
+        ListBrokerRequestHeader header = ListBrokerRequestHeader.from(request.extFields());
+        if (header.row().isEmpty()) {
+            String after =
+                    header.after().isEmpty() ? "" : NameFields.requireRow(broker, header.after(), FieldName.AFTER);
+            scans.submit(exchange, Consistency.LINEARIZABLE, new Page(broker, after, scans.bodyBytesMax()));
+        } else if (header.after().isEmpty()) {
+            store.readRow(
+                    NameFields.requireRow(broker, header.row(), FieldName.ROW),
+                    new ReadResponder<>(
+                            exchange,
+                            (revision, rows) -> exchange.succeed(
+                                    new PageResponseHeader(revision, false, false).toFields(),
+                                    ResponseRows.listing(rows))));
+        } else {
+            throw InvalidFieldException.bad(FieldName.AFTER, header.after(), "either after or row, not both");
+        }
+    }
+
+    /** Collects the broker's rows until the page is full. */
+    private static final class Page implements TableScan {
+
+        /** Upper bounds on the encoded size of a row without its key, and of a position. */
+        private static final int ROW_BYTES = 10;
+
+        private static final int POSITION_BYTES = 13;
+
+        private final String broker;
+        private final String after;
+        private final long bytesMax;
+        private final BrokerRowsBody.Builder body = BrokerRowsBody.builder();
+
+        private long positions;
+        private long bytes;
+
+        /** Whether a row was left out because the page was full. */
+        private boolean full;
+
+        Page(String broker, String after, long bytesMax) {
+            this.broker = broker;
+            this.after = after;
+            this.bytesMax = bytesMax;
+        }
+
+        @Override
+        public boolean looksAtEveryRow() {
+            return false;
+        }
+
+        @Override
+        public void row(String row, OffsetRow offsets) {
+            throw new IllegalStateException("a page reads its rows in answer(), but was passed row=" + row);
+        }
+
+        @Override
+        public void answer(TableAnswer answer) {
+            int level = answer.table().summary().formatLevel();
+            if (level < FormatLevel.CLAIMS) {
+                StoreFailures.answer(answer.exchange(), StoreFailure.claimsUnsupported(level));
+                return;
+            }
+            answer.table().forEachRowOfBrokerAfter(broker, after, this::take);
+            answer.succeed(
+                    new PageResponseHeader(answer.revision(), false, full).toFields(),
+                    body.build().encode());
+        }
+
+        private boolean take(String row, OffsetRow offsets) {
+            String key = RowKey.topicAtGroup(row);
+            boolean first = positions == 0;
+            positions += offsets.size();
+            bytes += ROW_BYTES + key.length() + (long) POSITION_BYTES * offsets.size();
+            full = !first && (positions > BrokerRowsBody.POSITIONS_MAX || bytes > bytesMax);
+            if (full) {
+                return false;
+            }
+            body.row(key, false);
+            for (int i = 0; i < offsets.size(); i++) {
+                body.position(offsets.queueId(i), offsets.offset(i), offsets.held(i));
+            }
+            return true;
+        }
+    }
+}
