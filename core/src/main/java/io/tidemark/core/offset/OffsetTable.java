@@ -316,7 +316,7 @@ public final class OffsetTable {
         /**
          * Adds a claim, after all positions. Raises the table's format level to the one that claims need.
          *
-         * @param unseen ordered by row key and queue id
+         * @param unseen within a row, a change of the whole row must come first
          * @throws IllegalArgumentException if the broker already has a claim, or an unseen position does not exist
          */
         public void claim(Claim claim, List<UnseenChange> unseen) {

@@ -138,9 +138,9 @@ class ChangeCodecTest {
 
     @Test
     void raiseToALevelOfANewerBuildIsUnknownAndNotCorrupt() {
-        assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(RAISE + "03"))))
+        assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(RAISE + "04"))))
                 .isInstanceOf(UnknownCommandException.class)
-                .hasMessage("formatLevel=3, this node supports levels up to 2");
+                .hasMessage("formatLevel=4, this node supports levels up to 3");
     }
 
     @Test

@@ -34,6 +34,13 @@ class RocketMqReadsSnapshotTest {
     }
 
     @Test
+    void aBrokerLoadsAFileWithClaims() throws IOException {
+        OffsetTable table = Tables.withClaims();
+        writer.write(table.freeze(), Tables.ORIGIN, directory.resolve("consumerOffset.json"));
+        assertLoadedByBroker(table);
+    }
+
+    @Test
     void aBrokerLoadsTheBackupWhenTheFileIsMissing() throws IOException {
         OffsetTable table = randomTable();
         writer.write(table.freeze(), Tables.ORIGIN, directory.resolve("consumerOffset.json.bak"));

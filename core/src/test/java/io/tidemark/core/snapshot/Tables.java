@@ -1,11 +1,16 @@
 package io.tidemark.core.snapshot;
 
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.BrokerWrite;
+import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.FrozenClaim;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.offset.RowSelection;
 import io.tidemark.core.offset.TableHash;
 import io.tidemark.core.offset.TableSummary;
 import java.util.ArrayList;
@@ -45,6 +50,27 @@ final class Tables {
                 1_795_348_409_833L,
                 editor ->
                         positions.forEach(p -> editor.put(p.key().row(), p.key().queueId(), p.offset())));
+        return table;
+    }
+
+    /** Returns the table of the golden file of format 4: two claims, with each kind of unseen change. */
+    static OffsetTable withClaims() {
+        long time = 1_795_348_409_833L;
+        OffsetTable table = OffsetTable.empty(FormatLevel.CLAIMS);
+        table.apply(10, 5, time, editor -> {
+            editor.putClaim("", new Claimant(0, "10.0.0.6:10911", 8, true), time);
+            editor.putClaim("broker-b", new Claimant(3, "10.0.0.7:10911", 9, false), time);
+        });
+        BrokerRows rows = new BrokerRows.Builder("broker-b")
+                .row("TopicTest@CG_order", false)
+                .put(0, 7)
+                .build();
+        table.apply(11, 5, time, editor -> editor.write(new BrokerWrite(10, 4, 10, 4_096, 77, 2, rows), time));
+        table.apply(12, 5, time, editor -> editor.remove(new RowSelection("TopicTest", "", "broker-b")));
+        table.apply(13, 5, time, editor -> {
+            editor.put("TopicTest@CG_order@broker-b", 1, 8);
+            editor.putHeld("TopicTest@CG_order", 0, 250);
+        });
         return table;
     }
 

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.BrokerWrite;
+import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
@@ -27,6 +30,16 @@ class CommandCodecFuzzTest {
             .put("TopicA@GroupB@broker-b", 65_535, 13)
             .build(1);
 
+    private static final ClaimBroker CLAIM = new ClaimBroker(1, "", 0, new Claimant(1, "host:10911", 9, false));
+
+    private static final BrokerRows ROWS = new BrokerRows.Builder("")
+            .row("TopicA@GroupA", true)
+            .put(0, 20)
+            .put(3, 21)
+            .row("TopicB@GroupA", false)
+            .put(65_535, 22)
+            .build();
+
     static Stream<byte[]> commands() {
         return Stream.concat(
                         Stream.of(GoldenFiles.hex("commit-offsets-v1.hex")),
@@ -40,7 +53,11 @@ class CommandCodecFuzzTest {
                                                         new PositionKey("TopicA@GroupA", 7),
                                                         new PositionKey("TopicA@GroupB@broker-b", 65_535))),
                                         new DeleteOffsets(3, new RowSelection("", "GroupA", RowSelection.ANY_BROKER)),
-                                        new CloneGroup(4, new RowSelection("TopicA", "GroupA", ""), "GroupC"))
+                                        new CloneGroup(4, new RowSelection("TopicA", "GroupA", ""), "GroupC"),
+                                        new ClaimBroker(5, "", 1, new Claimant(2, "other:10911", 10, true)),
+                                        new ForgetBroker(6, ""),
+                                        new WriteBrokerOffsets(7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS)),
+                                        new AdvanceBrokerOffsets(8, 1, 0, ROWS))
                                 .map(CommandCodec::encode))
                 .map(Checksums::unsealed);
     }
@@ -57,8 +74,9 @@ class CommandCodecFuzzTest {
         assertArrayEquals(entry, CommandCodec.encode(command));
         assertEquals(entry.length, CommandCodec.encodedBytes(command));
         OffsetTable table = new OffsetTable();
-        table.apply(1, 1, COMMIT.timeMillis(), new ResetOffsets(COMMIT)::applyTo);
-        table.apply(2, 1, command.timeMillis(), command::applyTo);
+        table.apply(1, 1, CLAIM.timeMillis(), CLAIM::applyTo);
+        table.apply(2, 1, COMMIT.timeMillis(), new ResetOffsets(COMMIT)::applyTo);
+        table.apply(3, 1, command.timeMillis(), command::applyTo);
         assertWhole(table.freeze());
     }
 
@@ -81,6 +99,7 @@ class CommandCodecFuzzTest {
                         TableHash.positionHash(rowHash, offsets.queueId(i), offsets.offset(i), offsets.held(i));
             }
         });
+        table.claims().forEach(claim -> positionsAndHash[1] += claim.computeHash());
         assertEquals(table.summary().positions(), positionsAndHash[0]);
         assertEquals(table.summary().hash(), positionsAndHash[1]);
     }

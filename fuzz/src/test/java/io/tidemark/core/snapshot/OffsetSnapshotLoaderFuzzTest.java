@@ -30,7 +30,8 @@ class OffsetSnapshotLoaderFuzzTest {
         return Stream.of(
                         "consumerOffset-tidemark-1.json",
                         "consumerOffset-tidemark-2.json",
-                        "consumerOffset-tidemark-3.json")
+                        "consumerOffset-tidemark-3.json",
+                        "consumerOffset-tidemark-4.json")
                 .map(GoldenFiles::text)
                 .map(text -> text.substring(0, text.length() - SnapshotTrailer.BYTES))
                 .map(text -> text.getBytes(ISO_8859_1));
@@ -54,6 +55,7 @@ class OffsetSnapshotLoaderFuzzTest {
         if (snapshot != null) {
             WrittenPositions positions = new WrittenPositions();
             snapshot.table().freeze().<RuntimeException>forEachRow(positions::add);
+            snapshot.table().freeze().claims().forEach(positions::add);
             positions.requireAll(snapshot.summary());
             assertEquals(
                     new OffsetFile.Ours(snapshot).getClass(),

@@ -2,6 +2,7 @@ package io.tidemark.raft.storage;
 
 import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
+import io.tidemark.core.command.BrokerCommand;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommandFormatException;
@@ -135,6 +136,8 @@ final class LogReading {
             return commit.positions();
         } else if (command instanceof ResetOffsets reset) {
             return reset.positions().positions();
+        } else if (command instanceof BrokerCommand broker) {
+            return broker.rows().positions();
         }
         return command instanceof ReleaseOffsets release
                 ? (Integer) release.keys().size()

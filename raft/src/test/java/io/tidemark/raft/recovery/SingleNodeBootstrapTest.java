@@ -7,6 +7,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.founding.Founding;
 import io.tidemark.core.founding.FoundingPlan;
 import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
@@ -113,6 +114,20 @@ class SingleNodeBootstrapTest {
             assertThat(founding.carryOut()).isNotEqualTo(cluster);
         }
         assertThat(restoration().standing()).isEqualTo(Standing.FOUNDED);
+    }
+
+    @Test
+    void aRestoreKeepsClaimsAndTheirUnseenChanges() throws Exception {
+        table.apply(2, 1, 1_000, editor -> editor.putClaim("", new Claimant(1, "host:10911", 9, false), 1_000));
+        table.apply(3, 1, 1_000, editor -> editor.putHeld("orders@billing", 0, 2));
+        try (Founding founding = BackupFounding.prepare(settings(), backup(), true)) {
+            assertThat(founding.carryOut()).isNotEmpty();
+        }
+
+        OffsetTable restored = LastTable.read(directory, FormatLevel.OLDEST).table();
+        assertThat(restored.summary()).isEqualTo(table.summary());
+        assertThat(restored.claims()).isEqualTo(table.claims());
+        assertThat(restored.claims().get(0).unseenChanges()).isEqualTo(1);
     }
 
     @Test

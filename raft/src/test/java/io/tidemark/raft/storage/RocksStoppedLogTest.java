@@ -11,15 +11,18 @@ import com.alipay.sofa.jraft.entity.EnumOutter.EntryType;
 import com.alipay.sofa.jraft.entity.LogEntry;
 import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.PeerId;
+import io.tidemark.core.command.AdvanceBrokerOffsets;
 import io.tidemark.core.command.CloneGroup;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.command.DeleteOffsets;
+import io.tidemark.core.command.ForgetBroker;
 import io.tidemark.core.command.ReleaseOffsets;
 import io.tidemark.core.command.ResetOffsets;
 import io.tidemark.core.log.LoggedEntry;
 import io.tidemark.core.log.StoppedLog;
+import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowSelection;
 import java.io.IOException;
@@ -156,7 +159,13 @@ class RocksStoppedLogTest {
                 new ResetOffsets(commit),
                 new ReleaseOffsets(1, List.of(new PositionKey("T@G", 0))),
                 new DeleteOffsets(1, group),
-                new CloneGroup(1, group, "H"))) {
+                new CloneGroup(1, group, "H"),
+                new ForgetBroker(1, "b"),
+                new AdvanceBrokerOffsets(
+                        1,
+                        1,
+                        1,
+                        new BrokerRows.Builder("b").row("T@G", false).put(0, 1).build()))) {
             LogEntry entry = entry(index++, 1);
             entry.setData(ByteBuffer.wrap(CommandCodec.encode(command)));
             assertThat(log.appendEntry(entry)).isTrue();
@@ -165,7 +174,13 @@ class RocksStoppedLogTest {
 
         assertThat(read(fixture, 1, Long.MAX_VALUE))
                 .extracting(entry -> entry.type() + " " + entry.positions() + entry.problem())
-                .containsExactly("ResetOffsets 3", "ReleaseOffsets 1", "DeleteOffsets null", "CloneGroup null");
+                .containsExactly(
+                        "ResetOffsets 3",
+                        "ReleaseOffsets 1",
+                        "DeleteOffsets null",
+                        "CloneGroup null",
+                        "ForgetBroker 0",
+                        "AdvanceBrokerOffsets 1");
     }
 
     @Test

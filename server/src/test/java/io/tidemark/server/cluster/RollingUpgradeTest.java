@@ -102,8 +102,8 @@ class RollingUpgradeTest {
 
             await().atMost(ClusterNode.PATIENCE)
                     .untilAsserted(
-                            () -> assertThat(upgrade(cluster, ExitCode.DONE)).contains("is at format level 2"));
-            awaitLevel(cluster, 2);
+                            () -> assertThat(upgrade(cluster, ExitCode.DONE)).contains("is at format level 3"));
+            awaitLevel(cluster, 3);
             for (PositionKey key : EXTENDED) {
                 client.commit(new Position(key, 7));
             }
@@ -113,7 +113,7 @@ class RollingUpgradeTest {
 
         cluster.killAll();
         cluster.start();
-        awaitLevel(cluster, 2);
+        awaitLevel(cluster, 3);
         try (TidemarkClient client = cluster.client()) {
             assertThat(client.fetch(PLAIN).offset()).contains(1_000L);
             for (PositionKey key : EXTENDED) {
@@ -193,7 +193,7 @@ class RollingUpgradeTest {
         upgraded.remove(member.name());
         member.start();
         assertThat(member.awaitExit()).isEqualTo(DATA_REFUSED);
-        assertThat(member.output()).contains("format=3");
+        assertThat(member.output()).contains("format=4");
         upgraded.add(member.name());
     }
 

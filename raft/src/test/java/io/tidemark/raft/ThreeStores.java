@@ -1,0 +1,93 @@
+package io.tidemark.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.StoreSettings.MemberAddress;
+import io.tidemark.raft.StoreStatus.Role;
+import io.tidemark.raft.rpc.Ports;
+import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.thread.Threads;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three stores in one process, over real sockets and real files. */
+abstract class ThreeStores {
+
+    @TempDir
+    Path directory;
+
+    final List<MemberAddress> members = new ArrayList<>();
+    final Map<String, ReplicatedOffsetStore> stores = new TreeMap<>();
+    private final List<StoreFault> faults = new CopyOnWriteArrayList<>();
+
+    private final ScheduledExecutorService timer = Threads.scheduler("test-timer");
+
+    @BeforeEach
+    void start() throws Exception {
+        for (Endpoint address : Ports.free(3)) {
+            members.add(new MemberAddress("n" + (members.size() + 1), address.getIp(), address.getPort()));
+        }
+        Map<String, CompletableFuture<ReplicatedOffsetStore>> opening = new TreeMap<>();
+        for (MemberAddress member : members) {
+            opening.put(member.nodeId(), CompletableFuture.supplyAsync(() -> open(member.nodeId(), true)));
+        }
+        opening.forEach((node, store) ->
+                stores.put(node, store.orTimeout(60, TimeUnit.SECONDS).join()));
+    }
+
+    @AfterEach
+    void stop() {
+        stores.values().forEach(ReplicatedOffsetStore::close);
+        timer.shutdownNow();
+        assertThat(faults).isEmpty();
+    }
+
+    ReplicatedOffsetStore open(String nodeId, boolean form) {
+        Path root = directory.resolve(nodeId);
+        try {
+            return ReplicatedOffsetStore.open(
+                    TestSettings.of(nodeId, members, root, root.resolve("raft/log"), form),
+                    new StoreHost(new Troubles(), new StoreObserver() {}, faults::add, Runnable::run, timer));
+        } catch (Exception e) {
+            throw new IllegalStateException(nodeId, e);
+        }
+    }
+
+    ReplicatedOffsetStore store(String nodeId) {
+        return Objects.requireNonNull(stores.get(nodeId), nodeId);
+    }
+
+    /** Waits until every open store knows the same leader, and returns its id. */
+    String leader() {
+        return await("all stores know the same leader")
+                .atMost(30, TimeUnit.SECONDS)
+                .until(
+                        () -> stores.values().stream()
+                                .map(store -> store.status().leaderId())
+                                .distinct()
+                                .toList(),
+                        known -> known.size() == 1 && stores.containsKey(known.get(0)))
+                .get(0);
+    }
+
+    static void awaitCaughtUp(ReplicatedOffsetStore follower, ReplicatedOffsetStore leader) {
+        long applied = leader.figures().appliedIndex();
+        await("the follower has applied index " + applied)
+                .atMost(30, TimeUnit.SECONDS)
+                .until(() -> follower.status().role() == Role.FOLLOWER
+                        && follower.figures().appliedIndex() >= applied);
+    }
+}
