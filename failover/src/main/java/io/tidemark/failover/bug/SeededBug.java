@@ -16,7 +16,10 @@ public enum SeededBug {
     ONE_NODE_APPLIES_OTHERWISE(6, "one node applies something else", "F1", true, "VIOLATION|tables differ"),
     OLD_EPOCH_ACCEPTED(
             7, "a forwarded batch of an old epoch is accepted", "F36", false, "undone by a batch of an old epoch"),
-    WIPED_NODE_VOTES(8, "a wiped node votes", "F18", false, "VIOLATION|should have refused to start");
+    WIPED_NODE_VOTES(8, "a wiped node votes", "F18", false, "VIOLATION|should have refused to start"),
+    SUPERSEDED_TOKEN_ACCEPTED(
+            9, "a write under a superseded token is accepted", "F37", false, "VIOLATION of SUPERSEDED_TOKEN"),
+    WATCH_LOSES_DELETES(10, "the watch loses deletes and clones", "F38", false, "VIOLATION of CHANGE_MISSED");
 
     private final int number;
     private final String title;

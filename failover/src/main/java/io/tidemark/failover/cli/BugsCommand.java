@@ -129,8 +129,8 @@ final class BugsCommand implements Callable<Integer> {
             return List.of(SeededBug.values());
         }
         return numbers.stream()
-                .map(number ->
-                        SeededBug.numbered(number).orElseThrow(() -> wrong(number + ": there is no such bug, 1 to 8")))
+                .map(number -> SeededBug.numbered(number)
+                        .orElseThrow(() -> wrong(number + ": there is no such bug, 1 to " + SeededBug.values().length)))
                 .toList();
     }
 

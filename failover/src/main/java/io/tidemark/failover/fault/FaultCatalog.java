@@ -56,7 +56,9 @@ public final class FaultCatalog {
                 new SerializedObjects(),
                 new AdminStranger(),
                 new MixedFaults(),
-                new LateBatch());
+                new LateBatch(),
+                new RivalClaims(),
+                new WatchedChanges());
     }
 
     /** The fault of this number, such as F2; also of those that are run by name alone. */

@@ -60,7 +60,7 @@ final class LateNode {
 
     /** Waits until it has taken a snapshot over, and has none left but one of its own; then restarts it as the others are. */
     void catchUp(Round round) {
-        round.prove(node + " took over " + awaitTakenOver());
+        awaitInstalled(round);
         await(node + " has removed what it took over")
                 .atMost(ClusterNode.PATIENCE)
                 .ignoreExceptionsInstanceOf(IOException.class) // it may be replaced at any moment
@@ -69,8 +69,13 @@ final class LateNode {
 
         round.cluster().awaitAllFollow(); // a sender that died is back, or the restart would leave no majority
         node.kill();
-        node.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
         node.start();
+    }
+
+    /** Waits until it has installed a snapshot, and leaves it running. From its next start it is configured like the others. */
+    void awaitInstalled(Round round) {
+        round.prove(node + " took over " + awaitTakenOver());
+        node.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
     }
 
     /** Returns whose snapshot it is, and of what index. */

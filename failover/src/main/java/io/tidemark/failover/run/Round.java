@@ -5,6 +5,7 @@ import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.NodeNetwork;
 import io.tidemark.failover.load.ClientLoad;
 import io.tidemark.failover.load.Observations;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,11 @@ public final class Round {
 
     public LocalCluster cluster() {
         return stage.cluster();
+    }
+
+    /** Returns the directory that is kept if the round fails. */
+    public Path directory() {
+        return stage.directory();
     }
 
     /** As {@link Stage#network}. */

@@ -1,0 +1,5 @@
+/** Simulated brokers and operators that send the requests of docs/reference/broker-protocol.md and record them. */
+@NullMarked
+package io.tidemark.failover.broker;
+
+import org.jspecify.annotations.NullMarked;
