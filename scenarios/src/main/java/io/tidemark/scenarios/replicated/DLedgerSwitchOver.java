@@ -37,8 +37,10 @@ record DLedgerSwitchOver(Distribution release, Duration syncInterval) implements
     private Tally run(Side side, Replication replication) throws Exception {
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker first = replicas.awaitMaster();
-        Traffic traffic = replicas.traffic(first);
+        // Version 4 rejects the creation of a topic on a follower.
+        Traffic traffic = release == Distribution.V4_9 ? side.traffic(first) : replicas.traffic(first);
         traffic.start();
+        replicas.awaitTopicCopied(first);
         Tally tally = side.finish(traffic, new SwitchOver(side, replicas, traffic, syncInterval).repeat(first));
         traffic.consumer().kill();
         replicas.kill();

@@ -46,7 +46,13 @@ record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
         Sides<Phases> phases = stage.sideBySide(side -> run(side, replication));
         String mode = slaveActsAsMaster ? "slave acting master" : "slave read";
         stage.report().compare(mode + ", " + Distribution.V5_3.version(), phases.map(Phases::onSlave), 10);
-        stage.report().compare("master's return after " + mode, phases.map(Phases::afterReturn), 10);
+        String label = "master's return after " + mode;
+        if (slaveActsAsMaster) {
+            // A stock master copies the acting master's offsets back, so stock has next to no duplicates to divide.
+            stage.report().compare(label, phases.map(Phases::afterReturn));
+        } else {
+            stage.report().compare(label, phases.map(Phases::afterReturn), 10);
+        }
     }
 
     private Phases run(Side side, Replication replication) throws Exception {
@@ -73,10 +79,12 @@ record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
             checkProbe(side, slave, "the slave serves the master's last commit", probeOffset);
             slave.admin().commit(side.topic(), PROBE_GROUP, 0, probeOffset + 1);
 
+            Map<Integer, Long> slaveEnds = slave.admin().ends(side.topic(), Traffic.QUEUES);
             master.launch();
             master.awaitStarted();
             replicas.awaitMasterAmong(List.of(master));
             checkProbe(side, master, "the returned master serves the slave's last commit", probeOffset + 1);
+            checkNotRewound(side, master, slaveEnds);
             traffic.start();
         }
         replicas.awaitReplicated(master);
@@ -108,6 +116,18 @@ record MasterReturn(boolean slaveActsAsMaster) implements Scenario {
         }
         traffic.consumer().kill();
         return tally;
+    }
+
+    private static void checkNotRewound(Side side, Broker master, Map<Integer, Long> expected)
+            throws InterruptedException {
+        if (side.hasPlugin()) {
+            side.stage()
+                    .report()
+                    .check(
+                            "the returned master has the group's offsets from the slave",
+                            () -> Report.requireEqual(
+                                    "offsets", master.admin().offsets(side.topic(), side.group()), expected));
+        }
     }
 
     private static void checkProbe(Side side, Broker broker, String claim, long expected) throws InterruptedException {

@@ -41,6 +41,20 @@ final class ReplicaSet {
         return side.traffic(master);
     }
 
+    /** Waits until all slaves have copied the side's topic from their master. */
+    void awaitTopicCopied(Broker master) {
+        for (Broker slave : others(master)) {
+            slave.process()
+                    .await(
+                            slave + " has the topic " + side.topic(),
+                            () -> side.stage()
+                                    .remoting()
+                                    .callForJson(slave.address(), RequestCode.GET_ALL_TOPIC_CONFIG, Map.of())
+                                    .path("topicConfigTable")
+                                    .has(side.topic()));
+        }
+    }
+
     /** Creates another group on all members. */
     void createGroup(String group) throws IOException {
         for (Broker member : members) {
