@@ -44,6 +44,20 @@ class AccountsCheckCommandTest {
     }
 
     @Test
+    void showsTheBrokersOfAnAccount() throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("accounts.conf"), "eu.secretKey=" + SECRET + "\neu.brokers=broker-a,eu-*\n");
+
+        CommandRun result = run("accounts check " + file);
+
+        assertThat(result.exitCode()).isZero();
+        assertThat(result.err())
+                .contains(
+                        "eu may read and write all offsets of these brokers through the broker plug-in: broker-a, eu-*")
+                .doesNotContain("cannot read any offsets");
+    }
+
+    @Test
     void warnsAboutAQuotedSecret() throws IOException {
         Path file = Files.writeString(directory.resolve("accounts.conf"), "ops.secretKey=\"" + SECRET + "\"\n");
 

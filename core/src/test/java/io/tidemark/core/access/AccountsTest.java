@@ -60,6 +60,36 @@ class AccountsTest {
         assertThat(account.may(ADMIN, "", "billing")).isTrue();
     }
 
+    @Test
+    void aBrokersEntryMatchesNamesAndPrefixesAndGrantsNothingElse() throws Exception {
+        Account account = account("brokers=broker.a , eu-*");
+
+        assertThat(List.of("broker.a", "eu-", "eu-7")).allMatch(account::mayActAs);
+        assertThat(List.of("broker.ab", "eu", "us-eu-7", "")).noneMatch(account::mayActAs);
+        assertThat(account.may(GET, "orders", "billing")).isFalse();
+        assertThat(account("brokers=*").mayActAs("any")).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "''      | name 1: it is empty",
+                "a,,b    | name 2: it is empty",
+                "a,      | name 2: it is empty",
+                "a;b     | name 1: broker has character U+003B at 1",
+                "a b     | name 1: broker has character U+0020 at 1",
+                "a,*-eu  | name 2: broker has character U+002A at 0"
+            })
+    void anInvalidBrokerNameIsReportedWithItsPlace(String names, String fault) {
+        AccountsException rejected = catchThrowableOfType(AccountsException.class, () -> account("brokers=" + names));
+
+        assertThat(rejected.problems())
+                .singleElement()
+                .asString()
+                .contains(".brokers, expected broker names separated by ','", fault);
+    }
+
     /** RocketMQ's consumers read their group's retry topic beside every other one. */
     @Test
     void whoReadsATopicForAGroupReadsWhatItRetries() throws Exception {
@@ -162,7 +192,8 @@ class AccountsTest {
                 "a.*@*=GET | 2: a.secretKey is missing",
                 "a.secretkey=q7/Gc2Rk0aXwN1pV | 2: expected ACCOUNT.secretKey=SECRET",
                 "good.connectionMax=1 | 2: expected ACCOUNT.secretKey=SECRET, ACCOUNT.previousSecretKey=SECRET,"
-                        + " ACCOUNT.TOPIC@GROUP=PERMISSION, ACCOUNT.connectionsMax=NUMBER,"
+                        + " ACCOUNT.TOPIC@GROUP=PERMISSION, ACCOUNT.brokers=NAME,NAME,"
+                        + " ACCOUNT.connectionsMax=NUMBER,"
                         + " ACCOUNT.commitsPerSecondMax=NUMBER or ACCOUNT.positionsMax=NUMBER",
                 "a.secretKey: q7/Gc2Rk0aXwN1pV= | 2: expected ACCOUNT.secretKey=SECRET",
                 "q7/Gc2Rk0aXwN1pV | 2: expected ACCOUNT.secretKey=SECRET",

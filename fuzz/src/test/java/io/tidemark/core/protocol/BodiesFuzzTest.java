@@ -1,11 +1,13 @@
 package io.tidemark.core.protocol;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.tidemark.fuzz.AllocationBound;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,6 +20,9 @@ class BodiesFuzzTest {
             new Kind<>(QueryOffsetsBody::decode, QueryOffsetsBody::encode),
             new Kind<>(QueryOffsetsResponseBody::decode, QueryOffsetsResponseBody::encode),
             new Kind<>(GroupOffsetsBody::decode, GroupOffsetsBody::encode),
+            new Kind<>(BodiesFuzzTest::decodeBrokerRequest, BrokerRowsBody::encode),
+            new Kind<>(BrokerRowsBody::decodeResponse, BrokerRowsBody::encode),
+            new Kind<>(RejectionsBody::decode, RejectionsBody::encode),
             new Kind<>(GroupListBody::decode, GroupListBody::encode),
             new Kind<>(NodeStatusBody::decode, NodeStatusBody::encode));
 
@@ -40,6 +45,17 @@ class BodiesFuzzTest {
                         .add("", "orders", "billing", 1, 1_001, true)
                         .rowTimes(1_700_000_000, 1_700_000_001)
                         .build()
+                        .encode(),
+                BrokerRowsBody.builder()
+                        .row("orders@billing", false)
+                        .position(0, 1_000)
+                        .position(65_535, Long.MAX_VALUE)
+                        .row("orders@audit", true)
+                        .build()
+                        .encode(),
+                new RejectionsBody(List.of(
+                                new RejectionsBody.Rejection(0, 70_000, "too high"),
+                                new RejectionsBody.Rejection(1, RejectionsBody.WHOLE_ROW, "too high")))
                         .encode(),
                 new GroupListBody(List.of(new GroupListBody.Group("billing", 2, 16, 1, 1_000, 2_000))).encode(),
                 new NodeStatusBody(
@@ -65,6 +81,19 @@ class BodiesFuzzTest {
         for (Kind<?> kind : KINDS) {
             kind.tryOn(body);
         }
+    }
+
+    /** Reads a write as a node does: the audit log looks for deleted rows first, and must agree with the decoder. */
+    private static BrokerRowsBody decodeBrokerRequest(byte[] bytes) {
+        List<String> deleted = BrokerRowsBody.deletedRows(bytes);
+        BrokerRowsBody body = BrokerRowsBody.decodeRequest(bytes);
+        assertEquals(
+                IntStream.range(0, body.rowCount())
+                        .filter(row -> body.replace(row) && body.start(row) == body.end(row))
+                        .mapToObj(body::key)
+                        .toList(),
+                deleted);
+        return body;
     }
 
     private record Kind<B>(Function<byte[], B> decode, Function<B, byte[]> encode) {

@@ -69,13 +69,14 @@ class SecurityGuideTest {
 
     @Test
     void itsAccountsAndThoseOfTheDistributionCanBeUsed() throws Exception {
-        assertThat(accounts(ACCOUNTS_GUIDE.blocks(ACCOUNTS))).containsExactly("billing", "audit", "monitor", "ops");
+        assertThat(accounts(ACCOUNTS_GUIDE.blocks(ACCOUNTS)))
+                .containsExactly("billing", "audit", "monitor", "eu", "ops");
 
         String commented = Files.readString(Path.of("..", "conf", "accounts.conf"));
         String used = commented
                 .replaceAll("(?m)^#(\\w+\\.)", "$1")
                 .replaceAll("(?m)secretKey=$", "secretKey=" + "s".repeat(16));
-        assertThat(accounts(used)).containsExactly("billing", "monitor", "ops", "anonymous");
+        assertThat(accounts(used)).containsExactly("billing", "monitor", "eu", "ops", "anonymous");
     }
 
     private List<String> accounts(String text) throws Exception {

@@ -1,0 +1,174 @@
+package io.tidemark.server.remoting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.protocol.AdvanceBrokerRequestHeader;
+import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.BrokerRowsBody;
+import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
+import io.tidemark.core.protocol.ClaimResponseHeader;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.ListBrokerRequestHeader;
+import io.tidemark.core.protocol.RejectionsBody;
+import io.tidemark.core.protocol.RejectionsBody.Rejection;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.RequestSigner;
+import io.tidemark.core.protocol.ResponseCode;
+import io.tidemark.core.protocol.WatchBrokerRequestHeader;
+import io.tidemark.core.protocol.WriteBrokerRequestHeader;
+import io.tidemark.failover.wire.RawClient;
+import io.tidemark.raft.TableChange;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** One connection that sends the broker plug-in's requests for one broker. Rows are written as {@code key 0=5 1=7}. */
+final class BrokerSession {
+
+    static final String SECRET = "q7/Gc2Rk0aXwN1pV";
+
+    final RawClient client;
+
+    private final ServedStore served;
+    private final String broker;
+    private final String account;
+    private long token;
+    private long sequence;
+
+    BrokerSession(ServedStore served, String broker) throws IOException {
+        this(served, broker, "");
+    }
+
+    /** @param account the account that signs with {@link #SECRET}, or "" */
+    BrokerSession(ServedStore served, String broker, String account) throws IOException {
+        this.served = served;
+        this.broker = broker;
+        this.account = account;
+        this.client = served.connect();
+    }
+
+    /** Raises a store's format level to the one that allows claims. */
+    static ServedStore upgraded(ServedStore served) {
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
+        return served;
+    }
+
+    /** Parses rows; a key that starts with '!' replaces its row. */
+    static byte[] rows(String... rows) {
+        BrokerRowsBody.Builder body = BrokerRowsBody.builder();
+        for (String row : rows) {
+            String[] parts = row.split(" ", -1);
+            body.row(parts[0].replace("!", ""), parts[0].startsWith("!"));
+            for (int i = 1; i < parts.length; i++) {
+                String[] position = parts[i].split("=", -1);
+                body.position(Integer.parseInt(position[0]), Long.parseLong(position[1]));
+            }
+        }
+        return body.build().encode();
+    }
+
+    /** Formats the rows of a successful response as {@link #rows} reads them, with a '*' after each held offset. */
+    static List<String> rowsOf(RemotingCommand response) {
+        BrokerRowsBody body = BrokerRowsBody.decodeResponse(succeeded(response).body());
+        List<String> rows = new ArrayList<>();
+        for (int row = 0; row < body.rowCount(); row++) {
+            StringJoiner text = new StringJoiner(" ").add((body.replace(row) ? "!" : "") + body.key(row));
+            for (int at = body.start(row); at < body.end(row); at++) {
+                text.add(body.queueId(at) + "=" + body.offset(at) + (body.held(at) ? "*" : ""));
+            }
+            rows.add(text.toString());
+        }
+        return rows;
+    }
+
+    static List<Rejection> rejectionsOf(RemotingCommand response) {
+        return RejectionsBody.decode(succeeded(response).body()).rejections();
+    }
+
+    static RemotingCommand succeeded(RemotingCommand response) {
+        assertThat(response.code()).as(response.remark()).isEqualTo(ResponseCode.SUCCESS);
+        return response;
+    }
+
+    static @Nullable ErrorKind errorOf(RemotingCommand response) {
+        return AnswerHeader.from(response.extFields()).errorKind();
+    }
+
+    RemotingCommand call(int code, ExtFields fields, byte[] body) throws Exception {
+        return client.call(signed(served.request(code, fields, body)));
+    }
+
+    RemotingCommand describe() throws Exception {
+        return call(RequestCode.DESCRIBE_CLAIM, ExtFields.of(FieldName.BROKER_NAME, broker), new byte[0]);
+    }
+
+    ClaimResponseHeader currentClaim() throws Exception {
+        return ClaimResponseHeader.from(succeeded(describe()).extFields());
+    }
+
+    RemotingCommand claim(long previousToken, long epoch, long session) throws Exception {
+        ClaimBrokerRequestHeader header =
+                new ClaimBrokerRequestHeader(broker, previousToken, epoch, "10.0.0.1:10911", session, false);
+        return call(RequestCode.CLAIM_BROKER, header.toFields(), new byte[0]);
+    }
+
+    /** Replaces the current claim, and writes under the new claim from now on. */
+    BrokerSession claimed() throws Exception {
+        ClaimResponseHeader current = currentClaim();
+        succeeded(claim(current.token(), current.epoch() + 1, current.session() + 1));
+        token = currentClaim().token();
+        return this;
+    }
+
+    RemotingCommand write(String... rows) throws Exception {
+        return write(rows(rows));
+    }
+
+    RemotingCommand write(byte[] body) throws Exception {
+        WriteBrokerRequestHeader header =
+                new WriteBrokerRequestHeader(broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0);
+        return call(RequestCode.WRITE_BROKER_OFFSETS, header.toFields(), body);
+    }
+
+    RemotingCommand advance(long claimToken, long claimSequence, String... rows) throws Exception {
+        return call(
+                RequestCode.ADVANCE_BROKER_OFFSETS,
+                new AdvanceBrokerRequestHeader(broker, claimToken, claimSequence).toFields(),
+                rows(rows));
+    }
+
+    RemotingCommand list(String after, String row) throws Exception {
+        return call(
+                RequestCode.LIST_BROKER_OFFSETS,
+                new ListBrokerRequestHeader(broker, after, row).toFields(),
+                new byte[0]);
+    }
+
+    List<String> listed() throws Exception {
+        return rowsOf(list("", ""));
+    }
+
+    RemotingCommand watch(long since, long waitMillis) throws Exception {
+        return client.call(watchRequest(since, waitMillis));
+    }
+
+    /** Starts a watch with the longest wait, and does not wait for its response. */
+    void startWatch() throws IOException {
+        client.send(watchRequest(0, WatchBrokerRequestHeader.WAIT_MILLIS_MAX));
+    }
+
+    private RemotingCommand watchRequest(long since, long waitMillis) {
+        return signed(served.request(
+                RequestCode.WATCH_BROKER, new WatchBrokerRequestHeader(broker, since, waitMillis).toFields()));
+    }
+
+    private RemotingCommand signed(RemotingCommand request) {
+        return account.isEmpty() ? request : new RequestSigner(SECRET).sign(request, account);
+    }
+}
