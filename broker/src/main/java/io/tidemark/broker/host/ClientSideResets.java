@@ -1,0 +1,143 @@
+package io.tidemark.broker.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.tidemark.broker.sync.RowNames;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+
+/**
+ * Resets without {@code useServerSideResetOffset}, as in RocketMQ 4.9: the broker sends request 220 to the group's consumers,
+ * which drop the queues and query their offsets again. They can commit old offsets until then, so the new offset is put back
+ * before that query.
+ */
+final class ClientSideResets implements ConsumerResets {
+    private static final int RESET_CONSUMER_CLIENT_OFFSET = 220;
+
+    /**
+     * How long a reset waits for the query. The Java client pauses for 10 s and then rebalances, within another 20 s. POP
+     * consumers never query.
+     */
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(40);
+
+    private final BrokerController controller;
+
+    /** The pending resets, by row name and queue id. */
+    private final Map<List<Object>, Pending> pending = new ConcurrentHashMap<>();
+
+    private static final class Pending {
+        final long offset;
+        final long deadlineNanos = System.nanoTime() + TIMEOUT_NANOS;
+
+        /** The consumers that have been sent this reset. */
+        final Set<Channel> notified = ConcurrentHashMap.newKeySet();
+
+        Pending(long offset) {
+            this.offset = offset;
+        }
+    }
+
+    ClientSideResets(BrokerController controller) {
+        this.controller = controller;
+    }
+
+    private static List<Object> key(String row, int queueId) {
+        return Arrays.asList(row, queueId);
+    }
+
+    @Override
+    public void redirect(String row, Map<Integer, Long> offsets) {
+        offsets.forEach((queueId, offset) -> pending.put(key(row, queueId), new Pending(offset)));
+        notifyConsumers(row);
+    }
+
+    /** Also notifies the consumers that have connected since the reset, as they do after a restart of the broker. */
+    @Override
+    public boolean isPending(String row, int queueId) {
+        Pending reset = pending.get(key(row, queueId));
+        if (reset == null || System.nanoTime() - reset.deadlineNanos >= 0) {
+            cancel(row, queueId);
+            return false;
+        }
+        if (!reset.notified.containsAll(consumers(row).keySet())) {
+            notifyConsumers(row);
+        }
+        return true;
+    }
+
+    @Override
+    public void cancel(String row, int queueId) {
+        pending.remove(key(row, queueId));
+    }
+
+    @Override
+    public void beforeQuery(String row, int queueId) {
+        pending.computeIfPresent(key(row, queueId), (position, reset) -> {
+            controller
+                    .getConsumerOffsetManager()
+                    .commitOffset("tidemark", RowNames.group(row), RowNames.topic(row), queueId, reset.offset);
+            return null;
+        });
+    }
+
+    private Map<Channel, ClientChannelInfo> consumers(String row) {
+        ConsumerGroupInfo group = controller.getConsumerManager().getConsumerGroupInfo(RowNames.group(row));
+        return group == null ? Collections.emptyMap() : group.getChannelInfoTable();
+    }
+
+    private void notifyConsumers(String row) {
+        Map<Integer, Long> positions =
+                controller.getConsumerOffsetManager().getOffsetTable().get(row);
+        Set<Integer> queueIds = positions == null ? Collections.emptySet() : positions.keySet();
+        consumers(row).forEach((channel, client) -> {
+            Map<Integer, Long> offsets = new TreeMap<>();
+            for (int queueId : queueIds) {
+                Pending reset = pending.get(key(row, queueId));
+                if (reset != null && reset.notified.add(channel)) {
+                    offsets.put(queueId, reset.offset);
+                }
+            }
+            if (!offsets.isEmpty()) {
+                String brokerName = controller.getBrokerConfig().getBrokerName();
+                channel.writeAndFlush(request(row, brokerName, offsets, client.getLanguage()))
+                        .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+            }
+        });
+    }
+
+    /** Builds request 220. The header and body classes are in a different package in each major version. */
+    static RemotingCommand request(String row, String brokerName, Map<Integer, Long> offsets, LanguageCode language) {
+        boolean asList = language == LanguageCode.CPP;
+        StringJoiner body = asList
+                ? new StringJoiner(",", "{\"offsetTable\":[", "]}")
+                : new StringJoiner(",", "{\"offsetTable\":{", "}}");
+        offsets.forEach((queueId, offset) -> {
+            // Tidemark stores only names that need no escaping in JSON.
+            String queue = "{\"brokerName\":\"" + brokerName + "\",\"queueId\":" + queueId + ",\"topic\":\""
+                    + RowNames.topic(row) + '"';
+            body.add(asList ? queue + ",\"offset\":" + offset + '}' : queue + "}:" + offset);
+        });
+        RemotingCommand request = RemotingCommand.createRequestCommand(RESET_CONSUMER_CLIENT_OFFSET, null);
+        request.addExtField("topic", RowNames.topic(row));
+        request.addExtField("group", RowNames.group(row));
+        request.addExtField("timestamp", "0");
+        request.addExtField("isForce", "true");
+        request.setBody(body.toString().getBytes(UTF_8));
+        request.markOnewayRPC();
+        return request;
+    }
+}

@@ -1,0 +1,97 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.broker.sync.PluginLog;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.wire.Tidemark;
+import io.tidemark.broker.wire.TidemarkConnection;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Paths;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckListener;
+
+/** Installs the plug-in in a broker that has loaded its store but has not started. This is the composition root. */
+public final class Installation {
+    private Installation() {}
+
+    /** Installs the plug-in. An exception, such as one for an invalid setting, ends the broker's start. */
+    public static void install(BrokerController controller) {
+        AbstractTransactionalMessageCheckListener listener =
+                SiteListener.create(Thread.currentThread().getContextClassLoader());
+        listener.setBrokerController(controller);
+        controller.setTransactionalMessageCheckListener(listener);
+
+        PluginLog logger = new BrokerLogger(controller);
+        try {
+            PluginSettings settings = PluginSettings.load(brokerConf(controller), System.getProperties());
+            if (settings == null) {
+                logger.info("tidemarkServers is not set, so the plug-in does nothing");
+            } else {
+                start(controller, settings, logger);
+            }
+        } catch (RuntimeException e) {
+            logger.error("the broker does not start: " + e.getMessage(), e);
+            throw e;
+        }
+    }
+
+    /** Returns the broker's settings. A broker in a container registers them only later, but knows its file. */
+    private static Properties brokerConf(BrokerController controller) {
+        Object file = Members.getIfPresent(controller.getBrokerConfig(), "getBrokerConfigPath");
+        if (file == null) {
+            return (Properties) Members.get(Members.get(controller, "getConfiguration"), "getAllConfigs");
+        }
+        try {
+            return PluginSettings.read(Paths.get(file.toString()));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the broker's settings from " + file, e);
+        }
+    }
+
+    private static void start(BrokerController controller, PluginSettings settings, PluginLog logger) {
+        String brokerName = controller.getBrokerConfig().getBrokerName();
+        ConsumerResets resets = ConsumerResets.of(controller);
+        RocketMqBroker broker = new RocketMqBroker(controller, new RocketMqOffsets(controller, resets), logger);
+        if (broker.isReplica() && Members.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
+            throw new IllegalArgumentException(
+                    "popConsumerKVServiceEnable=true cannot be used with tidemarkServers on a"
+                            + " replicated broker: slaves do not get POP's records, so current offsets would skip unacknowledged"
+                            + " messages after a failover. Remove one of the two settings");
+        }
+        Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName);
+        if (settings.strict()) {
+            requireReachable(connections, settings);
+        }
+        Replicator replicator =
+                new Replicator(broker, connections, settings.attachTimeoutMillis(), settings.strict(), logger);
+        new RequestHooks(replicator, resets, logger).install(controller);
+        replicator.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(replicator::close, "tidemark-shutdown"));
+        logger.info("installed for brokerName=" + brokerName + " strict=" + settings.strict());
+    }
+
+    private static void requireReachable(Supplier<Tidemark> connections, PluginSettings settings) {
+        long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.attachTimeoutMillis());
+        try (Tidemark tidemark = connections.get()) {
+            for (int attempts = 1; ; attempts++) {
+                try {
+                    tidemark.describeClaim();
+                    return;
+                } catch (IOException e) {
+                    if (attempts >= settings.servers().size() && System.nanoTime() - deadlineNanos >= 0) {
+                        throw new UncheckedIOException(
+                                "tidemarkStrict=true, and Tidemark is not available: " + e.getMessage()
+                                        + ". Start Tidemark, or set tidemarkStrict=false to use the broker's own offsets",
+                                e);
+                    }
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+                }
+            }
+        }
+    }
+}

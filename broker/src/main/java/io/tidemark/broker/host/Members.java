@@ -1,0 +1,102 @@
+package io.tidemark.broker.host;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reaches the parts of RocketMQ that are not public, or that differ between its versions. A missing member throws {@link
+ * IllegalStateException}.
+ */
+final class Members {
+    private Members() {}
+
+    /** A method bound to its object. Looking a method up is slow, so frequent callers keep this. */
+    static final class Call {
+        private final Object target;
+        private final Method method;
+
+        private Call(Object target, Method method) {
+            this.target = target;
+            this.method = method;
+        }
+
+        /** Calls the method and returns its result, which is null for a method without one. */
+        @Nullable
+        Object invoke(Object... arguments) {
+            try {
+                return method.invoke(target, arguments);
+            } catch (InvocationTargetException e) {
+                throw new IllegalStateException(method + " failed: " + e.getCause(), e);
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException("cannot call " + method, e);
+            }
+        }
+
+        /** Calls a method that returns a value. */
+        Object get(Object... arguments) {
+            return Objects.requireNonNull(invoke(arguments), method.getName());
+        }
+    }
+
+    static @Nullable Call optionalMethod(Object target, String name, Class<?>... parameters) {
+        for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
+            for (Method method : type.getDeclaredMethods()) {
+                if (method.getName().equals(name) && Arrays.equals(method.getParameterTypes(), parameters)) {
+                    method.setAccessible(true);
+                    return new Call(target, method);
+                }
+            }
+        }
+        return null;
+    }
+
+    static Call method(Object target, String name, Class<?>... parameters) {
+        Call call = optionalMethod(target, name, parameters);
+        if (call == null) {
+            throw missing(target, name + "()");
+        }
+        return call;
+    }
+
+    /** Calls a getter. */
+    static Object get(Object target, String getter) {
+        return method(target, getter).get();
+    }
+
+    /** Calls a getter. Returns null if this version of RocketMQ lacks it. */
+    static @Nullable Object getIfPresent(Object target, String getter) {
+        Call call = optionalMethod(target, getter);
+        return call == null ? null : call.invoke();
+    }
+
+    /** Calls a boolean getter. Returns false if this version of RocketMQ lacks it. */
+    static boolean isTrue(Object target, String getter) {
+        return Objects.equals(getIfPresent(target, getter), true);
+    }
+
+    /** Reads the first of these fields that exists. */
+    static Object field(Object target, String... names) {
+        for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (Arrays.asList(names).contains(field.getName())) {
+                    field.setAccessible(true);
+                    try {
+                        return Objects.requireNonNull(field.get(target), field.getName());
+                    } catch (IllegalAccessException e) {
+                        throw new IllegalStateException("cannot read " + field, e);
+                    }
+                }
+            }
+        }
+        throw missing(target, names[0]);
+    }
+
+    private static IllegalStateException missing(Object target, String member) {
+        return new IllegalStateException("tidemark: " + target.getClass().getName() + " has no member " + member
+                + "; the plug-in supports RocketMQ 4.9 and 5.1 to 5.5. Update the plug-in, or remove its jar");
+    }
+}

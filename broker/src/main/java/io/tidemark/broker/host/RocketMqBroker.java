@@ -1,0 +1,140 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.sync.Broker;
+import io.tidemark.broker.sync.BrokerOffsets;
+import io.tidemark.broker.sync.MessageLog;
+import io.tidemark.broker.sync.PluginLog;
+import io.tidemark.broker.sync.Role;
+import java.nio.file.Paths;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.jspecify.annotations.Nullable;
+
+/** A running RocketMQ broker. Its role is polled, because 4.9 has no callback and those of 5.x miss some changes. */
+final class RocketMqBroker implements Broker {
+    private final BrokerController controller;
+    private final RocketMqOffsets offsets;
+    private final RocketMqLog log;
+    private final StartRecord startRecord;
+    private final boolean controllerMode;
+    private final boolean slaveMayAct;
+    private final Members.@Nullable Call isIsolated;
+
+    /** Set by a service that the broker starts after it has locked its store and bound its ports, and stops early. */
+    private final AtomicBoolean running;
+
+    /** The role according to DLedger, or null without DLedger. */
+    private final @Nullable Supplier<Role> dledger;
+
+    private boolean hasStarted;
+
+    /** The last epoch in which this broker was confirmed to be the master in controller mode. */
+    private long confirmedEpoch;
+
+    /** The end of the log before the ports opened; -1 once the log may have changed since, other than by this master. */
+    private long endAtStart;
+
+    RocketMqBroker(BrokerController controller, RocketMqOffsets offsets, PluginLog logger) {
+        this.controller = controller;
+        this.offsets = offsets;
+        this.log = new RocketMqLog(controller);
+        this.startRecord =
+                new StartRecord(Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()), logger);
+        this.controllerMode = Members.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
+        this.slaveMayAct = Members.isTrue(controller.getBrokerConfig(), "isEnableSlaveActingMaster");
+        this.isIsolated = Members.optionalMethod(controller, "isIsolated");
+        this.running = (AtomicBoolean) Members.field(controller.getPullRequestHoldService(), "started");
+        Object member = log.dledgerState();
+        this.dledger = member == null ? null : dledgerRole(member);
+        this.endAtStart = dledger == null ? log.end() : -1;
+    }
+
+    /** Whether this broker can come to serve a log that another broker wrote. */
+    boolean isReplica() {
+        return controllerMode || dledger != null || hasSlaveRole();
+    }
+
+    private boolean hasSlaveRole() {
+        return controller.getMessageStoreConfig().getBrokerRole() == BrokerRole.SLAVE;
+    }
+
+    @Override
+    public Role role() {
+        if (!running.get()) {
+            return hasStarted ? Role.STOPPED : Role.STARTING;
+        }
+        if (!hasStarted) {
+            hasStarted = true;
+            startRecord.started();
+        }
+        if (isIsolated != null && (Boolean) isIsolated.get()) {
+            return Role.STARTING;
+        }
+        if (hasSlaveRole()) {
+            endAtStart = -1;
+            boolean acting = slaveMayAct && !controllerMode && dledger == null && controller.isScheduleServiceStart();
+            return acting ? Role.ACTING_MASTER : Role.SLAVE;
+        }
+        if (controller.getBrokerConfig().getBrokerId() != 0) {
+            return Role.STARTING;
+        }
+        return controllerMode ? controllerRole() : dledger != null ? dledger.get() : Role.master(0);
+    }
+
+    /** A deposed master learns the new epoch before it gives up its role. Only the new master adds the epoch to its log. */
+    private Role controllerRole() {
+        long epoch = controller.getReplicasManager().getMasterEpoch();
+        if (epoch != confirmedEpoch) {
+            if (!log.epochs().containsKey(epoch) || hasSlaveRole()) {
+                return Role.STARTING;
+            }
+            confirmedEpoch = epoch;
+        }
+        return epoch == 0 ? Role.STARTING : Role.master(epoch);
+    }
+
+    /** Reads the term on both sides of the check, so that a deposed leader never reports its successor's term. */
+    private static Supplier<Role> dledgerRole(Object member) {
+        Members.Call currentTerm = Members.method(member, "currTerm");
+        Members.Call isLeader = Members.method(member, "isLeader");
+        return () -> {
+            long term = (Long) currentTerm.get();
+            boolean leads = (Boolean) isLeader.get();
+            return leads && term == (Long) currentTerm.get() ? Role.master(term) : Role.STARTING;
+        };
+    }
+
+    @Override
+    public long takeCut() {
+        long cut = endAtStart >= 0 ? Math.min(endAtStart, log.end()) : log.end();
+        endAtStart = -1;
+        return cut;
+    }
+
+    @Override
+    public String address() {
+        return controller.getBrokerAddr();
+    }
+
+    @Override
+    public BrokerOffsets offsets() {
+        return offsets;
+    }
+
+    @Override
+    public MessageLog log() {
+        return log;
+    }
+
+    @Override
+    public boolean ranWithoutPlugin() {
+        return startRecord.ranWithoutPlugin();
+    }
+
+    @Override
+    public void recordPluginRun() {
+        startRecord.recordPluginRun();
+    }
+}

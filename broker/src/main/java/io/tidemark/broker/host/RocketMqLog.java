@@ -1,0 +1,163 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.sync.MessageLog;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.store.DefaultMessageStore;
+import org.apache.rocketmq.store.MappedFileQueue;
+import org.apache.rocketmq.store.config.BrokerRole;
+import org.apache.rocketmq.store.config.FlushDiskType;
+import org.apache.rocketmq.store.config.MessageStoreConfig;
+import org.jspecify.annotations.Nullable;
+
+/** The commit log and queues of a running broker. Only {@link #end} and {@link #epochs} are thread-safe. */
+final class RocketMqLog implements MessageLog {
+    /** RocketMQ's default for how far a slave may lag and still count as a replica. */
+    private static final long SLAVE_LAG_BYTES_MAX = 256L << 20;
+
+    /** The pause after a forced flush is a multiple of its duration, so that a slow disk is not kept busy. */
+    private static final int FLUSH_PAUSE_FACTOR = 4;
+
+    private static final long FLUSH_PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
+    private static final long FLUSH_PAUSE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final MessageStoreConfig config;
+    private final DefaultMessageStore store;
+    private final MappedFileQueue files;
+
+    /** The replication to slaves; null with DLedger. */
+    private final @Nullable Object replication;
+
+    private final Members.@Nullable Call epochEntries;
+    private final AtomicInteger slaves;
+    private final AtomicLong slavePosition;
+    private long nextFlushNanos = System.nanoTime();
+
+    RocketMqLog(BrokerController controller) {
+        config = controller.getMessageStoreConfig();
+        Object outermost = controller.getMessageStore();
+        while (!(outermost instanceof DefaultMessageStore)) {
+            outermost = Members.field(outermost, "next");
+        }
+        store = (DefaultMessageStore) outermost;
+        files = (MappedFileQueue) Members.field(store.getCommitLog(), "mappedFileQueue");
+        replication = Members.getIfPresent(store, "getHaService");
+        epochEntries = replication == null ? null : Members.optionalMethod(replication, "getEpochEntries");
+        slaves = replication == null
+                ? new AtomicInteger()
+                : (AtomicInteger) Members.get(replication, "getConnectionCount");
+        slavePosition = replication == null
+                ? new AtomicLong()
+                : (AtomicLong) Members.get(replication, "getPush2SlaveMaxOffset");
+    }
+
+    /** Returns DLedger's record of this member's role and term, or null without DLedger. */
+    @Nullable
+    Object dledgerState() {
+        return config.isEnableDLegerCommitLog()
+                ? Members.get(Members.get(store.getCommitLog(), "getdLedgerServer"), "getMemberState")
+                : null;
+    }
+
+    /** Returns the log position at which each master epoch began. Empty unless the broker runs in controller mode. */
+    NavigableMap<Long, Long> epochs() {
+        NavigableMap<Long, Long> starts = new TreeMap<>();
+        if (epochEntries != null) {
+            for (Object entry : (List<?>) epochEntries.get()) {
+                starts.put(((Number) Members.get(entry, "getEpoch")).longValue(), (Long)
+                        Members.get(entry, "getStartOffset"));
+            }
+        }
+        return starts;
+    }
+
+    @Override
+    public long end() {
+        return Math.max(0, store.getMaxPhyOffset());
+    }
+
+    @Override
+    public boolean isSafe(long position) {
+        // DLedger's log ends at what a majority has, and an acting master writes no messages of its own.
+        if (config.isEnableDLegerCommitLog() || config.getBrokerRole() == BrokerRole.SLAVE) {
+            return true;
+        }
+        if (slaves.get() > 0 && position - slavePosition.get() < SLAVE_LAG_BYTES_MAX) {
+            // In controller mode with allAckInSyncStateSet, the confirmed position is what every electable slave has.
+            return slavePosition.get() >= position && (epochEntries == null || store.getConfirmOffset() >= position);
+        }
+        if (files.getFlushedWhere() < position && config.getFlushDiskType() == FlushDiskType.ASYNC_FLUSH) {
+            flushIfDue();
+        }
+        return files.getFlushedWhere() >= position;
+    }
+
+    /**
+     * Flushes the log, which the broker would do only after 0.5 to 10 s. {@code MessageStore.flush} is not used, because
+     * it also commits the transient store pool, which only the broker's own thread may do.
+     */
+    private void flushIfDue() {
+        long start = System.nanoTime();
+        if (start - nextFlushNanos >= 0) {
+            files.flush(0);
+            long end = System.nanoTime();
+            long pause = FLUSH_PAUSE_FACTOR * (end - start);
+            nextFlushNanos = end + Math.max(FLUSH_PAUSE_NANOS_MIN, Math.min(pause, FLUSH_PAUSE_NANOS_MAX));
+        }
+    }
+
+    @Override
+    public boolean isDispatched(long position) {
+        long end = end();
+        return end - store.dispatchBehindBytes() >= Math.min(position, end);
+    }
+
+    @Override
+    public long endOfEpoch(long epoch) {
+        NavigableMap<Long, Long> starts = epochs();
+        Map.Entry<Long, Long> next = starts.higherEntry(epoch);
+        return next != null && starts.containsKey(epoch) ? next.getValue() : Long.MAX_VALUE;
+    }
+
+    @Override
+    public long clamp(String topic, int queueId, long offset, long cut) {
+        long queueEnd = queueEnd(topic, queueId);
+        if (queueEnd == 0 && config.getBrokerRole() == BrokerRole.SLAVE) {
+            // A slave that joined late lacks the queues that have been idle since, although its master has them.
+            return offset;
+        }
+        long high = Math.min(offset, queueEnd);
+        if (high <= 0 || cut >= end() || isBefore(topic, queueId, high - 1, cut)) {
+            return high;
+        }
+        long low = Math.min(high, Math.max(0, store.getMinOffsetInQueue(topic, queueId)));
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (isBefore(topic, queueId, middle, cut)) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    /** Whether a message lies before a log position. An expired message does, since RocketMQ reports it at 0. */
+    private boolean isBefore(String topic, int queueId, long offset, long position) {
+        return store.getCommitLogOffsetInQueue(topic, queueId, offset) < position;
+    }
+
+    private long queueEnd(String topic, int queueId) {
+        try {
+            return Math.max(0, store.getMaxOffsetInQueue(topic, queueId));
+        } catch (Exception e) { // the checked exception's class exists only in newer versions
+            throw new IllegalStateException("cannot read the end of topic=" + topic + " queueId=" + queueId, e);
+        }
+    }
+}

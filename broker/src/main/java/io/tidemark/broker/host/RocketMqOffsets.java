@@ -1,0 +1,65 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.sync.BrokerOffsets;
+import io.tidemark.broker.sync.RowNames;
+import java.util.Map;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.jspecify.annotations.Nullable;
+
+/** The table of the broker's stock {@code ConsumerOffsetManager}. Changes go through its methods, so that RocksDB follows. */
+final class RocketMqOffsets implements BrokerOffsets {
+    private static final String COMMITTER = "tidemark";
+
+    private final ConsumerOffsetManager manager;
+    private final Members.@Nullable Call removeStored;
+    private final ConsumerResets resets;
+
+    RocketMqOffsets(BrokerController controller, ConsumerResets resets) {
+        this.manager = controller.getConsumerOffsetManager();
+        this.removeStored = Members.optionalMethod(manager, "removeConsumerOffset", String.class);
+        this.resets = resets;
+    }
+
+    @Override
+    public Map<String, ? extends Map<Integer, Long>> rows() {
+        return manager.getOffsetTable();
+    }
+
+    @Override
+    public void commit(String row, int queueId, long offset) {
+        manager.commitOffset(COMMITTER, RowNames.group(row), RowNames.topic(row), queueId, offset);
+    }
+
+    @Override
+    public void remove(String row) {
+        Map<Integer, Long> removed = manager.getOffsetTable().remove(row);
+        if (removed != null) {
+            removed.keySet().forEach(queueId -> cancelReset(row, queueId));
+            if (removeStored != null) {
+                removeStored.invoke(row);
+            }
+        }
+    }
+
+    @Override
+    public void reset(String row, Map<Integer, Long> offsets) {
+        offsets.forEach((queueId, offset) -> commit(row, queueId, offset));
+        resets.redirect(row, offsets);
+    }
+
+    @Override
+    public boolean isResetPending(String row, int queueId) {
+        return resets.isPending(row, queueId);
+    }
+
+    @Override
+    public void cancelReset(String row, int queueId) {
+        resets.cancel(row, queueId);
+    }
+
+    @Override
+    public void persist() {
+        manager.persist();
+    }
+}

@@ -1,0 +1,54 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.sync.RowNames;
+import java.util.Map;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
+import org.jspecify.annotations.Nullable;
+
+/** Resets with {@code useServerSideResetOffset}: the broker redirects the next pull or POP of each queue. */
+final class ServerSideResets implements ConsumerResets {
+    private final BrokerController controller;
+    private final ConsumerOffsetManager manager;
+    private final Members.@Nullable Call clearPullOffset;
+
+    ServerSideResets(BrokerController controller) {
+        this.controller = controller;
+        this.manager = controller.getConsumerOffsetManager();
+        this.clearPullOffset = Members.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")
+                ? Members.optionalMethod(manager, "clearPullOffset", String.class, String.class)
+                : null;
+    }
+
+    @Override
+    public void redirect(String row, Map<Integer, Long> offsets) {
+        String topic = RowNames.topic(row);
+        String group = RowNames.group(row);
+        if (clearPullOffset != null) {
+            clearPullOffset.invoke(group, topic);
+        }
+        Members.Call wakePop = Members.method(
+                controller.getPopMessageProcessor(),
+                "notifyLongPollingRequestIfNeed",
+                String.class,
+                String.class,
+                int.class);
+        offsets.forEach((queueId, offset) -> {
+            manager.assignResetOffset(topic, group, queueId, offset);
+            controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
+            // A long poll on an idle queue would otherwise notice the reset only when it times out.
+            controller.getPullRequestHoldService().notifyMessageArriving(topic, queueId, Long.MAX_VALUE);
+            wakePop.invoke(topic, group, queueId);
+        });
+    }
+
+    @Override
+    public boolean isPending(String row, int queueId) {
+        return manager.hasOffsetReset(RowNames.topic(row), RowNames.group(row), queueId);
+    }
+
+    @Override
+    public void cancel(String row, int queueId) {
+        manager.queryThenEraseResetOffset(RowNames.topic(row), RowNames.group(row), queueId);
+    }
+}

@@ -1,0 +1,78 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a master may take its broker's claim, and takes it. RocketMQ's epoch decides where there is one.
+ * Otherwise a master does not take the claim from another master that is alive, and does not take back a claim that it
+ * lost to another master. Not thread-safe.
+ */
+final class Claimant {
+    /** How long a holder must not have written to count as dead. A live holder writes every second. */
+    private static final long DEAD_MILLIS = 4_000;
+
+    /** How long a new master waits for another master to turn out dead. */
+    private static final long CONTEST_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private final Context context;
+    private final Role role;
+    private final long session = 1 + (new SecureRandom().nextLong() >>> 2);
+
+    /** The last token that this claimant held, or 0. */
+    private long token;
+
+    /** When this claimant first had to wait for another holder. */
+    private @Nullable Long contestedNanos;
+
+    Claimant(Context context, Role role) {
+        this.context = context;
+        this.role = role;
+    }
+
+    boolean holds(Claim claim) {
+        return claim.session == session;
+    }
+
+    /** Takes the claim if that is allowed, and returns the claim as it is afterwards. */
+    Claim claim(Tidemark tidemark, Claim current) throws IOException {
+        Claim claim = current;
+        if (!holds(claim) && mayTake(claim)) {
+            tidemark.claim(claim.token, role.epoch, context.broker.address(), session, role.isActing());
+            claim = tidemark.describeClaim();
+        }
+        if (holds(claim)) {
+            token = claim.token;
+        }
+        return claim;
+    }
+
+    private boolean mayTake(Claim claim) {
+        if (claim.token == 0 || claim.epoch != role.epoch) {
+            return claim.epoch <= role.epoch;
+        }
+        if (claim.acting && !role.isActing()) {
+            return true;
+        }
+        if (role.isActing()) {
+            // RocketMQ chose this slave because the master is gone, and the master takes the claim back if it returns.
+            return claim.idleMillis >= DEAD_MILLIS || claim.owner.equals(context.broker.address());
+        }
+        if (token != 0) {
+            // An older claim than this claimant's own means that Tidemark was restored from a backup.
+            return claim.token < token;
+        }
+        if (claim.owner.equals(context.broker.address())) {
+            return true;
+        }
+        long now = context.nanos();
+        if (contestedNanos == null) {
+            contestedNanos = now;
+        }
+        return claim.idleMillis >= DEAD_MILLIS && now - contestedNanos < CONTEST_NANOS;
+    }
+}

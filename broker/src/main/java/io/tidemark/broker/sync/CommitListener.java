@@ -1,0 +1,9 @@
+package io.tidemark.broker.sync;
+
+/** Receives the result of a synchronous commit. Exactly one method is called, once. Must not block. */
+public interface CommitListener {
+    void durable();
+
+    /** Reports that the offset is in the broker's table, but is not known to be in Tidemark. */
+    void notDurable(String reason);
+}

@@ -1,0 +1,63 @@
+package io.tidemark.broker.sync;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Carries resets made in Tidemark to the broker. Tidemark holds a reset position until the plug-in writes that position
+ * again, and the plug-in does so only after a consumer has picked up the new offset. A reset therefore survives a crash
+ * of the broker. Not thread-safe.
+ */
+final class HeldPositions {
+    private final BrokerOffsets offsets;
+    private final TableCopy copy;
+
+    HeldPositions(BrokerOffsets offsets, TableCopy copy) {
+        this.offsets = offsets;
+        this.copy = copy;
+    }
+
+    /** Resets positions in the broker. The copy must already have Tidemark's values for them. */
+    void reset(String row, Map<Integer, Long> positions) {
+        if (!positions.isEmpty()) {
+            offsets.reset(row, positions);
+            copy.frozen().computeIfAbsent(row, name -> new HashSet<>()).addAll(positions.keySet());
+        }
+    }
+
+    /** Schedules the positions that consumers have picked up for writing, and returns the names of their rows. */
+    List<String> releasePickedUp() {
+        List<String> released = new ArrayList<>();
+        copy.frozen().forEach((row, queueIds) -> {
+            List<Integer> pickedUp = new ArrayList<>(queueIds);
+            pickedUp.removeIf(queueId -> offsets.isResetPending(row, queueId));
+            if (!pickedUp.isEmpty()) {
+                pickedUp.forEach(queueIds::remove);
+                copy.resend(row, pickedUp);
+                released.add(row);
+            }
+        });
+        copy.frozen().values().removeIf(Set::isEmpty);
+        return released;
+    }
+
+    /** Cancels the pending resets of some positions, which have since been set to other values. */
+    void cancel(String row, Collection<Integer> queueIds) {
+        Set<Integer> held = copy.frozen().getOrDefault(row, new HashSet<>());
+        for (int queueId : queueIds) {
+            if (held.remove(queueId)) {
+                offsets.cancelReset(row, queueId);
+            }
+        }
+    }
+
+    /** Cancels all pending resets. Tidemark still holds them for the next master. */
+    void cancelAll() {
+        copy.frozen().forEach((row, queueIds) -> queueIds.forEach(queueId -> offsets.cancelReset(row, queueId)));
+        copy.frozen().clear();
+    }
+}

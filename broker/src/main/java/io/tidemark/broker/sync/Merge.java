@@ -1,0 +1,171 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Row;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Merges Tidemark's offsets into the broker's table when a master attaches. For each position, the first rule that applies
+ * decides:
+ *
+ * <ol>
+ *   <li>A reset, clone or delete made in Tidemark that has not reached the broker is applied.
+ *   <li>A change that the broker made since it became master is kept.
+ *   <li>The copy with the higher {@link TableMark} wins. Taking the higher offset instead would undo resets.
+ * </ol>
+ *
+ * <p>The result is clamped to the broker's log. An offset beyond the log would skip the messages that the broker stores
+ * there later. Used once, by one thread.
+ */
+final class Merge {
+    private final BrokerOffsets offsets;
+    private final MessageLog log;
+    private final StoredOffsets stored;
+    private final Origin local;
+    private final Map<String, Row> moved;
+    private final TableCopy copy;
+    private final HeldPositions held;
+
+    private final boolean localIsNewer;
+
+    /** The log position up to which this broker's log is the log that Tidemark's offsets refer to. */
+    private final long storedCut;
+
+    /** What is known about the broker's table, apart from the changes that the broker has made as master. */
+    static final class Origin {
+        /** The table's mark: 0 if it has none, and {@link Long#MAX_VALUE} if the table is newer whatever its mark. */
+        final long mark;
+
+        /** See {@link TableMark#isComplete}. */
+        final boolean complete;
+
+        /** The end of the log when the broker became master. */
+        final long cut;
+
+        /** Whether the broker is a slave acting as master. */
+        final boolean acting;
+
+        Origin(long mark, boolean complete, long cut, boolean acting) {
+            this.mark = mark;
+            this.complete = complete;
+            this.cut = cut;
+            this.acting = acting;
+        }
+    }
+
+    /** @param moved the changes that the broker has made as master, by row name */
+    Merge(BrokerOffsets offsets, MessageLog log, StoredOffsets stored, Origin local, Map<String, Row> moved) {
+        this.offsets = offsets;
+        this.log = log;
+        this.stored = stored;
+        this.local = local;
+        this.moved = moved;
+        this.copy = new TableCopy(offsets);
+        this.held = new HeldPositions(offsets, copy);
+        this.localIsNewer = stored.claim.mark == 0 || local.mark > stored.claim.mark;
+        this.storedCut = Math.min(local.cut, log.endOfEpoch(stored.claim.markEpoch));
+    }
+
+    boolean localIsNewer() {
+        return localIsNewer;
+    }
+
+    /** Changes the broker's table, and returns Tidemark's content. Their difference remains to be sent. */
+    TableCopy run() {
+        Set<String> names = new HashSet<>(offsets.rows().keySet());
+        names.removeIf(name -> !RowNames.isReplicated(name));
+        names.addAll(stored.rows.keySet());
+        for (String name : names) {
+            Row row = stored.rows.get(name);
+            Row unseen = stored.unseen.get(name);
+            copy.put(name, Rows.positions(row));
+            if (unseen != null && unseen.replace()) {
+                offsets.remove(name);
+                held.reset(name, clampAll(name, row));
+            } else if (row == null && wasDeletedByEarlierMaster(name)) {
+                offsets.remove(name);
+            } else {
+                mergeRow(name, row, Rows.positions(unseen).keySet());
+            }
+        }
+        return copy;
+    }
+
+    /**
+     * Whether a row that Tidemark lacks was deleted. With equal marks, the row may instead be too new to have been sent.
+     * It may also be a row that Tidemark rejected.
+     */
+    private boolean wasDeletedByEarlierMaster(String name) {
+        return local.complete
+                && local.mark < stored.claim.mark
+                && stored.claim.skipped == 0
+                && !moved.containsKey(name);
+    }
+
+    private void mergeRow(String name, @Nullable Row row, Set<Integer> unseen) {
+        Map<Integer, Long> live = offsets.rows().get(name);
+        Map<Integer, Long> own = live == null ? new HashMap<>() : new HashMap<>(live);
+        own.entrySet().removeIf(position -> position.getKey() < 0 || position.getValue() < 0);
+        Row move = moved.get(name);
+        Set<Integer> movedQueues = Rows.positions(move).keySet();
+        boolean missingMeansDeleted = (move != null && move.replace()) || (localIsNewer && local.complete);
+        Map<Integer, Long> resets = new TreeMap<>();
+        for (int i = 0; row != null && i < row.size(); i++) {
+            int queueId = row.queueId(i);
+            Long ownOffset = own.remove(queueId);
+            boolean isUnseen = unseen.contains(queueId);
+            if (ownOffset == null && missingMeansDeleted && !isUnseen) {
+                continue;
+            }
+            if (row.held(i) && (isUnseen || !wasPickedUp(row.offset(i), ownOffset))) {
+                resets.put(queueId, clamp(name, queueId, row.offset(i), Long.MAX_VALUE));
+            } else if (!movedQueues.contains(queueId)) {
+                set(name, queueId, ownOffset, choose(name, queueId, row.offset(i), ownOffset, isUnseen));
+            }
+        }
+        own.keySet().removeAll(movedQueues);
+        own.forEach((queueId, offset) -> set(name, queueId, offset, clamp(name, queueId, offset, local.cut)));
+        held.reset(name, resets);
+    }
+
+    /** Whether a consumer moved on from a reset while Tidemark was unreachable, so that the hold was never released. */
+    private boolean wasPickedUp(long resetOffset, @Nullable Long own) {
+        return localIsNewer && stored.claim.mark != 0 && !stored.overflowed && own != null && own != resetOffset;
+    }
+
+    private long choose(String name, int queueId, long storedOffset, @Nullable Long own, boolean isUnseen) {
+        if (own != null && localIsNewer) {
+            // An unseen commit, such as one that a slave passed on, can be older or newer than the broker's offset.
+            return clamp(name, queueId, isUnseen ? Math.max(own, storedOffset) : own, local.cut);
+        }
+        long offset = clamp(name, queueId, storedOffset, storedCut);
+        if (local.acting) {
+            // The master's log is longer than this one, so Tidemark keeps the unclamped offset for the master's return.
+            copy.update(name, Collections.singletonMap(queueId, offset));
+        }
+        // If the log lacks a part that the offsets depend on, it may lack the retry of a message that they have passed.
+        boolean logIsShort = !local.acting && stored.claim.logPosition > storedCut;
+        return own != null && logIsShort ? Math.min(own, offset) : offset;
+    }
+
+    private Map<Integer, Long> clampAll(String name, @Nullable Row row) {
+        Map<Integer, Long> positions = Rows.positions(row);
+        positions.replaceAll((queueId, offset) -> clamp(name, queueId, offset, Long.MAX_VALUE));
+        return positions;
+    }
+
+    private long clamp(String name, int queueId, long offset, long cut) {
+        return log.clamp(RowNames.topic(name), queueId, offset, cut);
+    }
+
+    private void set(String name, int queueId, @Nullable Long from, long to) {
+        if (from == null || from != to) {
+            offsets.commit(name, queueId, to);
+        }
+    }
+}

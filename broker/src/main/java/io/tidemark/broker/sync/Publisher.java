@@ -1,0 +1,302 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.RowPage;
+import io.tidemark.broker.wire.Tidemark;
+import io.tidemark.broker.wire.Write;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps Tidemark and the broker's table equal under one claim: sends the broker's changes in order, with one write in
+ * flight, and applies the changes that were made in Tidemark. Not thread-safe.
+ *
+ * <p>Changes are sent in batches. A batch is held back until the log is safe up to where it ended when the batch was read.
+ * An offset can pass a message that is still unconsumed: only a later message of the log, such as a POP checkpoint or a
+ * retry, brings that message back.
+ */
+final class Publisher {
+    private static final long MILLIS = 1_000_000;
+    private static final long SCAN_NANOS_MIN = 10 * MILLIS;
+    private static final long HEARTBEAT_NANOS = 1_500 * MILLIS;
+    private static final long RETRY_SKIPPED_NANOS = 60_000 * MILLIS;
+
+    /** How long a row counts as active after it changed. Longer than the 5 s between a consumer's periodic commits. */
+    private static final long ACTIVE_NANOS = 10_000 * MILLIS;
+
+    /**
+     * The pauses between scans, per position of the table and per active row. A comparison takes about 80 ns per position,
+     * so these keep each kind of scan at about 1 % of a CPU. Each new mark starts a full scan too.
+     */
+    private static final long FULL_SCAN_NANOS_PER_POSITION = 10_000;
+
+    private static final long ACTIVE_SCAN_NANOS_PER_ROW = 50_000;
+
+    private final Context context;
+    private final Tidemark tidemark;
+    private final long token;
+    private final TableCopy copy;
+    private final HeldPositions held;
+    private final SkippedPositions skipped;
+
+    /** When each recently changed row last changed. */
+    private final Map<String, Long> activeRows = new HashMap<>();
+
+    /**
+     * Rows that were replaced since the last two watch responses. Tidemark drops such a write if it crosses a change to
+     * one of the row's positions, and that change arrives in one of the next two responses.
+     */
+    private Set<String> replaced = new HashSet<>();
+
+    private Set<String> replacedEarlier = new HashSet<>();
+
+    private @Nullable Batch batch;
+    private long seen;
+    private long sequence;
+    private long durableSequence;
+    private long durableMark;
+    private long safeLogPosition;
+    private long scannedMark;
+    private long fullScanNanos;
+    private long activeScanNanos;
+    private long retriedNanos;
+    private long writtenNanos;
+
+    /** The changes of one scan that are not durable yet. */
+    private static final class Batch {
+        final Map<String, Row> rows;
+        final List<Commits.Waiter> waiters;
+        final long mark;
+        final long logPosition;
+
+        Batch(Map<String, Row> rows, List<Commits.Waiter> waiters, long mark, long logPosition) {
+            this.rows = rows;
+            this.waiters = waiters;
+            this.mark = mark;
+            this.logPosition = logPosition;
+        }
+    }
+
+    /**
+     * @param copy Tidemark's content at the revision {@code stored.revision}
+     * @param sequence at least every sequence number that was sent under this claim
+     */
+    Publisher(Context context, Tidemark tidemark, StoredOffsets stored, TableCopy copy, long sequence) {
+        this.context = context;
+        this.tidemark = tidemark;
+        this.token = stored.claim.token;
+        this.copy = copy;
+        this.held = new HeldPositions(context.offsets, copy);
+        this.skipped = new SkippedPositions(context.logger);
+        this.seen = stored.revision;
+        this.sequence = sequence;
+        this.durableSequence = stored.claim.sequence;
+        this.durableMark = stored.claim.mark;
+        this.safeLogPosition = Math.min(stored.claim.logPosition, context.log.end());
+        this.retriedNanos = context.nanos();
+        this.writtenNanos = retriedNanos;
+    }
+
+    /** Whether Tidemark still has this publisher's claim and writes. It lacks writes if it was restored from a backup. */
+    boolean isCurrent(Claim claim) {
+        return claim.token == token && claim.sequence >= durableSequence;
+    }
+
+    /** Returns the revision up to which Tidemark's changes have been applied. */
+    long seen() {
+        return seen;
+    }
+
+    long sequence() {
+        return sequence;
+    }
+
+    long durableMark() {
+        return durableMark;
+    }
+
+    int skipped() {
+        return skipped.count();
+    }
+
+    /** Returns the number of changed positions that are not durable yet. Scans the whole table. */
+    int countBacklog() {
+        return copy.countChanges() + batchSize();
+    }
+
+    int batchSize() {
+        return batch == null
+                ? 0
+                : batch.rows.values().stream()
+                        .mapToInt(row -> Math.max(1, row.size()))
+                        .sum();
+    }
+
+    /** Whether a batch has been read but not yet written. */
+    boolean hasBatch() {
+        return batch != null;
+    }
+
+    /** Ends publishing, and returns the changes that were not sent, by row name. */
+    Map<String, Row> stop() {
+        held.cancelAll();
+        if (batch != null) {
+            batch.rows.values().forEach(copy::markUnsent);
+            batch.waiters.forEach(waiter -> waiter.fail("the broker is not attached to Tidemark"));
+            batch = null;
+        }
+        return copy.takeChanges();
+    }
+
+    /** Sends all remaining changes, unless the log does not become safe within a second. */
+    void flush() throws IOException {
+        long deadlineNanos = context.nanos() + 1_000 * MILLIS;
+        for (int scans = 0; (batch != null || scans == 0) && context.nanos() - deadlineNanos < 0; ) {
+            if (batch == null) {
+                scannedMark = 0;
+                scans++;
+            }
+            if (!step()) {
+                LockSupport.parkNanos(MILLIS);
+            }
+        }
+    }
+
+    /** Scans if a scan is due, and sends at most one write. Returns whether a write became durable. */
+    boolean step() throws IOException {
+        long now = context.nanos();
+        if (batch == null) {
+            batch = scan(now);
+        }
+        Batch current = batch;
+        if (current != null && (current.logPosition <= safeLogPosition || context.log.isSafe(current.logPosition))) {
+            safeLogPosition = Math.max(safeLogPosition, current.logPosition);
+            send(current);
+            return true;
+        }
+        if (now - writtenNanos >= HEARTBEAT_NANOS) {
+            write(Collections.emptyList(), 0);
+        }
+        return false;
+    }
+
+    private @Nullable Batch scan(long now) {
+        // The mark and the commits are read before the table, and the end of the log after it.
+        long mark = context.mark.sendable();
+        Commits.Taken commits = context.commits.take();
+        Set<String> names = new HashSet<>(commits.positions.keySet());
+        if (now - retriedNanos >= RETRY_SKIPPED_NANOS) {
+            retriedNanos = now;
+            skipped.retry(copy);
+        }
+        boolean full =
+                mark != scannedMark || isDue(now - fullScanNanos, FULL_SCAN_NANOS_PER_POSITION * copy.positions());
+        int active = activeRows.size() + copy.frozen().size();
+        if (full || isDue(now - activeScanNanos, ACTIVE_SCAN_NANOS_PER_ROW * active)) {
+            activeScanNanos = now;
+            fullScanNanos = full ? now : fullScanNanos;
+            activeRows.values().removeIf(changedNanos -> now - changedNanos > ACTIVE_NANOS);
+            names.addAll(activeRows.keySet());
+            names.addAll(held.releasePickedUp());
+        }
+        Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
+        if (changes.isEmpty() && commits.waiters.isEmpty() && mark == scannedMark) {
+            return null;
+        }
+        scannedMark = mark;
+        changes.keySet().forEach(name -> activeRows.put(name, now));
+        return new Batch(changes, commits.waiters, mark, changes.isEmpty() ? safeLogPosition : context.log.end());
+    }
+
+    private static boolean isDue(long elapsedNanos, long intervalNanos) {
+        return elapsedNanos >= Math.max(SCAN_NANOS_MIN, intervalNanos);
+    }
+
+    private void send(Batch current) throws IOException {
+        List<Row> rows = Rows.firstRequest(current.rows.values());
+        boolean last = rows.size() == current.rows.size();
+        rows.stream().filter(Row::replace).forEach(row -> replaced.add(row.key()));
+        skipped.record(rows, write(SkippedPositions.sendable(rows), last ? current.mark : 0));
+        rows.forEach(row -> current.rows.remove(row.key()));
+        if (!last) {
+            return;
+        }
+        batch = null;
+        durableMark = current.mark;
+        skipped.respond(current.waiters);
+    }
+
+    /** Sends a write under a new sequence number, which fences any earlier write that is still in flight. */
+    private List<Rejection> write(List<Row> rows, long mark) throws IOException {
+        List<Rejection> rejections =
+                tidemark.write(new Write(token, ++sequence, seen, safeLogPosition, mark, skipped.count(), rows));
+        durableSequence = sequence;
+        writtenNanos = context.nanos();
+        return rejections;
+    }
+
+    /** Applies a watch response, which must follow the revision {@link #seen}. */
+    void apply(RowPage changes) {
+        for (Row change : changes.rows) {
+            if (RowNames.isReplicated(change.key())) {
+                apply(change);
+            }
+        }
+        seen = changes.revision;
+        replacedEarlier = replaced;
+        replaced = new HashSet<>();
+    }
+
+    private void apply(Row change) {
+        String name = change.key();
+        SortedMap<Integer, Long> stored = Rows.positions(change);
+        Row unsent = batch == null ? null : batch.rows.remove(name);
+        if (change.replace()) {
+            context.offsets.remove(name);
+            copy.put(name, stored);
+            stored.replaceAll((queueId, offset) -> clamp(name, queueId, offset));
+            held.reset(name, stored);
+            return;
+        }
+        SortedMap<Integer, Long> ownChanges = Rows.positions(unsent);
+        Map<Integer, Long> live = context.offsets.rows().get(name);
+        Map<Integer, Long> resets = new TreeMap<>();
+        held.cancel(name, stored.keySet());
+        for (int i = 0; i < change.size(); i++) {
+            int queueId = change.queueId(i);
+            Long own = live == null ? null : live.get(queueId);
+            boolean movedHere = ownChanges.containsKey(queueId) || !Objects.equals(own, copy.get(name, queueId));
+            if (change.held(i)) {
+                resets.put(queueId, clamp(name, queueId, change.offset(i)));
+                ownChanges.remove(queueId);
+            } else if (!movedHere) {
+                context.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
+            }
+        }
+        copy.update(name, stored);
+        held.reset(name, resets);
+        if (batch != null && !ownChanges.isEmpty()) {
+            batch.rows.put(name, Rows.of(name, false, ownChanges));
+            copy.update(name, ownChanges);
+        }
+        if ((unsent != null && unsent.replace()) || replaced.contains(name) || replacedEarlier.contains(name)) {
+            copy.resendRow(name);
+        }
+    }
+
+    private long clamp(String name, int queueId, long offset) {
+        return context.log.clamp(RowNames.topic(name), queueId, offset, Long.MAX_VALUE);
+    }
+}

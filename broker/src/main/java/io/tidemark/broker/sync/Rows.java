@@ -1,0 +1,48 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Row;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Converts between {@link Row} and maps from queue id to offset. */
+final class Rows {
+    private Rows() {}
+
+    static Row of(String key, boolean replace, SortedMap<Integer, Long> positions) {
+        int[] queueIds = new int[positions.size()];
+        long[] offsets = new long[positions.size()];
+        int i = 0;
+        for (Map.Entry<Integer, Long> position : positions.entrySet()) {
+            queueIds[i] = position.getKey();
+            offsets[i++] = position.getValue();
+        }
+        return new Row(key, replace, queueIds, offsets);
+    }
+
+    static SortedMap<Integer, Long> positions(@Nullable Row row) {
+        SortedMap<Integer, Long> positions = new TreeMap<>();
+        for (int i = 0; row != null && i < row.size(); i++) {
+            positions.put(row.queueId(i), row.offset(i));
+        }
+        return positions;
+    }
+
+    /** Returns the first rows, as many as fit in one request. The limits leave a margin below the protocol's. */
+    static List<Row> firstRequest(Collection<Row> rows) {
+        List<Row> request = new ArrayList<>();
+        long bytes = 0;
+        for (Row row : rows) {
+            bytes += 64 + 3L * row.key().length() + 14L * row.size();
+            if (bytes > 512 * 1024 && !request.isEmpty()) {
+                break;
+            }
+            request.add(row);
+        }
+        return request;
+    }
+}

@@ -1,0 +1,109 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.Row;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The positions that Tidemark cannot store. They stay in the broker's table and block no others. Not thread-safe. */
+final class SkippedPositions {
+    private static final int QUEUE_ID_MAX = 65_535;
+
+    /** Well above Tidemark's limit for a row name, and low enough that a request cannot become too large. */
+    private static final int NAME_LENGTH_MAX = 1_024;
+
+    private static final int WARNINGS_MAX = 20;
+
+    private final PluginLog logger;
+    private final Map<String, Set<Integer>> rows = new HashMap<>();
+    private int count;
+    private int warnings;
+
+    SkippedPositions(PluginLog logger) {
+        this.logger = logger;
+    }
+
+    int count() {
+        return count;
+    }
+
+    /** Responds to commits that have been written, with an error if their position was skipped. */
+    void respond(List<Commits.Waiter> waiters) {
+        for (Commits.Waiter waiter : waiters) {
+            if (rows.getOrDefault(waiter.row, Collections.emptySet()).contains(waiter.queueId)) {
+                waiter.fail("Tidemark rejected the position; the broker's log has the reason");
+            } else {
+                waiter.succeed();
+            }
+        }
+    }
+
+    /** Returns the rows without the positions that the protocol cannot express. */
+    static List<Row> sendable(List<Row> changes) {
+        List<Row> sendable = new ArrayList<>(changes.size());
+        for (Row row : changes) {
+            if (row.key().length() > NAME_LENGTH_MAX) {
+                continue;
+            }
+            boolean fits = row.size() == 0 || row.queueId(row.size() - 1) <= QUEUE_ID_MAX;
+            Row valid = fits
+                    ? row
+                    : Rows.of(row.key(), row.replace(), Rows.positions(row).headMap(QUEUE_ID_MAX + 1));
+            if (valid.replace() || valid.size() > 0) {
+                sendable.add(valid);
+            }
+        }
+        return sendable;
+    }
+
+    /** Records the result of writing the {@link #sendable} part of these rows. */
+    void record(List<Row> changes, List<Rejection> rejections) {
+        Map<String, Map<Integer, String>> reasons = new HashMap<>();
+        for (Rejection rejection : rejections) {
+            reasons.computeIfAbsent(rejection.row, row -> new HashMap<>()).put(rejection.queueId, rejection.reason);
+        }
+        for (Row row : changes) {
+            Set<Integer> before = rows.getOrDefault(row.key(), Collections.emptySet());
+            Set<Integer> after = new HashSet<>(row.replace() ? Collections.emptySet() : before);
+            for (int i = 0; i < row.size(); i++) {
+                String reason = reason(row, i, reasons.getOrDefault(row.key(), Collections.emptyMap()));
+                if (reason == null) {
+                    after.remove(row.queueId(i));
+                } else if (after.add(row.queueId(i)) && !before.contains(row.queueId(i))) {
+                    warn(row.key(), row.queueId(i), reason);
+                }
+            }
+            count += after.size() - before.size();
+            rows.compute(row.key(), (name, old) -> after.isEmpty() ? null : after);
+        }
+    }
+
+    private static @Nullable String reason(Row row, int i, Map<Integer, String> reasons) {
+        if (row.key().length() > NAME_LENGTH_MAX) {
+            return "the topic or group name is too long";
+        }
+        if (row.queueId(i) > QUEUE_ID_MAX) {
+            return "the queue id is above " + QUEUE_ID_MAX;
+        }
+        return reasons.isEmpty() ? null : reasons.getOrDefault(row.queueId(i), reasons.get(-1));
+    }
+
+    private void warn(String row, int queueId, String reason) {
+        if (++warnings <= WARNINGS_MAX) {
+            logger.warn("position " + row + " queueId=" + queueId + " is kept only in this broker: " + reason
+                    + (warnings == WARNINGS_MAX ? " (further positions are only counted for up to a minute)" : ""));
+        }
+    }
+
+    /** Schedules all skipped positions to be sent again, since Tidemark may have capacity for them by now. */
+    void retry(TableCopy copy) {
+        rows.forEach(copy::resend);
+        warnings = 0;
+    }
+}

@@ -1,0 +1,56 @@
+package io.tidemark.broker.sync;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The plug-in's state, as shown in the broker's log and in {@code mqadmin brokerStatus}. Thread-safe. */
+final class Status {
+    enum State {
+        /** The broker is starting, or is a new master that has not merged Tidemark's offsets yet. */
+        LOADING,
+        ATTACHED,
+        /** Tidemark is unreachable or rejects the plug-in's requests. */
+        DETACHED,
+        /** Another broker holds the claim. */
+        FENCED,
+        SLAVE
+    }
+
+    private final long epoch;
+
+    volatile State state;
+
+    /** The error or the other broker that keeps the plug-in from working; "" if there is none. */
+    volatile String cause = "";
+
+    volatile long token;
+
+    /** The number of changed positions that are not durable in Tidemark. */
+    volatile int backlog;
+
+    volatile int skipped;
+
+    /** When a write of offsets or of a mark last became durable; null before the first. */
+    volatile @Nullable Long writtenNanos;
+
+    Status(State state, long epoch) {
+        this.state = state;
+        this.epoch = epoch;
+    }
+
+    Map<String, String> fields(long nowNanos) {
+        Long written = writtenNanos;
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("tidemarkState", state.name());
+        fields.put("tidemarkEpoch", Long.toString(epoch));
+        fields.put("tidemarkToken", Long.toString(token));
+        fields.put("tidemarkBacklog", Integer.toString(backlog));
+        fields.put(
+                "tidemarkLastWriteAgeMillis",
+                Long.toString(written == null ? -1 : Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - written))));
+        fields.put("tidemarkSkipped", Integer.toString(skipped));
+        return fields;
+    }
+}

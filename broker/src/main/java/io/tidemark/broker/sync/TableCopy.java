@@ -1,0 +1,228 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Row;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The offsets that Tidemark has, or is about to get. Comparing them with the broker's table finds every change, whichever
+ * part of the broker made it. The difference is also the whole backlog, so an outage costs no memory. Not thread-safe.
+ */
+final class TableCopy {
+    /** Stands for a value that differs from every offset, so that the next comparison reports the position. */
+    private static final long UNSENT = Long.MIN_VALUE;
+
+    private final BrokerOffsets offsets;
+    private final Map<String, Entry> rows = new HashMap<>();
+
+    /** Positions whose changes are not reported: row name to queue ids. */
+    private final Map<String, Set<Integer>> frozen = new HashMap<>();
+
+    private int positions;
+
+    /** One row, with its queue ids in ascending order. */
+    private static final class Entry {
+        final int[] queueIds;
+        final long[] offsets;
+
+        /** Whether the next comparison reports the whole row. */
+        boolean resend;
+
+        Entry(SortedMap<Integer, Long> positions) {
+            queueIds = new int[positions.size()];
+            offsets = new long[positions.size()];
+            int i = 0;
+            for (Map.Entry<Integer, Long> position : positions.entrySet()) {
+                queueIds[i] = position.getKey();
+                offsets[i++] = position.getValue();
+            }
+        }
+
+        SortedMap<Integer, Long> toMap() {
+            SortedMap<Integer, Long> positions = new TreeMap<>();
+            for (int i = 0; i < queueIds.length; i++) {
+                positions.put(queueIds[i], offsets[i]);
+            }
+            return positions;
+        }
+
+        boolean matches(Map<Integer, Long> live) {
+            if (resend || live.size() != queueIds.length) {
+                return false;
+            }
+            for (int i = 0; i < queueIds.length; i++) {
+                Long offset = live.get(queueIds[i]);
+                if (offset == null || offset != offsets[i]) {
+                    return false;
+                }
+            }
+            return true;
+        }
+    }
+
+    /** Creates an empty copy. */
+    TableCopy(BrokerOffsets offsets) {
+        this.offsets = offsets;
+    }
+
+    int positions() {
+        return positions;
+    }
+
+    /** Compares all rows, updates the copy and returns the changes by row name. */
+    Map<String, Row> takeChanges() {
+        return takeChanges(differingRows());
+    }
+
+    /** Compares the named rows, updates the copy and returns the changes by row name. */
+    Map<String, Row> takeChanges(Collection<String> names) {
+        Map<String, Row> changes = new LinkedHashMap<>();
+        for (String name : names) {
+            Map<Integer, Long> live = offsets.rows().get(name);
+            Entry known = rows.get(name);
+            if (known != null && live != null && known.matches(live)) {
+                continue;
+            }
+            SortedMap<Integer, Long> now = current(name);
+            Row change = change(name, now);
+            if (change != null) {
+                changes.put(name, change);
+                put(name, now);
+            }
+        }
+        return changes;
+    }
+
+    /** Returns the number of positions that {@link #takeChanges()} would report, counting a deleted row as one. */
+    int countChanges() {
+        int count = 0;
+        for (String name : differingRows()) {
+            Row change = change(name, current(name));
+            count += change == null ? 0 : Math.max(1, change.size());
+        }
+        return count;
+    }
+
+    private List<String> differingRows() {
+        List<String> names = new ArrayList<>();
+        Map<String, ? extends Map<Integer, Long>> table = offsets.rows();
+        int found = 0;
+        for (Map.Entry<String, ? extends Map<Integer, Long>> live : table.entrySet()) {
+            Entry known = rows.get(live.getKey());
+            found += known == null ? 0 : 1;
+            if (known == null ? RowNames.isReplicated(live.getKey()) : !known.matches(live.getValue())) {
+                names.add(live.getKey());
+            }
+        }
+        if (found != rows.size()) {
+            for (String name : rows.keySet()) {
+                if (!table.containsKey(name)) {
+                    names.add(name);
+                }
+            }
+        }
+        return names;
+    }
+
+    /** Returns the broker's row, in which frozen positions keep the copy's values. */
+    private SortedMap<Integer, Long> current(String name) {
+        SortedMap<Integer, Long> now = new TreeMap<>();
+        Map<Integer, Long> live = offsets.rows().get(name);
+        if (live != null) {
+            now.putAll(live);
+            // RocketMQ stores negative numbers unchecked, but treats a negative offset as absent and has no such queue.
+            now.entrySet().removeIf(position -> position.getKey() < 0 || position.getValue() < 0);
+        }
+        for (int queueId : frozen.getOrDefault(name, Collections.emptySet())) {
+            Long known = get(name, queueId);
+            if (known != null && known != UNSENT) {
+                now.replace(queueId, known);
+            }
+        }
+        return now;
+    }
+
+    private @Nullable Row change(String name, SortedMap<Integer, Long> now) {
+        Entry known = rows.get(name);
+        SortedMap<Integer, Long> changed = new TreeMap<>(now);
+        for (int i = 0; known != null && i < known.queueIds.length; i++) {
+            if (known.resend || !now.containsKey(known.queueIds[i])) {
+                return Rows.of(name, true, now);
+            }
+            changed.remove(known.queueIds[i], known.offsets[i]);
+        }
+        return changed.isEmpty() ? null : Rows.of(name, false, changed);
+    }
+
+    /** Returns a position's offset in the copy, or null if the copy lacks the position. */
+    @Nullable
+    Long get(String name, int queueId) {
+        Entry known = rows.get(name);
+        int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
+        return known == null || at < 0 ? null : known.offsets[at];
+    }
+
+    /** Records the whole content of a row in Tidemark. A row without positions does not exist. */
+    void put(String name, SortedMap<Integer, Long> content) {
+        Entry old = content.isEmpty() ? rows.remove(name) : rows.put(name, new Entry(content));
+        positions += content.size() - (old == null ? 0 : old.queueIds.length);
+    }
+
+    /** Records some positions of a row in Tidemark. */
+    void update(String name, Map<Integer, Long> changed) {
+        Entry known = rows.get(name);
+        SortedMap<Integer, Long> content = known == null ? new TreeMap<>() : known.toMap();
+        content.putAll(changed);
+        put(name, content);
+        if (known != null && known.resend) {
+            resendRow(name);
+        }
+    }
+
+    /** Makes the next comparison report these positions, even if they are unchanged. */
+    void resend(String name, Collection<Integer> queueIds) {
+        Entry known = rows.get(name);
+        for (int queueId : queueIds) {
+            int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
+            if (known != null && at >= 0) {
+                known.offsets[at] = UNSENT;
+            }
+        }
+    }
+
+    /** Makes the next comparison report the whole row as a replacement, if the copy has the row. */
+    void resendRow(String name) {
+        Entry known = rows.get(name);
+        if (known != null) {
+            known.resend = true;
+        }
+    }
+
+    /** Makes the next comparison report again what this change reported. */
+    void markUnsent(Row change) {
+        if (!change.replace()) {
+            resend(change.key(), Rows.positions(change).keySet());
+            return;
+        }
+        if (!rows.containsKey(change.key())) {
+            // A deleted row needs an entry to be reported.
+            update(change.key(), Collections.singletonMap(0, UNSENT));
+        }
+        resendRow(change.key());
+    }
+
+    /** Returns the positions whose changes are not reported, by row name. The caller may modify the map and its sets. */
+    Map<String, Set<Integer>> frozen() {
+        return frozen;
+    }
+}

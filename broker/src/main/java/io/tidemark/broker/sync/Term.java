@@ -1,0 +1,22 @@
+package io.tidemark.broker.sync;
+
+/**
+ * The plug-in's work while the broker has one {@link Role}. The thread {@code tidemark-sync} calls {@link #step} until the
+ * term ends, and then {@link #finish}. The other methods are thread-safe.
+ */
+interface Term {
+    /** Does the next piece of work, which may wait for Tidemark. Returns how long to pause afterwards, in milliseconds. */
+    long step();
+
+    /** Makes a {@link #step} that is waiting for Tidemark return. */
+    void abort();
+
+    /**
+     * Releases the term's resources.
+     *
+     * @param flush whether to try to send the remaining changes first
+     */
+    void finish(boolean flush);
+
+    Status status();
+}
