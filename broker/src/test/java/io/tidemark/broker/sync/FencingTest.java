@@ -1,0 +1,68 @@
+package io.tidemark.broker.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+class FencingTest extends TermFixture {
+    private final Running first = attachedMaster();
+
+    private FakeBroker rival(Role role) {
+        FakeBroker rival = first.broker.saved();
+        rival.address = "rival:10911";
+        rival.role = role;
+        return rival;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 2})
+    void aPausedMasterThatWasReplacedChangesNothing(long epochOfSuccessor) {
+        tidemark.idleMillis = 60_000;
+        Running second = start(rival(Role.master(epochOfSuccessor)));
+        second.broker.commit(ROW, 0, 500);
+        second.run(1);
+
+        first.broker.commit(ROW, 0, 101);
+        first.run(30);
+        assertThat(first.state()).isEqualTo(Status.State.FENCED);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(500);
+        assertThat(tidemark.owner()).isEqualTo("rival:10911");
+    }
+
+    @Test
+    void aSecondMasterDoesNotTakeTheClaimOfALiveOne() {
+        Running second = start(rival(Role.master(0))).run(20);
+        tidemark.idleMillis = 60_000;
+        assertThat(second.run(1).state()).isEqualTo(Status.State.FENCED);
+        assertThat(tidemark.owner()).isEqualTo(first.broker.address);
+    }
+
+    @Test
+    void aMasterWithANewAddressTakesTheClaimOnceTheOldOneIsSilent() {
+        Running second = start(rival(Role.master(0)));
+        tidemark.idleMillis = 5_000;
+        assertThat(second.run(1).state()).isEqualTo(Status.State.ATTACHED);
+    }
+
+    @Test
+    void aPausedMasterTakesTheClaimBackFromAnActingSlaveAndKeepsItsProgress() {
+        tidemark.idleMillis = 60_000;
+        Running slave = start(rival(Role.ACTING_MASTER));
+        slave.broker.commit(ROW, 0, 500);
+        slave.run(1);
+
+        first.broker.commit(ROW, 0, 101);
+        first.run(2);
+        assertThat(tidemark.owner()).isEqualTo(first.broker.address);
+        assertThat(first.broker.offset(ROW, 0)).isEqualTo(500);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(500);
+    }
+
+    @Test
+    void aMasterWhoseClaimWasForgottenClaimsAgainAndSendsItsOffsets() {
+        tidemark.forget();
+        first.broker.commit(ROW, 0, 101);
+        first.run(2);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(101);
+    }
+}

@@ -1,0 +1,181 @@
+package io.tidemark.broker.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.Map;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+class PublishingTest extends TermFixture {
+    private final Running master = attachedMaster();
+    private final FakeBroker broker = master.broker;
+
+    @Test
+    void commitsAndDeletesOfUsersGroupsReachTidemark() {
+        broker.commit(OTHER, 3, 7);
+        broker.commit("orders@CID_RMQ_SYS_TRANS", 0, 1);
+        broker.commit("orders@billing@broadcast", 0, 1);
+        broker.commit("%LMQ%device@billing", 0, 1);
+        broker.commit("orders@broadcast", 0, 1);
+        broker.remove(ROW);
+        master.run(1);
+        assertThat(tidemark.rowNames()).containsExactlyInAnyOrder(OTHER, "orders@broadcast");
+        assertThat(tidemark.offset(OTHER, 3)).isEqualTo(7);
+    }
+
+    @Test
+    void aRowThatWasRecreatedWithFewerQueuesLosesTheOthers() {
+        broker.remove(ROW);
+        broker.commit(ROW, 1, 5);
+        master.run(1);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(-1);
+        assertThat(tidemark.offset(ROW, 1)).isEqualTo(5);
+    }
+
+    @Test
+    void aBatchLargerThanOneRequestArrivesWhole() {
+        for (int group = 0; group < 12_000; group++) {
+            broker.commit("orders@group" + group, 0, group);
+        }
+        master.run(1);
+        assertThat(tidemark.rowNames()).hasSize(12_001);
+    }
+
+    @Test
+    void anOffsetIsNeitherSentNorAcknowledgedUntilTheLogBehindItIsSafe() {
+        broker.safe = broker.end;
+        broker.end += 10;
+        CommitResult result = master.commitAndWait(ROW, 200);
+        master.run(2);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
+        assertThat(result.text).isEmpty();
+        assertThat(master.term.status().backlog).isEqualTo(1);
+
+        broker.safe = broker.end;
+        master.run(1);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(200);
+        assertThat(result.text).isEqualTo("durable");
+    }
+
+    @Test
+    void aCommitThatDoesNotBecomeDurableTimesOut() {
+        tidemark.down = true;
+        CommitResult result = master.commitAndWait(ROW, 200);
+        master.run(3).context.commits.expire(master.context.nanos());
+        assertThat(result.text).contains("timed out");
+    }
+
+    @Test
+    void rejectedPositionsAreReportedBlockNoOthersAndAreRetried() {
+        tidemark.rejectedRow = OTHER;
+        CommitResult result = master.commitAndWait(OTHER, 1);
+        broker.commit(ROW, 70_000, 1);
+        broker.commit(ROW, -1, 1);
+        broker.commit(ROW, 1, -5);
+        broker.commit(ROW, 0, 200);
+        master.run(2);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(200);
+        assertThat(result.text).contains("rejected");
+        assertThat(master.term.status().skipped).isEqualTo(2);
+        assertThat(log.lines).anyMatch(line -> line.contains(OTHER) && line.contains("the table is full"));
+
+        tidemark.rejectedRow = "";
+        master.run(61);
+        assertThat(tidemark.offset(OTHER, 0)).isEqualTo(1);
+        assertThat(master.term.status().skipped).isEqualTo(1);
+    }
+
+    @Test
+    void aResetStaysHeldUntilAConsumerPicksItUp() {
+        tidemark.watchDelayed = true;
+        tidemark.reset(ROW, 0, 10);
+        broker.commit(ROW, 0, 150);
+        master.run(1).receiveChanges();
+        assertThat(broker.offset(ROW, 0)).isEqualTo(10);
+
+        broker.commit(ROW, 0, 160);
+        master.run(1);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(10);
+        assertThat(tidemark.isHeld(ROW, 0)).isTrue();
+
+        broker.commit(ROW, 0, 10);
+        broker.pendingResets.clear();
+        master.run(1);
+        assertThat(tidemark.isHeld(ROW, 0)).isFalse();
+    }
+
+    @Test
+    void aWriteThatCrossesADeleteDoesNotReviveTheRow() {
+        tidemark.watchDelayed = true;
+        tidemark.replace(ROW, Map.of());
+        broker.commit(ROW, 0, 150);
+        master.run(1).receiveChanges();
+        assertThat(broker.table).doesNotContainKey(ROW);
+        assertThat(tidemark.rowNames()).isEmpty();
+    }
+
+    @Test
+    void aLocalDeleteThatCrossesAResetLeavesBothSidesEqual() {
+        tidemark.watchDelayed = true;
+        tidemark.reset(ROW, 1, 10);
+        broker.remove(ROW);
+        master.run(1).receiveChanges();
+        assertThat(broker.table.get(ROW)).isEqualTo(Map.of(1, 10L));
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(-1);
+        assertThat(tidemark.offset(ROW, 1)).isEqualTo(10);
+    }
+
+    @Test
+    void aCloneReplacesTheRowAndRedirectsItsConsumers() {
+        tidemark.replace(ROW, Map.of(1, 20L, 2, 5_000L));
+        master.receiveChanges();
+        assertThat(broker.table.get(ROW)).isEqualTo(Map.of(1, 20L, 2, broker.end));
+        assertThat(broker.isResetPending(ROW, 1)).isTrue();
+    }
+
+    @Test
+    void afterAnOutageNeitherSidesResetsAndDeletesAreLost() {
+        broker.commit(ROW, 1, 100);
+        broker.commit(ROW, 2, 100);
+        broker.commit(OTHER, 0, 100);
+        master.run(1);
+        tidemark.down = true;
+        tidemark.reset(ROW, 0, 10);
+        tidemark.set(ROW, 2, 101);
+        master.run(1);
+        broker.commit(ROW, 0, 300);
+        broker.commit(ROW, 1, 20);
+        broker.commit(ROW, 2, 300);
+        broker.remove(OTHER);
+        master.run(60);
+        assertThat(master.state()).isEqualTo(Status.State.DETACHED);
+        assertThat(master.term.status().backlog).isEqualTo(4);
+
+        tidemark.down = false;
+        master.receiveChanges();
+        assertThat(broker.table.get(ROW)).isEqualTo(Map.of(0, 10L, 1, 20L, 2, 300L));
+        assertThat(List.of(tidemark.offset(ROW, 0), tidemark.offset(ROW, 1), tidemark.offset(ROW, 2)))
+                .containsExactly(10L, 20L, 300L);
+        assertThat(tidemark.rowNames()).containsExactly(ROW);
+        assertThat(master.state()).isEqualTo(Status.State.ATTACHED);
+    }
+
+    @Test
+    void afterAnOverflowAllOffsetsAreLoadedAgain() {
+        broker.commit(OTHER, 0, 100);
+        master.run(1);
+        tidemark.watchDelayed = true;
+        tidemark.replace(OTHER, Map.of());
+        tidemark.reset(ROW, 0, 10);
+        tidemark.overflow();
+        master.receiveChanges();
+        assertThat(broker.table).doesNotContainKey(OTHER);
+        assertThat(broker.offset(ROW, 0)).isEqualTo(10);
+        assertThat(broker.isResetPending(ROW, 0)).isTrue();
+    }
+
+    @Test
+    void finishingSendsTheLastChanges() {
+        broker.commit(OTHER, 0, 5);
+        master.term.finish(true);
+        assertThat(tidemark.offset(OTHER, 0)).isEqualTo(5);
+    }
+}

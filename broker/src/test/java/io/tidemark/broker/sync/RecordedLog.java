@@ -1,0 +1,24 @@
+package io.tidemark.broker.sync;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+/** Keeps the plug-in's log lines. */
+final class RecordedLog implements PluginLog {
+    final List<String> lines = new CopyOnWriteArrayList<>();
+    final List<Throwable> errors = new CopyOnWriteArrayList<>();
+
+    @Override
+    public void info(String message) {
+        lines.add(message);
+    }
+
+    @Override
+    public void warn(String message) {
+        lines.add(message);
+    }
+
+    @Override
+    public void error(String message, Throwable cause) {
+        errors.add(cause);
+    }
+}

@@ -1,0 +1,60 @@
+package io.tidemark.broker.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+class SlaveTermTest extends TermFixture {
+    private final Running master = attachedMaster();
+    private final Running slave = start(slaveOf(master.broker));
+
+    private static FakeBroker slaveOf(FakeBroker master) {
+        FakeBroker slave = master.saved();
+        slave.role = Role.SLAVE;
+        return slave;
+    }
+
+    private void lookUp() {
+        AtomicBoolean done = new AtomicBoolean();
+        assertThat(((SlaveTerm) slave.term).lookUp(ROW, 0, () -> done.set(true))).isTrue();
+        slave.run(1);
+        assertThat(done).isTrue();
+    }
+
+    @Test
+    void aQueryGetsTidemarksOffsetClampedToTheSlavesLog() {
+        master.broker.commit(ROW, 0, 900);
+        master.run(1);
+        slave.broker.end = 600;
+        slave.run(1);
+        lookUp();
+        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(600);
+    }
+
+    @Test
+    void aQueryKeepsTheSlavesOffsetIfTheMasterWasDetached() {
+        tidemark.down = true;
+        master.broker.commit(ROW, 0, 900);
+        master.run(10);
+        slave.broker.table.putAll(master.broker.saved().table);
+        tidemark.down = false;
+        lookUp();
+        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(900);
+    }
+
+    @Test
+    void commitsMadeWhileTheMasterIsDownReachTheReturningMaster() {
+        CommitResult result = slave.commitAndWait(ROW, 300);
+        slave.run(3);
+        assertThat(result.text).isEqualTo("durable");
+        assertThat(start(master.broker.saved()).broker.offset(ROW, 0)).isEqualTo(300);
+    }
+
+    @Test
+    void commitsAreNotPassedOnWhileTheMasterIsAlive() {
+        master.run(1);
+        CommitResult result = slave.commitAndWait(ROW, 300);
+        slave.run(5);
+        assertThat(result.text).contains("its master is alive");
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
+    }
+}

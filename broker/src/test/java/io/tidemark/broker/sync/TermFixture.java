@@ -1,0 +1,84 @@
+package io.tidemark.broker.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import java.util.List;
+import java.util.ArrayList;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+/** Runs terms step by step on a simulated clock. */
+abstract class TermFixture {
+    static final String ROW = "orders@billing";
+    static final String OTHER = "orders@audit";
+
+    final FakeTidemark tidemark = new FakeTidemark();
+    final RecordedLog log = new RecordedLog();
+    private final List<Running> started = new ArrayList<>();
+    private long millis = 1_000_000;
+
+    /** A term of one broker. A test crashes the broker by not running it any more. */
+    final class Running {
+        final FakeBroker broker;
+        final Context context;
+        final Term term;
+
+        Running(FakeBroker broker) {
+            this.broker = broker;
+            this.context = new Context(broker, tidemark::connect, log, () -> millis * 1_000_000, () -> millis);
+            this.term = broker.role.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, broker.role);
+            started.add(this);
+        }
+
+        /** Runs for some simulated seconds. A master's mark advances at the start of each, as it does in a replicator. */
+        Running run(int seconds) {
+            for (int second = 0; second < seconds; second++) {
+                if (term instanceof MasterTerm) {
+                    context.mark.advance(0);
+                }
+                for (int step = 0; step < 10; step++) {
+                    millis += 100;
+                    term.step();
+                }
+            }
+            return this;
+        }
+
+        /** Runs until the broker has applied and confirmed every change that was made in Tidemark. */
+        void receiveChanges() {
+            tidemark.watchDelayed = false;
+            await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2)).until(() -> {
+                run(1);
+                return !tidemark.hasUnseenChanges();
+            });
+            run(1);
+        }
+
+        CommitResult commitAndWait(String row, long offset) {
+            CommitResult result = new CommitResult();
+            broker.commit(row, 0, offset);
+            context.commits.add(row, 0, result, context.nanos());
+            return result;
+        }
+
+        Status.State state() {
+            return term.status().state;
+        }
+    }
+
+    Running start(FakeBroker broker) {
+        return new Running(broker).run(1);
+    }
+
+    /** Returns an attached master whose position 0 of {@link #ROW} is at 100. */
+    Running attachedMaster() {
+        FakeBroker broker = new FakeBroker();
+        broker.commit(ROW, 0, 100);
+        return start(broker);
+    }
+
+    @AfterEach
+    void finishTerms() {
+        started.forEach(running -> running.term.finish(false));
+        assertThat(log.errors).isEmpty();
+    }
+}

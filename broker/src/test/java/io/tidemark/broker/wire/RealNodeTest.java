@@ -1,0 +1,92 @@
+package io.tidemark.broker.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.core.tls.IdentityFiles;
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.failover.cluster.ScriptLauncher;
+import io.tidemark.failover.wire.CertificateAuthority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class RealNodeTest {
+    @TempDir
+    Path directory;
+
+    @Test
+    void sendsEveryRequestWithMutualTlsAndAnAccount() throws IOException {
+        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("ca"));
+        IdentityFiles own = authority.issue("broker").own();
+        Path secret = Files.writeString(directory.resolve("secret"), "not-the-secret-key\n");
+        try (LocalCluster cluster = startNode(authority);
+                Tidemark tidemark = MockNode.connect(
+                        cluster.nodes().get(0).address().toString(),
+                        "tidemarkTlsTrust=" + authority.certificate(),
+                        "tidemarkTlsCertificate=" + own.certificate(),
+                        "tidemarkTlsKey=" + own.key(),
+                        "tidemarkAccount=brokers",
+                        "tidemarkSecretKeyFile=" + secret)) {
+            await().atMost(ClusterNode.PATIENCE)
+                    .untilAsserted(() -> assertThatExceptionOfType(RejectedException.class)
+                            .isThrownBy(tidemark::describeClaim)
+                            .matches(e -> e.errorKind().equals("NO_PERMISSION")));
+            Files.writeString(secret, "secret-key-of-the-brokers\n");
+            await().atMost(ClusterNode.PATIENCE)
+                    .ignoreExceptionsMatching(RealNodeTest::isStarting)
+                    .until(() -> tidemark.describeClaim().token == 0);
+
+            tidemark.claim(0, 3, "127.0.0.1:10911", 42, false);
+            long token = tidemark.describeClaim().token;
+            Write write = new Write(token, 1, token, 500, 7, 0, List.of(row("orders@billing", 10), row("a b@c", 1)));
+
+            assertThat(tidemark.write(write))
+                    .extracting(rejection -> rejection.row)
+                    .containsExactly("a b@c");
+            assertThat(tidemark.list("").rows).containsExactly(row("orders@billing", 10));
+            assertThat(tidemark.advance(token, 1, List.of(row("orders@billing", 20))))
+                    .isEmpty();
+            assertThat(tidemark.row("orders@billing").rows).containsExactly(row("orders@billing", 20));
+            assertThat(tidemark.watch(token, 1_000).rows).containsExactly(row("orders@billing", 20));
+            assertThatExceptionOfType(RejectedException.class)
+                    .isThrownBy(() -> tidemark.write(write))
+                    .matches(RejectedException::isFenced);
+        }
+    }
+
+    /** A new cluster responds with REFUSED until it has set its format level. */
+    private static boolean isStarting(Throwable failure) {
+        return failure instanceof RejectedException rejected
+                && List.of("UNAVAILABLE", "REFUSED").contains(rejected.errorKind());
+    }
+
+    private LocalCluster startNode(CertificateAuthority authority) throws IOException {
+        IdentityFiles own = authority.issue("node", "IP:" + MockNode.HOST).own();
+        Path accounts = Files.writeString(
+                directory.resolve("accounts.conf"), "brokers.secretKey=secret-key-of-the-brokers\nbrokers.*@*=ADMIN\n");
+        LocalCluster cluster = new LocalCluster(
+                directory.resolve("cluster"),
+                List.of(MockNode.HOST),
+                new ScriptLauncher(Path.of(".."), "256m", List.of("-XX:TieredStopAtLevel=1")));
+        cluster.set("accountsPath", accounts.toString());
+        cluster.set("tls.server.mode", "enforcing");
+        cluster.set("tls.server.certPath", own.certificate().toString());
+        cluster.set("tls.server.keyPath", own.key().toString());
+        cluster.set("tls.server.need.client.auth", "require");
+        cluster.set("tls.server.trustCertPath", authority.certificate().toString());
+        cluster.nodes().get(0).startForming();
+        return cluster;
+    }
+
+    private static Row row(String key, long offset) {
+        return new Row(key, false, new int[] {0}, new long[] {offset});
+    }
+}
