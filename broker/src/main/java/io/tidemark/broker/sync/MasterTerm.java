@@ -108,7 +108,8 @@ final class MasterTerm implements Term {
 
     /** Applies a watch response. Returns false if all offsets must be loaded again instead. */
     private boolean apply(Publisher current, RowPage page) {
-        if (page.relist) {
+        // Revisions go back if Tidemark was restored from a backup.
+        if (page.relist || page.revision < current.seen()) {
             // The lowest mark lets Tidemark's offsets win, except over the changes that have not been sent.
             detach(1);
             return false;

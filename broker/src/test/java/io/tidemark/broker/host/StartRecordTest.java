@@ -1,14 +1,16 @@
 package io.tidemark.broker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.time.Instant;
+
+import io.tidemark.broker.sync.PluginLog;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.tidemark.broker.sync.PluginLog;
+
 class StartRecordTest {
     @TempDir
     Path store;
@@ -46,7 +48,8 @@ class StartRecordTest {
         second.recordPluginRun();
         assertThat(new StartRecord(store, failOnLog).ranWithoutPlugin()).isFalse();
 
-        Files.setLastModifiedTime(store.resolve("lock"), FileTime.from(Instant.now().plusSeconds(60)));
+        Files.setLastModifiedTime(
+                store.resolve("lock"), FileTime.from(Instant.now().plusSeconds(60)));
         assertThat(new StartRecord(store, failOnLog).ranWithoutPlugin()).isTrue();
     }
 }

@@ -3,6 +3,7 @@ package io.tidemark.broker.sync;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+
 /** A broker in memory, whose queues all have the same length. Its log positions count messages. */
 final class FakeBroker implements Broker, BrokerOffsets, MessageLog {
     final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();

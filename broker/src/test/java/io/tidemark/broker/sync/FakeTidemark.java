@@ -1,25 +1,26 @@
 package io.tidemark.broker.sync;
 
-import java.util.Map;
-import java.util.HashMap;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.NavigableMap;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
-import java.io.IOException;
-import org.jspecify.annotations.Nullable;
-import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Claim;
-import io.tidemark.broker.wire.Row;
-import io.tidemark.broker.wire.Write;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
+import io.tidemark.broker.wire.Write;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /** One broker's positions and claim in memory, following docs/reference/broker-protocol.md. Lists one row per page. */
 final class FakeTidemark {
     private static final int WHOLE_ROW = -1;
@@ -100,7 +101,12 @@ final class FakeTidemark {
         for (int i = 0; i < flags.length; i++) {
             flags[i] = isHeld(name, queueIds[i]);
         }
-        return new Row(name, replace, queueIds, positions.values().stream().mapToLong(Long::longValue).toArray(), flags);
+        return new Row(
+                name,
+                replace,
+                queueIds,
+                positions.values().stream().mapToLong(Long::longValue).toArray(),
+                flags);
     }
 
     private void requireUp() throws IOException {
@@ -120,13 +126,25 @@ final class FakeTidemark {
         requireUp();
         Claim c = claim;
         return new Claim(
-                c.token, c.epoch, c.session, c.sequence, idleMillis, c.mark, c.markEpoch, c.logPosition, c.skipped, c.owner, c.acting);
+                c.token,
+                c.epoch,
+                c.session,
+                c.sequence,
+                idleMillis,
+                c.mark,
+                c.markEpoch,
+                c.logPosition,
+                c.skipped,
+                c.owner,
+                c.acting);
     }
 
-    private synchronized void take(long previous, long epoch, String owner, long session, boolean acting) throws IOException {
+    private synchronized void take(long previous, long epoch, String owner, long session, boolean acting)
+            throws IOException {
         Claim c = claim;
         require(previous == c.token && epoch >= c.epoch);
-        claim = new Claim(++revision, epoch, session, 0, 0, c.mark, c.markEpoch, c.logPosition, c.skipped, owner, acting);
+        claim = new Claim(
+                ++revision, epoch, session, 0, 0, c.mark, c.markEpoch, c.logPosition, c.skipped, owner, acting);
     }
 
     private synchronized List<Rejection> apply(Write write) throws IOException {
@@ -188,7 +206,8 @@ final class FakeTidemark {
 
     private synchronized RowPage page(@Nullable String name, boolean more) throws IOException {
         requireUp();
-        List<Row> page = name == null || !rows.containsKey(name) ? List.of() : List.of(row(name, false, queueId -> true));
+        List<Row> page =
+                name == null || !rows.containsKey(name) ? List.of() : List.of(row(name, false, queueId -> true));
         return new RowPage(revision, page, more && name != null && rows.higherKey(name) != null, false);
     }
 
@@ -223,7 +242,8 @@ final class FakeTidemark {
         }
 
         @Override
-        public void claim(long previousToken, long epoch, String owner, long session, boolean acting) throws IOException {
+        public void claim(long previousToken, long epoch, String owner, long session, boolean acting)
+                throws IOException {
             take(previousToken, epoch, owner, session, acting);
         }
 

@@ -1,9 +1,11 @@
 package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class FencingTest extends TermFixture {
     private final Running first = attachedMaster();
 

@@ -1,10 +1,12 @@
 package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class MergeTest extends TermFixture {
     private final Running first = attachedMaster();
 

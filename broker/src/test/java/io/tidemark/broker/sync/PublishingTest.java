@@ -1,9 +1,11 @@
 package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.Map;
+
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+
 class PublishingTest extends TermFixture {
     private final Running master = attachedMaster();
     private final FakeBroker broker = master.broker;
@@ -42,7 +44,7 @@ class PublishingTest extends TermFixture {
     @Test
     void anOffsetIsNeitherSentNorAcknowledgedUntilTheLogBehindItIsSafe() {
         broker.safe = broker.end;
-        broker.end += 10;
+        broker.end = 1_010;
         CommitResult result = master.commitAndWait(ROW, 200);
         master.run(2);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);

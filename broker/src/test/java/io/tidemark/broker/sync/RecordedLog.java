@@ -2,6 +2,7 @@ package io.tidemark.broker.sync;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+
 /** Keeps the plug-in's log lines. */
 final class RecordedLog implements PluginLog {
     final List<String> lines = new CopyOnWriteArrayList<>();

@@ -2,12 +2,14 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.util.List;
+
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
 class ReplicatorTest {
     private static final String ROW = "orders@billing";
 
@@ -39,7 +41,8 @@ class ReplicatorTest {
         broker.role = Role.STARTING;
         Replicator replicator = start(60_000, false);
         AtomicLong served = new AtomicLong();
-        assertThat(replicator.delayQuery(ROW, 0, () -> served.set(broker.offset(ROW, 0)))).isTrue();
+        assertThat(replicator.delayQuery(ROW, 0, () -> served.set(broker.offset(ROW, 0))))
+                .isTrue();
         assertThat(tidemark.owner()).isEmpty();
 
         broker.role = Role.master(1);

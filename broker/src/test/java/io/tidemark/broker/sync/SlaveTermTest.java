@@ -1,8 +1,10 @@
 package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+
 class SlaveTermTest extends TermFixture {
     private final Running master = attachedMaster();
     private final Running slave = start(slaveOf(master.broker));
@@ -15,7 +17,8 @@ class SlaveTermTest extends TermFixture {
 
     private void lookUp() {
         AtomicBoolean done = new AtomicBoolean();
-        assertThat(((SlaveTerm) slave.term).lookUp(ROW, 0, () -> done.set(true))).isTrue();
+        assertThat(((SlaveTerm) slave.term).lookUp(ROW, 0, () -> done.set(true)))
+                .isTrue();
         slave.run(1);
         assertThat(done).isTrue();
     }

@@ -2,10 +2,12 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.util.List;
-import java.util.ArrayList;
+
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+
 /** Runs terms step by step on a simulated clock. */
 abstract class TermFixture {
     static final String ROW = "orders@billing";
@@ -46,10 +48,13 @@ abstract class TermFixture {
         /** Runs until the broker has applied and confirmed every change that was made in Tidemark. */
         void receiveChanges() {
             tidemark.watchDelayed = false;
-            await().pollInSameThread().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(2)).until(() -> {
-                run(1);
-                return !tidemark.hasUnseenChanges();
-            });
+            await().pollInSameThread()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(2))
+                    .until(() -> {
+                        run(1);
+                        return !tidemark.hasUnseenChanges();
+                    });
             run(1);
         }
 
