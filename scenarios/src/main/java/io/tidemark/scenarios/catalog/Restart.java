@@ -11,6 +11,9 @@ import io.tidemark.scenarios.traffic.Traffic;
 /** A single broker and its push consumer are killed together and restarted. */
 record Restart(Platform platform) implements Scenario {
 
+    /** The target: stock has at least this many times the duplicates of the plug-in. */
+    static final int FACTOR = 10;
+
     @Override
     public String name() {
         return "restart-" + platform.release().version();
@@ -25,7 +28,7 @@ record Restart(Platform platform) implements Scenario {
     public void run(Stage stage) throws Exception {
         JavaRuntime java = platform.java();
         stage.start(3);
-        stage.report().compare("restart of " + platform.label(), stage.sideBySide(side -> run(side, java)), 10);
+        stage.report().compare("restart of " + platform.label(), stage.sideBySide(side -> run(side, java)), FACTOR);
     }
 
     Tally run(Side side, JavaRuntime java) throws Exception {

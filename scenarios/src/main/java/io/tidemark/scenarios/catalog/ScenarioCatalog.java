@@ -2,6 +2,7 @@ package io.tidemark.scenarios.catalog;
 
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.traffic.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,7 +16,12 @@ public final class ScenarioCatalog {
         List<Scenario> all = new ArrayList<>();
         for (Platform platform : Platform.values()) {
             all.add(new Restart(platform));
+            all.add(new Operations(platform));
         }
+        all.add(new Redelivery(Protocol.POP));
+        all.add(new Redelivery(Protocol.GRPC));
+        all.add(new StoreFaults());
+        all.add(new TidemarkOutage());
         all.addAll(ReplicatedScenarios.all());
         return all;
     }

@@ -29,6 +29,8 @@ public final class ScenariosMain {
         return new CommandLine(new ScenariosMain())
                 .addSubcommand(new ListCommand(out))
                 .addSubcommand(new RunCommand(out))
+                .addSubcommand(new DemoCommand(out))
+                .addSubcommand(new CostCommand(out))
                 .setOut(out);
     }
 }

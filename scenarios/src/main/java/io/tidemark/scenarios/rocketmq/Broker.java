@@ -69,6 +69,9 @@ public final class Broker implements AutoCloseable {
         set("maxHashSlotNum", 5_000);
         set("diskMaxUsedSpaceRatio", 99);
         set("autoCreateTopicEnable", false);
+        set("registerNameServerPeriod", 10_000);
+        // The timer wheel is a 37 MB file that the broker reads at start and scans every second. Only POP needs it.
+        set("timerWheelEnable", false);
         // A busy machine must not make the broker reject requests.
         set("brokerFastFailureEnable", false);
         set("osPageCacheBusyTimeOutMills", 10_000);

@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.common.sysflag.PullSysFlag;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -138,6 +140,34 @@ public final class BrokerAdmin {
                 Map.of("topic", topic, "srcGroup", source, "destGroup", destination, "offline", true));
     }
 
+    /** Sends one message to a queue. {@code properties} are those of RocketMQ's {@code MessageConst}. */
+    public void send(String topic, int queueId, Map<String, String> properties, byte[] body) throws IOException {
+        boolean half = properties.containsKey(MessageConst.PROPERTY_TRANSACTION_PREPARED);
+        Map<String, ?> fields = Map.of(
+                "producerGroup",
+                "administrator",
+                "topic",
+                topic,
+                "defaultTopic",
+                "TBW102",
+                "defaultTopicQueueNums",
+                1,
+                "queueId",
+                queueId,
+                "sysFlag",
+                half ? MessageSysFlag.TRANSACTION_PREPARED_TYPE : 0,
+                "bornTimestamp",
+                System.currentTimeMillis(),
+                "flag",
+                0,
+                "properties",
+                MessageDecoder.messageProperties2String(properties));
+        RemotingCommand response = remoting.send(address, RequestCode.SEND_MESSAGE, fields, body);
+        if (response.getCode() != ResponseCode.SUCCESS) {
+            throw new IOException("a send to " + address + " failed: " + response);
+        }
+    }
+
     /** Returns, for each queue, the offset after its last message. */
     public Map<Integer, Long> ends(String topic, int queues) throws IOException {
         Map<Integer, Long> ends = new TreeMap<>();
@@ -151,39 +181,38 @@ public final class BrokerAdmin {
     /** Reads all messages of a queue from the broker's log, without committing an offset. */
     public List<MessageExt> read(String topic, int queueId) throws IOException {
         List<MessageExt> messages = new ArrayList<>();
-        Map<String, Object> fields = new HashMap<>(Map.of(
-                "consumerGroup",
-                MixAll.TOOLS_CONSUMER_GROUP,
-                "topic",
-                topic,
-                "queueId",
-                queueId,
-                "queueOffset",
-                0L,
-                "maxMsgNums",
-                32,
-                "sysFlag",
-                PullSysFlag.buildSysFlag(false, false, true, false),
-                "commitOffset",
-                0,
-                "suspendTimeoutMillis",
-                0,
-                "subscription",
-                "*",
-                "subVersion",
-                0));
-        fields.put("expressionType", "TAG");
-        while (true) {
-            RemotingCommand response = remoting.send(address, RequestCode.PULL_MESSAGE, fields, null);
-            if (response.getCode() == ResponseCode.PULL_NOT_FOUND) {
-                return messages;
-            }
-            if (response.getCode() != ResponseCode.SUCCESS) {
-                throw new IOException("a pull from " + address + " failed: " + response);
-            }
-            messages.addAll(MessageDecoder.decodes(ByteBuffer.wrap(response.getBody())));
-            fields.put("queueOffset", number(response, "nextBeginOffset"));
+        List<MessageExt> batch = pull(topic, MixAll.TOOLS_CONSUMER_GROUP, queueId, 0, 32, false);
+        while (!batch.isEmpty()) {
+            messages.addAll(batch);
+            long next = batch.get(batch.size() - 1).getQueueOffset() + 1;
+            batch = pull(topic, MixAll.TOOLS_CONSUMER_GROUP, queueId, next, 32, false);
         }
+        return messages;
+    }
+
+    /**
+     * Sends one pull, and returns its messages: none at the end of the queue.
+     *
+     * @param committing whether the pull also commits {@code offset}, as a push consumer's pulls do
+     */
+    public List<MessageExt> pull(String topic, String group, int queueId, long offset, int max, boolean committing)
+            throws IOException {
+        Map<String, Object> fields = new HashMap<>(Map.of(
+                "consumerGroup", group,
+                "topic", topic,
+                "queueId", queueId,
+                "queueOffset", offset,
+                "maxMsgNums", max,
+                "sysFlag", PullSysFlag.buildSysFlag(committing, false, true, false),
+                "commitOffset", offset,
+                "suspendTimeoutMillis", 0));
+        fields.putAll(Map.of("subscription", "*", "subVersion", 0, "expressionType", "TAG"));
+        RemotingCommand response = remoting.send(address, RequestCode.PULL_MESSAGE, fields, null);
+        return switch (response.getCode()) {
+            case ResponseCode.SUCCESS -> MessageDecoder.decodes(ByteBuffer.wrap(response.getBody()));
+            case ResponseCode.PULL_NOT_FOUND -> List.of();
+            default -> throw new IOException("a pull from " + address + " failed: " + response);
+        };
     }
 
     private static long number(RemotingCommand response, String field) {

@@ -112,13 +112,25 @@ public final class Side {
      * @param kill the number of the kill, from 0
      */
     public void awaitKillPhase(Broker broker, int kill) throws IOException, InterruptedException {
+        awaitPhase(awaitFlush(broker), kill);
+    }
+
+    /** The first half of {@link #awaitKillPhase}: returns on both sides when the stock broker has written its offsets. */
+    public Instant awaitFlush(Broker broker) throws IOException, InterruptedException {
         meet();
-        if (!hasPlugin || sides.getRegisteredParties() == 1) {
+        Instant flush = keepsTime() ? broker.awaitOffsetFlush() : Instant.now();
+        meet();
+        return flush;
+    }
+
+    /** The second half of {@link #awaitKillPhase}. */
+    public void awaitPhase(Instant flush, int kill) throws InterruptedException {
+        if (keepsTime()) {
             Duration phase = Broker.FLUSH_INTERVAL
                     .multipliedBy(2L * kill + 1)
                     .dividedBy(2L * stage.options().kills());
-            Instant due = broker.awaitOffsetFlush().plus(phase);
-            Thread.sleep(Math.max(0, Duration.between(Instant.now(), due).toMillis()));
+            Thread.sleep(Math.max(
+                    0, Duration.between(Instant.now(), flush.plus(phase)).toMillis()));
         }
         meet();
     }
@@ -134,5 +146,9 @@ public final class Side {
             });
         }
         return tally;
+    }
+
+    private boolean keepsTime() {
+        return !hasPlugin || sides.getRegisteredParties() == 1;
     }
 }

@@ -83,6 +83,20 @@ public final class Tidemark implements AutoCloseable {
                 expected);
     }
 
+    /** Waits until each of a group's offsets in one topic of a broker has reached the given one. */
+    public void awaitOffsetsAtLeast(Broker broker, String topic, String group, Map<Integer, Long> least) {
+        awaitValue(
+                "the queues of " + topic + "@" + group + " that are below " + least + " in Tidemark",
+                () -> {
+                    Map<Integer, Long> offsets = offsets(broker, topic, group);
+                    return least.entrySet().stream()
+                            .filter(queue -> offsets.getOrDefault(queue.getKey(), -1L) < queue.getValue())
+                            .map(Map.Entry::getKey)
+                            .toList();
+                },
+                List.of());
+    }
+
     /** Returns the fields of a broker's claim, such as {@code token}, {@code epoch} and {@code owner}. */
     public Map<String, String> claim(Broker broker) throws IOException {
         String leader = cluster.awaitLeader().address().toString();

@@ -7,6 +7,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -43,6 +45,25 @@ public record Journal(Path file) {
                 .map(fields -> new Delivery(
                         Long.parseLong(fields[0]), Long.parseLong(fields[1]), Boolean.parseBoolean(fields[2])))
                 .toList();
+    }
+
+    /** Returns the deliveries from a point in time on. */
+    public List<Delivery> since(Instant time) throws IOException {
+        return deliveries().stream()
+                .filter(delivery -> delivery.epochMillis() >= time.toEpochMilli())
+                .toList();
+    }
+
+    /** Returns the longest time without a delivery between {@code start} and now. */
+    public Duration longestGapSince(Instant start) throws IOException {
+        long now = System.currentTimeMillis();
+        long previous = start.toEpochMilli();
+        long longest = 0;
+        for (Delivery delivery : since(start)) {
+            longest = Math.max(longest, delivery.epochMillis() - previous);
+            previous = Math.max(previous, delivery.epochMillis());
+        }
+        return Duration.ofMillis(Math.max(longest, now - previous));
     }
 
     /** Returns the id of each acknowledged delivery, including duplicates. */

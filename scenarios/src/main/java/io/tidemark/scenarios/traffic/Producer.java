@@ -44,6 +44,7 @@ public final class Producer implements AutoCloseable {
         client = new DefaultMQProducer("producer-of-" + topic);
         client.setNamesrvAddr(nameServer.address());
         client.setClientIP(Installation.HOST);
+        client.setMqClientApiTimeout(20_000);
         client.setPollNameServerInterval(500);
         client.setRetryTimesWhenSendFailed(0);
         client.setSendMsgTimeout(10_000);

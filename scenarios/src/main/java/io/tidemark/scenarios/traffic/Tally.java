@@ -20,4 +20,9 @@ public record Tally(int consumed, int skipped, int duplicates) {
         int skipped = (int) stored.stream().filter(id -> !distinct.contains(id)).count();
         return new Tally(distinct.size(), skipped, deliveries.size() - distinct.size());
     }
+
+    /** Returns what was added since an earlier tally of the same journal. */
+    public Tally since(Tally earlier) {
+        return new Tally(consumed - earlier.consumed, skipped - earlier.skipped, duplicates - earlier.duplicates);
+    }
 }

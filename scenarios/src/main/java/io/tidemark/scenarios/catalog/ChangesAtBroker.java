@@ -1,0 +1,99 @@
+package io.tidemark.scenarios.catalog;
+
+import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
+import static io.tidemark.scenarios.run.Report.requireEqual;
+
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Tidemark;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.util.Map;
+
+/** Checks that changes made at an attached broker reach Tidemark. Each queue of the side's topic has 50 messages. */
+record ChangesAtBroker(Side side, Broker broker, Platform platform) {
+
+    void check() throws InterruptedException {
+        Report report = side.stage().report();
+        report.check("a synchronous request 15 is in Tidemark when it is acknowledged", this::synchronousCommit);
+        report.check("a position that Tidemark rejects is reported, and blocks no other", this::rejectedPosition);
+        report.check("a reset at the broker reaches Tidemark", this::reset);
+        report.check("a clone at the broker reaches Tidemark", this::cloneGroup);
+        report.check("a group's deletion at the broker reaches Tidemark", this::deleteGroup);
+        report.check("after a topic's deletion at the broker, Tidemark has the broker's offsets", this::deleteTopic);
+    }
+
+    private void synchronousCommit() throws Exception {
+        IdleGroup group = group(side.topic(), "committing").createAt(0);
+        for (long offset = 1; offset <= 20; offset++) {
+            group.commitAll(offset);
+            requireEqual("offsets in Tidemark", tidemark().offsets(broker, side.topic(), group.name()), allAt(offset));
+        }
+    }
+
+    private void rejectedPosition() throws Exception {
+        IdleGroup group = group(side.topic(), "partly-rejected").createAt(1);
+        int queueId = PositionKey.QUEUE_ID_MAX + 1;
+        try {
+            broker.admin().commit(side.topic(), group.name(), queueId, 0);
+        } catch (IOException e) {
+            side.stage().report().note("the commit for queue " + queueId + " gets an error: " + e.getMessage());
+        }
+        group.commitAll(2);
+        group.awaitInTidemark(allAt(2));
+        Tidemark.awaitValue(
+                "tidemarkSkipped", () -> broker.admin().runtimeInfo().get("tidemarkSkipped"), "1");
+    }
+
+    private void reset() throws Exception {
+        IdleGroup group = stored(side.topic(), "reset-at-broker");
+        if (platform == Platform.V4_9) {
+            // For a group without consumers, mqadmin resets a 4.9 broker with ordinary commits.
+            group.commitAll(0);
+        } else {
+            broker.admin().resetByTime(side.topic(), group.name(), 1);
+        }
+        group.awaitInTidemark(allAt(0));
+    }
+
+    private void cloneGroup() throws Exception {
+        IdleGroup source = stored(side.topic(), "original-at-broker");
+        IdleGroup copy = group(side.topic(), "copy-at-broker");
+        broker.admin().cloneGroup(side.topic(), source.name(), copy.name());
+        copy.awaitInTidemark(allAt(10));
+    }
+
+    private void deleteGroup() throws Exception {
+        IdleGroup group = stored(side.topic(), "deleted-at-broker");
+        broker.admin().deleteGroup(group.name());
+        group.awaitInTidemark(Map.of());
+    }
+
+    private void deleteTopic() throws Exception {
+        String topic = "short-lived";
+        broker.admin().createTopic(topic, Traffic.QUEUES);
+        IdleGroup group = group(topic, "reader-of-short-lived").createAt(0);
+        group.awaitInTidemark(allAt(0));
+        broker.admin().deleteTopic(topic);
+        // A stock 4.9 broker keeps the offsets of a deleted topic.
+        Map<Integer, Long> expected = platform == Platform.V4_9 ? allAt(0) : Map.of();
+        group.awaitInBroker(expected);
+        group.awaitInTidemark(expected);
+    }
+
+    private IdleGroup stored(String topic, String name) throws IOException {
+        IdleGroup group = group(topic, name).createAt(10);
+        group.awaitInTidemark(allAt(10));
+        return group;
+    }
+
+    private IdleGroup group(String topic, String name) {
+        return new IdleGroup(broker, tidemark(), topic, name);
+    }
+
+    private Tidemark tidemark() {
+        return side.stage().tidemark();
+    }
+}

@@ -1,0 +1,45 @@
+package io.tidemark.scenarios.cost;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Reads the CPU time of another process. */
+final class CpuTime {
+
+    private CpuTime() {}
+
+    static Duration ofProcess(long pid) throws IOException {
+        return ProcessHandle.of(pid)
+                .flatMap(process -> process.info().totalCpuDuration())
+                .orElseThrow(() -> new IOException("process " + pid + " has exited, or its CPU time is unknown"));
+    }
+
+    /** Returns the sum over the live threads whose names start with {@code prefix}. Needs Linux. */
+    static Duration ofThreads(long pid, String prefix) throws IOException {
+        long nanos = 0;
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
+            for (Path thread : threads) {
+                nanos += nanosIfNamed(thread, prefix);
+            }
+        }
+        return Duration.ofNanos(nanos);
+    }
+
+    private static long nanosIfNamed(Path thread, String prefix) throws IOException {
+        try {
+            if (!Files.readString(thread.resolve("comm")).startsWith(prefix)) {
+                return 0;
+            }
+            String statistics = Files.readString(thread.resolve("schedstat"));
+            return Long.parseLong(statistics.substring(0, statistics.indexOf(' ')));
+        } catch (IOException e) {
+            if (Files.exists(thread)) {
+                throw e;
+            }
+            return 0; // The thread ended after the directory was listed.
+        }
+    }
+}

@@ -1,0 +1,144 @@
+package io.tidemark.scenarios.cost;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/** A broker with 100,000 idle positions, and the load that the benchmark puts on it. Owned by one thread. */
+final class LoadedBroker {
+
+    private static final int TOPICS = 50;
+    private static final int GROUPS = 500;
+
+    static final int POSITIONS = TOPICS * GROUPS * Traffic.QUEUES;
+
+    private static final int MESSAGE_BYTES = 128;
+
+    /** One request for a queue. Returns the number of messages that it moved; 0 ends the queue's period. */
+    private interface Request {
+        int send(int queueId) throws IOException;
+    }
+
+    private final Side side;
+    private final Broker broker;
+    private final AtomicLongArray consumed = new AtomicLongArray(Traffic.QUEUES);
+
+    /** Fills the store as a stock broker, and starts the broker with the positions in its offset file. */
+    LoadedBroker(Side side) throws IOException, InterruptedException {
+        this.side = side;
+        broker = side.broker("broker", Distribution.V5_5, JavaRuntime.current());
+        List.of("-Xms1g", "-Xmx1g", "-XX:TieredStopAtLevel=4").forEach(broker::addJvmOption);
+        broker.set("mappedFileSizeCommitLog", 256 << 20);
+        broker.set("mappedFileSizeConsumeQueue", 6_000_000);
+        broker.unset("tidemarkServers");
+        broker.start();
+        side.createTopicAndGroup(broker);
+        Map<String, Map<Integer, Long>> table = createIdleTopics();
+        broker.stop();
+        new ObjectMapper().writeValue(broker.offsetFile().toFile(), Map.of("offsetTable", table));
+        if (side.hasPlugin()) {
+            broker.set("tidemarkServers", side.stage().tidemark().servers());
+        }
+        broker.start();
+    }
+
+    Broker broker() {
+        return broker;
+    }
+
+    /** Sends to each queue from one thread, as fast as the broker acknowledges. */
+    Sample send(Duration period) throws IOException, InterruptedException, ExecutionException {
+        byte[] body = new byte[MESSAGE_BYTES];
+        return measure(period, queueId -> {
+            broker.admin().send(side.topic(), queueId, Map.of(), body);
+            return 1;
+        });
+    }
+
+    /** Pulls one message at a time and commits with each pull, which gives the plug-in the most changes per message. */
+    Sample consume(Duration period) throws IOException, InterruptedException, ExecutionException {
+        return measure(period, queueId -> {
+            int count = broker.admin()
+                    .pull(side.topic(), side.group(), queueId, consumed.get(queueId), 1, true)
+                    .size();
+            consumed.addAndGet(queueId, count);
+            return count;
+        });
+    }
+
+    /** Each queue gets a message and each position is 1, so that the plug-in's clamp has to look at the queues. */
+    private Map<String, Map<Integer, Long>> createIdleTopics() throws IOException {
+        Map<String, Map<Integer, Long>> table = new HashMap<>();
+        for (int number = 0; number < TOPICS; number++) {
+            String topic = "idle-" + side.name() + "-" + number;
+            broker.admin().createTopic(topic, Traffic.QUEUES);
+            Map<Integer, Long> offsets = new HashMap<>();
+            for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
+                broker.admin().send(topic, queueId, Map.of(), new byte[1]);
+                offsets.put(queueId, 1L);
+            }
+            for (int group = 0; group < GROUPS; group++) {
+                table.put(topic + "@group-" + group, offsets);
+            }
+        }
+        return table;
+    }
+
+    private Sample measure(Duration period, Request request)
+            throws IOException, InterruptedException, ExecutionException {
+        long pid = broker.process().process().pid();
+        long node = side.stage().tidemark().cluster().nodes().get(0).pid();
+        Duration brokerCpu = CpuTime.ofProcess(pid);
+        Duration pluginCpu = CpuTime.ofThreads(pid, "tidemark-");
+        Duration tidemarkCpu = CpuTime.ofProcess(node);
+        long start = System.nanoTime();
+        long messages = repeatUntil(start + period.toNanos(), request);
+        return new Sample(
+                messages,
+                Duration.ofNanos(System.nanoTime() - start),
+                CpuTime.ofProcess(pid).minus(brokerCpu),
+                CpuTime.ofThreads(pid, "tidemark-").minus(pluginCpu),
+                CpuTime.ofProcess(node).minus(tidemarkCpu));
+    }
+
+    private static long repeatUntil(long endNanos, Request request) throws InterruptedException, ExecutionException {
+        List<Callable<Long>> queues = new ArrayList<>();
+        for (int i = 0; i < Traffic.QUEUES; i++) {
+            int queueId = i;
+            queues.add(() -> {
+                long total = 0;
+                int moved;
+                do {
+                    moved = request.send(queueId);
+                    total += moved;
+                } while (moved > 0 && System.nanoTime() - endNanos < 0);
+                return total;
+            });
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(Traffic.QUEUES);
+        try {
+            long messages = 0;
+            for (Future<Long> queue : threads.invokeAll(queues)) {
+                messages += queue.get();
+            }
+            return messages;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.tidemark.scenarios.cost;
+
+import java.time.Duration;
+
+/**
+ * One period of sending or consuming at one broker.
+ *
+ * @param brokerCpu the CPU time of the broker's process, which includes {@code pluginCpu}
+ * @param pluginCpu the CPU time of the plug-in's threads
+ * @param tidemarkCpu the CPU time of the Tidemark node
+ */
+record Sample(long messages, Duration elapsed, Duration brokerCpu, Duration pluginCpu, Duration tidemarkCpu) {
+
+    double messagesPerSecond() {
+        return messages * 1e9 / elapsed.toNanos();
+    }
+
+    double brokerMicrosPerMessage() {
+        return brokerCpu.toNanos() / 1e3 / messages;
+    }
+
+    double pluginMillisPerSecond() {
+        return pluginCpu.toNanos() * 1e3 / elapsed.toNanos();
+    }
+
+    double tidemarkMillisPerSecond() {
+        return tidemarkCpu.toNanos() * 1e3 / elapsed.toNanos();
+    }
+}

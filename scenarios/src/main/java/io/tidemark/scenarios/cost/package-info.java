@@ -1,0 +1,5 @@
+/** The benchmark of what the plug-in costs a broker in throughput, CPU time and startup time. */
+@NullMarked
+package io.tidemark.scenarios.cost;
+
+import org.jspecify.annotations.NullMarked;

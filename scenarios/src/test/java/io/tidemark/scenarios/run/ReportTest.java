@@ -1,0 +1,46 @@
+package io.tidemark.scenarios.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.scenarios.traffic.Tally;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReportTest {
+
+    private static final Tally STOCK = new Tally(2_000, 0, 500);
+
+    private final StringWriter output = new StringWriter();
+
+    @ParameterizedTest
+    @CsvSource({
+        // consumed, skipped, duplicates, timing is judged, fails
+        "2000, 0, 50, true,  false",
+        "2000, 0, 51, true,  true",
+        "2000, 0, 51, false, false",
+        "2000, 1, 0,  false, true",
+        "0,    0, 0,  false, true"
+    })
+    void aSkipAlwaysFailsAndARatioOnlyIfTimingIsJudged(
+            int consumed, int skipped, int duplicates, boolean judgeTiming, boolean fails) {
+        Report report = new Report("restart", judgeTiming, new PrintWriter(output));
+
+        report.compare("restart", new Sides<>(STOCK, new Tally(consumed, skipped, duplicates)), 10);
+
+        assertThat(report.hasFailed()).isEqualTo(fails);
+    }
+
+    @Test
+    void aFailedCheckNamesBothValuesAndOutlastsLaterChecks() throws InterruptedException {
+        Report report = new Report("operations", false, new PrintWriter(output));
+
+        report.check("first", () -> Report.requireEqual("offset", 1, 2));
+        report.check("second", () -> Report.requireEqual("offset", 2, 2));
+
+        assertThat(report.hasFailed()).isTrue();
+        assertThat(output.toString()).contains("offset: 1, expected 2", "second");
+    }
+}
