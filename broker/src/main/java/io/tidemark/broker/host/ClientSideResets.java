@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.RowNames;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +19,7 @@ import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resets without {@code useServerSideResetOffset}, as in RocketMQ 4.9: the broker sends request 220 to the group's consumers,
@@ -35,6 +36,12 @@ final class ClientSideResets implements ConsumerResets {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(40);
 
     private final BrokerController controller;
+    private final PluginLog logger;
+
+    /** POP uses the broker's table of resets even if pulls do not. Null in 4.9, which has neither. */
+    private final Members.@Nullable Call assignForPop;
+
+    private final Members.@Nullable Call eraseForPop;
 
     /** The pending resets, by row name and queue id. */
     private final Map<List<Object>, Pending> pending = new ConcurrentHashMap<>();
@@ -51,25 +58,36 @@ final class ClientSideResets implements ConsumerResets {
         }
     }
 
-    ClientSideResets(BrokerController controller) {
+    ClientSideResets(BrokerController controller, PluginLog logger) {
         this.controller = controller;
-    }
-
-    private static List<Object> key(String row, int queueId) {
-        return Arrays.asList(row, queueId);
+        this.logger = logger;
+        Object manager = controller.getConsumerOffsetManager();
+        this.assignForPop =
+                Members.optionalMethod(manager, "assignResetOffset", String.class, String.class, int.class, long.class);
+        this.eraseForPop =
+                Members.optionalMethod(manager, "queryThenEraseResetOffset", String.class, String.class, Integer.class);
     }
 
     @Override
     public void redirect(String row, Map<Integer, Long> offsets) {
-        offsets.forEach((queueId, offset) -> pending.put(key(row, queueId), new Pending(offset)));
+        offsets.forEach((queueId, offset) -> pending.put(ConsumerResets.key(row, queueId), new Pending(offset)));
+        if (assignForPop != null) {
+            offsets.forEach((queueId, offset) ->
+                    assignForPop.invoke(RowNames.topic(row), RowNames.group(row), queueId, offset));
+        }
         notifyConsumers(row);
     }
 
     /** Also notifies the consumers that have connected since the reset, as they do after a restart of the broker. */
     @Override
     public boolean isPending(String row, int queueId) {
-        Pending reset = pending.get(key(row, queueId));
+        Pending reset = pending.get(ConsumerResets.key(row, queueId));
         if (reset == null || System.nanoTime() - reset.deadlineNanos >= 0) {
+            if (reset != null && !reset.notified.isEmpty()) {
+                logger.warn(
+                        "no consumer queried " + row + " queueId=" + queueId + " after its reset; if the group does not"
+                                + " use POP, stop its consumers and reset it again");
+            }
             cancel(row, queueId);
             return false;
         }
@@ -81,12 +99,24 @@ final class ClientSideResets implements ConsumerResets {
 
     @Override
     public void cancel(String row, int queueId) {
-        pending.remove(key(row, queueId));
+        pending.remove(ConsumerResets.key(row, queueId));
+        if (eraseForPop != null) {
+            eraseForPop.invoke(RowNames.topic(row), RowNames.group(row), queueId);
+        }
+    }
+
+    /** mqadmin resets a stopped group with synchronous commits, and that reset replaces the earlier one. */
+    @Override
+    public void afterSynchronousCommit(String row, int queueId) {
+        if (pending.containsKey(ConsumerResets.key(row, queueId))
+                && consumers(row).isEmpty()) {
+            cancel(row, queueId);
+        }
     }
 
     @Override
     public void beforeQuery(String row, int queueId) {
-        pending.computeIfPresent(key(row, queueId), (position, reset) -> {
+        pending.computeIfPresent(ConsumerResets.key(row, queueId), (position, reset) -> {
             controller
                     .getConsumerOffsetManager()
                     .commitOffset("tidemark", RowNames.group(row), RowNames.topic(row), queueId, reset.offset);
@@ -106,7 +136,7 @@ final class ClientSideResets implements ConsumerResets {
         consumers(row).forEach((channel, client) -> {
             Map<Integer, Long> offsets = new TreeMap<>();
             for (int queueId : queueIds) {
-                Pending reset = pending.get(key(row, queueId));
+                Pending reset = pending.get(ConsumerResets.key(row, queueId));
                 if (reset != null && reset.notified.add(channel)) {
                     offsets.put(queueId, reset.offset);
                 }

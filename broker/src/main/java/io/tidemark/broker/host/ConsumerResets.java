@@ -1,14 +1,22 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.sync.PluginLog;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import org.apache.rocketmq.broker.BrokerController;
 
 /** Makes running consumers continue from a new offset, in the way that the broker uses for its own resets. Thread-safe. */
 interface ConsumerResets {
-    static ConsumerResets of(BrokerController controller) {
+    static ConsumerResets of(BrokerController controller, PluginLog logger) {
         return Members.isTrue(controller.getBrokerConfig(), "isUseServerSideResetOffset")
                 ? new ServerSideResets(controller)
-                : new ClientSideResets(controller);
+                : new ClientSideResets(controller, logger);
+    }
+
+    /** Returns a map key for a position. */
+    static List<Object> key(String row, int queueId) {
+        return Arrays.asList(row, queueId);
     }
 
     /** Redirects the consumers of a row's queues, whose new offsets are already in the broker's table. */
@@ -21,4 +29,7 @@ interface ConsumerResets {
 
     /** Called before the broker responds to a consumer's query for an offset. */
     default void beforeQuery(String row, int queueId) {}
+
+    /** Called after the broker has stored a synchronous commit. */
+    default void afterSynchronousCommit(String row, int queueId) {}
 }

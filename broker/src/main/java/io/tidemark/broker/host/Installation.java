@@ -55,7 +55,7 @@ public final class Installation {
 
     private static void start(BrokerController controller, PluginSettings settings, PluginLog logger) {
         String brokerName = controller.getBrokerConfig().getBrokerName();
-        ConsumerResets resets = ConsumerResets.of(controller);
+        ConsumerResets resets = ConsumerResets.of(controller, logger);
         RocketMqBroker broker = new RocketMqBroker(controller, new RocketMqOffsets(controller, resets), logger);
         if (broker.isReplica() && Members.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
             throw new IllegalArgumentException(
@@ -69,7 +69,7 @@ public final class Installation {
         }
         Replicator replicator =
                 new Replicator(broker, connections, settings.attachTimeoutMillis(), settings.strict(), logger);
-        new RequestHooks(replicator, resets, logger).install(controller);
+        new RequestHooks(replicator, broker.offsets(), resets, logger).install(controller);
         replicator.start();
         Runtime.getRuntime().addShutdownHook(new Thread(replicator::close, "tidemark-shutdown"));
         logger.info("installed for brokerName=" + brokerName + " strict=" + settings.strict());

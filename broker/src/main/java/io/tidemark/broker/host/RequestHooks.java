@@ -3,6 +3,7 @@ package io.tidemark.broker.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.tidemark.broker.sync.BrokerOffsets;
 import io.tidemark.broker.sync.CommitListener;
 import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Replicator;
@@ -27,12 +28,14 @@ final class RequestHooks {
     private static final int QUERY_CONSUMER_OFFSET = 14;
     private static final int UPDATE_CONSUMER_OFFSET = 15;
     private static final int GET_BROKER_RUNTIME_INFO = 28;
+    private static final int DELETE_TOPIC_IN_BROKER = 215;
     private static final int POP_MESSAGE = 200_050;
 
     private static final int SUCCESS = 0;
     private static final int SYSTEM_ERROR = 1;
 
     private final Replicator replicator;
+    private final BrokerOffsets offsets;
     private final ConsumerResets resets;
     private final PluginLog logger;
 
@@ -123,8 +126,9 @@ final class RequestHooks {
 
     private static final Pattern QUEUE_ID = Pattern.compile("-?[0-9]{1,9}");
 
-    RequestHooks(Replicator replicator, ConsumerResets resets, PluginLog logger) {
+    RequestHooks(Replicator replicator, BrokerOffsets offsets, ConsumerResets resets, PluginLog logger) {
         this.replicator = replicator;
+        this.offsets = offsets;
         this.resets = resets;
         this.logger = logger;
     }
@@ -139,6 +143,7 @@ final class RequestHooks {
             wrap(server, QUERY_CONSUMER_OFFSET, processors.get(QUERY_CONSUMER_OFFSET), this::query);
             wrap(server, UPDATE_CONSUMER_OFFSET, processors.get(UPDATE_CONSUMER_OFFSET), this::commit);
             wrap(server, GET_BROKER_RUNTIME_INFO, admin, this::runtimeInfo);
+            wrap(server, DELETE_TOPIC_IN_BROKER, admin, this::deleteTopic);
             Object pop = processors.invoke(POP_MESSAGE);
             if (pop != null) {
                 wrap(server, POP_MESSAGE, pop, this::pop);
@@ -191,6 +196,7 @@ final class RequestHooks {
             replicator.committed(row, exchange.queueId(), null);
             return response;
         }
+        resets.afterSynchronousCommit(row, exchange.queueId());
         replicator.committed(row, exchange.queueId(), new CommitListener() {
             @Override
             public void durable() {
@@ -204,6 +210,18 @@ final class RequestHooks {
             }
         });
         return null;
+    }
+
+    /** Removes a deleted topic's offsets. RocketMQ 4.9 keeps them, and a new topic of that name would start at them. */
+    private @Nullable RemotingCommand deleteTopic(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        if (response != null && response.getCode() == SUCCESS) {
+            String topic = exchange.request.getExtFields().get("topic");
+            offsets.rows().keySet().stream()
+                    .filter(row -> RowNames.topic(row).equals(topic))
+                    .forEach(offsets::remove);
+        }
+        return response;
     }
 
     /** Adds the plug-in's state to the response, whose body is {@code {"table":{"name":"value",...}}}. */

@@ -137,4 +137,9 @@ final class RocketMqBroker implements Broker {
     public void recordPluginRun() {
         startRecord.recordPluginRun();
     }
+
+    @Override
+    public void recordMasterWithoutPlugin() {
+        startRecord.recordRunWithoutPlugin();
+    }
 }

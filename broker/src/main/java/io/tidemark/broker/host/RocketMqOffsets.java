@@ -3,6 +3,7 @@ package io.tidemark.broker.host;
 import io.tidemark.broker.sync.BrokerOffsets;
 import io.tidemark.broker.sync.RowNames;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,16 @@ final class RocketMqOffsets implements BrokerOffsets {
     private final Members.@Nullable Call removeStored;
     private final ConsumerResets resets;
 
+    /** Whether the manager saves each commit instead of the whole table. */
+    private final boolean savesOnlyCommits;
+
     RocketMqOffsets(BrokerController controller, ConsumerResets resets) {
         this.manager = controller.getConsumerOffsetManager();
         this.removeStored = Members.optionalMethod(manager, "removeConsumerOffset", String.class);
         this.resets = resets;
+        this.savesOnlyCommits =
+                Objects.equals(Members.getIfPresent(controller.getBrokerConfig(), "getConfigManagerVersion"), "v2")
+                        || Members.isTrue(controller.getBrokerConfig(), "isPersistConsumerOffsetIncrementally");
     }
 
     @Override
@@ -60,6 +67,14 @@ final class RocketMqOffsets implements BrokerOffsets {
 
     @Override
     public void persist() {
+        if (savesOnlyCommits) {
+            // A slave copies its master's rows into memory only, so they would be missing after a restart.
+            rows().forEach((row, positions) -> {
+                if (RowNames.isReplicated(row) && !RowNames.topic(row).isEmpty()) {
+                    positions.forEach((queueId, offset) -> commit(row, queueId, offset));
+                }
+            });
+        }
         manager.persist();
     }
 }

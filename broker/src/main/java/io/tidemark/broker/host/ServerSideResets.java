@@ -1,7 +1,10 @@
 package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.RowNames;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +14,9 @@ final class ServerSideResets implements ConsumerResets {
     private final BrokerController controller;
     private final ConsumerOffsetManager manager;
     private final Members.@Nullable Call clearPullOffset;
+
+    /** The offsets that the plug-in has assigned, by row name and queue id. */
+    private final Map<List<Object>, Long> assigned = new ConcurrentHashMap<>();
 
     ServerSideResets(BrokerController controller) {
         this.controller = controller;
@@ -34,6 +40,7 @@ final class ServerSideResets implements ConsumerResets {
                 String.class,
                 int.class);
         offsets.forEach((queueId, offset) -> {
+            assigned.put(ConsumerResets.key(row, queueId), offset);
             manager.assignResetOffset(topic, group, queueId, offset);
             controller.getPopInflightMessageCounter().clearInFlightMessageNum(topic, group, queueId);
             // A long poll on an idle queue would otherwise notice the reset only when it times out.
@@ -44,11 +51,21 @@ final class ServerSideResets implements ConsumerResets {
 
     @Override
     public boolean isPending(String row, int queueId) {
-        return manager.hasOffsetReset(RowNames.topic(row), RowNames.group(row), queueId);
+        String topic = RowNames.topic(row);
+        String group = RowNames.group(row);
+        List<Object> key = ConsumerResets.key(row, queueId);
+        // A different offset means that a later reset at the broker has replaced the plug-in's.
+        boolean pending = manager.hasOffsetReset(topic, group, queueId)
+                && Objects.equals(assigned.get(key), manager.queryOffset(group, topic, queueId));
+        if (!pending) {
+            assigned.remove(key);
+        }
+        return pending;
     }
 
     @Override
     public void cancel(String row, int queueId) {
+        assigned.remove(ConsumerResets.key(row, queueId));
         manager.queryThenEraseResetOffset(RowNames.topic(row), RowNames.group(row), queueId);
     }
 }

@@ -45,6 +45,18 @@ final class StartRecord {
         }
     }
 
+    synchronized void recordRunWithoutPlugin() {
+        if (!ranWithoutPlugin) {
+            ranWithoutPlugin = true;
+            logger.warn("this slave's master runs without the plug-in, so a failover will use the slave's own offsets");
+            try {
+                Files.deleteIfExists(record);
+            } catch (IOException e) {
+                logger.error("cannot delete " + record + "; delete it before the next start", e);
+            }
+        }
+    }
+
     private void write() {
         try {
             Files.write(record, "The Tidemark plug-in compares this file's time with that of lock.\n".getBytes(UTF_8));

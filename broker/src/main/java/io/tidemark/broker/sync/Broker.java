@@ -18,9 +18,15 @@ public interface Broker {
      */
     long takeCut();
 
-    /** Whether the broker's previous start, if any, was without the plug-in. Tidemark's offsets are then out of date. */
+    /**
+     * Whether the table was last changed by a broker without the plug-in: by this broker in its previous run, or by this
+     * slave's master. Tidemark's offsets are then out of date.
+     */
     boolean ranWithoutPlugin();
 
     /** Records that the broker runs with the plug-in, after which {@link #ranWithoutPlugin} is false. */
     void recordPluginRun();
+
+    /** Records that this slave's master runs without the plug-in, after which {@link #ranWithoutPlugin} is true. */
+    void recordMasterWithoutPlugin();
 }

@@ -16,6 +16,12 @@ final class Claimant {
     /** How long a holder must not have written to count as dead. A live holder writes every second. */
     private static final long DEAD_MILLIS = 4_000;
 
+    /**
+     * How long a new master must itself see the holder silent. The holder's idle time alone is no proof, because it includes
+     * outages of Tidemark and the difference between two nodes' clocks.
+     */
+    private static final long OBSERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+
     /** How long a new master waits for another master to turn out dead. */
     private static final long CONTEST_NANOS = TimeUnit.SECONDS.toNanos(15);
 
@@ -28,6 +34,11 @@ final class Claimant {
 
     /** When this claimant first had to wait for another holder. */
     private @Nullable Long contestedNanos;
+
+    /** The other holder's claim as first seen in its present state, and when that was. */
+    private @Nullable Claim observed;
+
+    private long observedNanos;
 
     Claimant(Context context, Role role) {
         this.context = context;
@@ -73,6 +84,17 @@ final class Claimant {
         if (contestedNanos == null) {
             contestedNanos = now;
         }
-        return claim.idleMillis >= DEAD_MILLIS && now - contestedNanos < CONTEST_NANOS;
+        if (observed == null || observed.token != claim.token || observed.sequence != claim.sequence) {
+            observed = claim;
+            observedNanos = now;
+        }
+        return claim.idleMillis >= DEAD_MILLIS
+                && now - observedNanos >= OBSERVED_NANOS
+                && now - contestedNanos < CONTEST_NANOS;
+    }
+
+    /** Reports that Tidemark was unreachable, which may have silenced the holder too. */
+    void interrupted() {
+        observed = null;
     }
 }

@@ -33,6 +33,10 @@ final class HeldPositions {
     List<String> releasePickedUp() {
         List<String> released = new ArrayList<>();
         copy.frozen().forEach((row, queueIds) -> {
+            if (!offsets.rows().containsKey(row)) {
+                // The topic or group was deleted, and the reset must not apply to a new one of the same name.
+                queueIds.forEach(queueId -> offsets.cancelReset(row, queueId));
+            }
             List<Integer> pickedUp = new ArrayList<>(queueIds);
             pickedUp.removeIf(queueId -> offsets.isResetPending(row, queueId));
             if (!pickedUp.isEmpty()) {

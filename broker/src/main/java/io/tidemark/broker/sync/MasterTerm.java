@@ -110,6 +110,7 @@ final class MasterTerm implements Term {
     private boolean apply(Publisher current, RowPage page) {
         // Revisions go back if Tidemark was restored from a backup.
         if (page.relist || page.revision < current.seen()) {
+            current.distrustRecentWrites();
             // The lowest mark lets Tidemark's offsets win, except over the changes that have not been sent.
             detach(1);
             return false;
@@ -150,7 +151,6 @@ final class MasterTerm implements Term {
         TableCopy copy = merge.run();
         context.mark.setComplete();
         context.mark.advance(stored.claim.mark);
-        context.broker.recordPluginRun();
         baseline = null;
         publisher = new Publisher(context, tidemark, stored, copy, Math.max(sequence, stored.claim.sequence));
         watcher = new Watcher(context.connect(), stored.revision, context.logger);
@@ -160,6 +160,9 @@ final class MasterTerm implements Term {
         context.logger.info("attached " + role + " token=" + stored.claim.token + " positions=" + copy.positions()
                 + " newer=" + (merge.localIsNewer() ? "broker" : "Tidemark") + " loadMillis="
                 + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
+        // The new mark must be on disk before the record of a run without the plug-in is cleared.
+        context.offsets.persist();
+        context.broker.recordPluginRun();
     }
 
     /** Drops the publisher, if any. The next merge takes the broker's table to have this mark. */
@@ -185,11 +188,12 @@ final class MasterTerm implements Term {
             status.state = Status.State.FENCED;
         }
         countBacklog();
-        return RETRY_MILLIS_MAX;
+        return status.state == Status.State.LOADING ? 10 * IDLE_MILLIS : RETRY_MILLIS_MAX;
     }
 
     private long fail(String cause) {
         closeWatcher();
+        claimant.interrupted();
         status.cause = cause;
         Long written = status.writtenNanos;
         if (context.nanos() - (written == null ? startedNanos : written) >= DETACHED_NANOS) {

@@ -113,7 +113,8 @@ final class Merge {
         own.entrySet().removeIf(position -> position.getKey() < 0 || position.getValue() < 0);
         Row move = moved.get(name);
         Set<Integer> movedQueues = Rows.positions(move).keySet();
-        boolean missingMeansDeleted = (move != null && move.replace()) || (localIsNewer && local.complete);
+        boolean missingMeansDeleted =
+                (move != null && move.replace()) || (localIsNewer && local.complete && !stored.overflowed);
         Map<Integer, Long> resets = new TreeMap<>();
         for (int i = 0; row != null && i < row.size(); i++) {
             int queueId = row.queueId(i);

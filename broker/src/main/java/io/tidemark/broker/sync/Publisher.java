@@ -149,6 +149,14 @@ final class Publisher {
         return batch != null;
     }
 
+    /** Counts the recently changed rows as unsent. After an overflow, Tidemark accepts writes without applying them. */
+    void distrustRecentWrites() {
+        for (String name : activeRows.keySet()) {
+            boolean deleted = !context.offsets.rows().containsKey(name);
+            copy.markUnsent(Rows.of(name, deleted, deleted ? new TreeMap<>() : copy.row(name)));
+        }
+    }
+
     /** Ends publishing, and returns the changes that were not sent, by row name. */
     Map<String, Row> stop() {
         held.cancelAll();
@@ -204,7 +212,7 @@ final class Publisher {
         boolean full =
                 mark != scannedMark || isDue(now - fullScanNanos, FULL_SCAN_NANOS_PER_POSITION * copy.positions());
         int active = activeRows.size() + copy.frozen().size();
-        if (full || isDue(now - activeScanNanos, ACTIVE_SCAN_NANOS_PER_ROW * active)) {
+        if (full || !commits.waiters.isEmpty() || isDue(now - activeScanNanos, ACTIVE_SCAN_NANOS_PER_ROW * active)) {
             activeScanNanos = now;
             fullScanNanos = full ? now : fullScanNanos;
             activeRows.values().removeIf(changedNanos -> now - changedNanos > ACTIVE_NANOS);

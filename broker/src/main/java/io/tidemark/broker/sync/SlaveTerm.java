@@ -44,6 +44,8 @@ final class SlaveTerm implements Term {
     private @Nullable Claim claim;
     private long polledNanos;
     private long claimChangedNanos;
+    private @Nullable Map<Integer, Long> markRow;
+    private long markChangedNanos;
 
     /** A request that waits until its position has been looked up. */
     private static final class Lookup {
@@ -80,6 +82,7 @@ final class SlaveTerm implements Term {
     @Override
     public long step() {
         takeCommits();
+        checkMastersMark();
         try {
             Claim current = pollClaim();
             serveLookups(current);
@@ -98,13 +101,30 @@ final class SlaveTerm implements Term {
         }
     }
 
+    /**
+     * Detects a master without the plug-in. Each copy from the master replaces the mark's row with a new object, and a master
+     * with the plug-in advances the mark every second.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    private void checkMastersMark() {
+        Map<Integer, Long> row = context.offsets.rows().get(TableMark.ROW);
+        if (row == null || row == markRow) {
+            return;
+        }
+        if (!row.equals(markRow)) {
+            markChangedNanos = context.nanos();
+        } else if (context.nanos() - markChangedNanos >= 2 * SILENCE_NANOS) {
+            context.broker.recordMasterWithoutPlugin();
+        }
+        markRow = row;
+    }
+
     private void takeCommits() {
         Commits.Taken taken = context.commits.take();
         waiters.addAll(taken.waiters);
         taken.positions.forEach((row, queueIds) -> {
-            Map<Integer, Long> live = context.offsets.rows().get(row);
             for (int queueId : queueIds) {
-                Long offset = live == null ? null : live.get(queueId);
+                Long offset = ownOffset(row, queueId);
                 if (offset != null && offset >= 0 && queueId >= 0) {
                     commits.computeIfAbsent(row, name -> new TreeMap<>()).put(queueId, offset);
                 }
@@ -140,8 +160,7 @@ final class SlaveTerm implements Term {
             Lookup lookup = lookups.remove();
             try {
                 if (storedIsNewer && !read.containsKey(lookup.row)) {
-                    List<Row> rows = tidemark.row(lookup.row).rows;
-                    read.put(lookup.row, Rows.positions(rows.isEmpty() ? null : rows.get(0)));
+                    read.put(lookup.row, storedRow(lookup.row));
                 }
                 Long offset = read.getOrDefault(lookup.row, new TreeMap<>()).get(lookup.queueId);
                 boolean committedHere =
@@ -173,8 +192,26 @@ final class SlaveTerm implements Term {
             status.writtenNanos = context.nanos();
             status.skipped = skipped.count();
         }
-        skipped.respond(waiters);
+        // Tidemark ignores a smaller offset and a held position without a rejection, so the result is read back.
+        for (Commits.Waiter waiter : waiters) {
+            Long own = ownOffset(waiter.row, waiter.queueId);
+            if (own != null && own.equals(storedRow(waiter.row).get(waiter.queueId))) {
+                waiter.succeed();
+            } else {
+                waiter.fail("this broker is a slave, and can only move a position forward that is not held");
+            }
+        }
         waiters.clear();
+    }
+
+    private @Nullable Long ownOffset(String row, int queueId) {
+        Map<Integer, Long> live = context.offsets.rows().get(row);
+        return live == null ? null : live.get(queueId);
+    }
+
+    private SortedMap<Integer, Long> storedRow(String row) throws IOException {
+        List<Row> rows = tidemark.row(row).rows;
+        return Rows.positions(rows.isEmpty() ? null : rows.get(0));
     }
 
     private void failWaiters(String reason) {

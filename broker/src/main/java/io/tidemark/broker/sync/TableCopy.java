@@ -172,6 +172,12 @@ final class TableCopy {
         return known == null || at < 0 ? null : known.offsets[at];
     }
 
+    /** Returns a row of the copy, which is empty if the copy lacks the row. */
+    SortedMap<Integer, Long> row(String name) {
+        Entry known = rows.get(name);
+        return known == null ? new TreeMap<>() : known.toMap();
+    }
+
     /** Records the whole content of a row in Tidemark. A row without positions does not exist. */
     void put(String name, SortedMap<Integer, Long> content) {
         Entry old = content.isEmpty() ? rows.remove(name) : rows.put(name, new Entry(content));
@@ -181,7 +187,7 @@ final class TableCopy {
     /** Records some positions of a row in Tidemark. */
     void update(String name, Map<Integer, Long> changed) {
         Entry known = rows.get(name);
-        SortedMap<Integer, Long> content = known == null ? new TreeMap<>() : known.toMap();
+        SortedMap<Integer, Long> content = row(name);
         content.putAll(changed);
         put(name, content);
         if (known != null && known.resend) {

@@ -76,6 +76,9 @@ final class Cluster {
     private static boolean needsNewConnection(String errorKind) {
         return errorKind.equals("UNAVAILABLE")
                 || errorKind.equals("OUTCOME_UNKNOWN")
+                // A follower with more capacity than the leader does not leave out the positions that the leader
+                // rejects.
+                || errorKind.equals("NO_SPACE")
                 || errorKind.equals("UNSUPPORTED")
                 || errorKind.equals("NO_PERMISSION");
     }

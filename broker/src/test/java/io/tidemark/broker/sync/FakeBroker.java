@@ -63,6 +63,11 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog {
     }
 
     @Override
+    public void recordMasterWithoutPlugin() {
+        ranWithoutPlugin = true;
+    }
+
+    @Override
     public Map<String, Map<Integer, Long>> rows() {
         return table;
     }

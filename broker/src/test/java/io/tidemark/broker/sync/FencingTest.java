@@ -20,7 +20,7 @@ class FencingTest extends TermFixture {
     @ValueSource(longs = {0, 2})
     void aPausedMasterThatWasReplacedChangesNothing(long epochOfSuccessor) {
         tidemark.idleMillis = 60_000;
-        Running second = start(rival(Role.master(epochOfSuccessor)));
+        Running second = start(rival(Role.master(epochOfSuccessor))).run(1);
         second.broker.commit(ROW, 0, 500);
         second.run(1);
 
@@ -36,6 +36,15 @@ class FencingTest extends TermFixture {
         Running second = start(rival(Role.master(0))).run(20);
         tidemark.idleMillis = 60_000;
         assertThat(second.run(1).state()).isEqualTo(Status.State.FENCED);
+        assertThat(tidemark.owner()).isEqualTo(first.broker.address);
+    }
+
+    @Test
+    void anOutageOfTidemarkDoesNotMakeALiveMasterCountAsDead() {
+        tidemark.idleMillis = 60_000;
+        Running second = start(rival(Role.master(0)));
+        first.run(1);
+        second.run(1);
         assertThat(tidemark.owner()).isEqualTo(first.broker.address);
     }
 

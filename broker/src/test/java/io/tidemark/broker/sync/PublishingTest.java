@@ -105,6 +105,16 @@ class PublishingTest extends TermFixture {
     }
 
     @Test
+    void aPendingResetEndsWhenItsTopicIsDeleted() {
+        tidemark.reset(ROW, 0, 10);
+        master.receiveChanges();
+        broker.remove(ROW);
+        master.run(1);
+        assertThat(broker.pendingResets).isEmpty();
+        assertThat(tidemark.rowNames()).isEmpty();
+    }
+
+    @Test
     void aWriteThatCrossesADeleteDoesNotReviveTheRow() {
         tidemark.watchDelayed = true;
         tidemark.replace(ROW, Map.of());
@@ -163,12 +173,14 @@ class PublishingTest extends TermFixture {
     @Test
     void afterAnOverflowAllOffsetsAreLoadedAgain() {
         broker.commit(OTHER, 0, 100);
-        master.run(1);
+        master.run(20);
         tidemark.watchDelayed = true;
         tidemark.replace(OTHER, Map.of());
         tidemark.reset(ROW, 0, 10);
         tidemark.overflow();
-        master.receiveChanges();
+        broker.commit("orders@new", 0, 5);
+        master.run(1).receiveChanges();
+        assertThat(tidemark.offset("orders@new", 0)).isEqualTo(5);
         assertThat(broker.table).doesNotContainKey(OTHER);
         assertThat(broker.offset(ROW, 0)).isEqualTo(10);
         assertThat(broker.isResetPending(ROW, 0)).isTrue();

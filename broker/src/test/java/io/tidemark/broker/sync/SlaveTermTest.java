@@ -53,6 +53,29 @@ class SlaveTermTest extends TermFixture {
     }
 
     @Test
+    void aCommitThatTidemarkIgnoresIsNotAcknowledged() {
+        CommitResult result = slave.commitAndWait(ROW, 50);
+        slave.run(3);
+        assertThat(result.text).contains("only move a position forward");
+    }
+
+    @Test
+    void aSlaveOfAMasterWithoutThePluginKeepsItsOwnOffsetsWhenPromoted() {
+        FakeBroker stockMaster = slave.broker.saved();
+        master.run(2);
+        stockMaster.commit(ROW, 0, 800);
+        stockMaster.commit(OTHER, 0, 7);
+        for (int copy = 0; copy < 2; copy++) {
+            slave.broker.table.putAll(stockMaster.saved().table);
+            slave.run(10);
+        }
+        slave.broker.role = Role.master(3);
+        start(slave.broker);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(800);
+        assertThat(tidemark.offset(OTHER, 0)).isEqualTo(7);
+    }
+
+    @Test
     void commitsAreNotPassedOnWhileTheMasterIsAlive() {
         master.run(1);
         CommitResult result = slave.commitAndWait(ROW, 300);

@@ -73,6 +73,7 @@ class TidemarkConnectionTest {
         "14, UNAVAILABLE, true",
         "4001, OUTCOME_UNKNOWN, true",
         "3, UNSUPPORTED, true",
+        "4003, NO_SPACE, true",
         "4004, FENCED, false",
         "2, BUSY, false",
         "1, REFUSED, false"
