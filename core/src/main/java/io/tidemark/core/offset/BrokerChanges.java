@@ -3,8 +3,8 @@ package io.tidemark.core.offset;
 /**
  * The result of a watch: the current content of a claim's unseen changes.
  *
- * @param rows empty if {@code relist} is set. A deleted or cloned row is a replacing row with all its positions
- * @param relist whether the changes are too many to return, so that the broker must list all its positions
+ * @param rows incomplete if {@code relist} is set. A deleted or cloned row is a replacing row with all its positions
+ * @param relist whether changes may be missing, so that the broker must list all its positions
  */
 public record BrokerChanges(BrokerRows rows, boolean relist) {
 

@@ -28,6 +28,9 @@ public record Claim(
     /** Maximum number of unseen changes of one claim. */
     public static final int UNSEEN_CHANGES_MAX = 16_384;
 
+    /** Maximum number of unseen changes of all claims together. */
+    public static final int UNSEEN_CHANGES_TOTAL_MAX = 262_144;
+
     /**
      * What a broker's writes have reported about its positions. A new claim inherits it.
      *

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -18,14 +19,18 @@ final class ClaimDirectory implements ClaimView {
     /** Estimated size of a claim, excluding its names and unseen changes. */
     private static final int CLAIM_HEAP_BYTES = 448;
 
+    private static final Comparator<Slot> MOST_UNSEEN_FIRST =
+            Comparator.<Slot>comparingInt(slot -> -slot.unseenCount).thenComparing(slot -> slot.claim.broker());
+
     private final Map<String, Slot> slots = new ConcurrentHashMap<>();
 
-    /** The claims for which the current entry has recorded a change. */
+    /** The claims for which the current entry has recorded a change or an overflow. */
     private final List<Slot> recorded = new ArrayList<>();
 
     private long revision;
     private long hash;
     private long heapBytes;
+    private long unseenCount;
 
     /** The row of the entry's last recorded change. Saves lookups, because positions arrive grouped by row. */
     private String lastRow = "";
@@ -39,6 +44,7 @@ final class ClaimDirectory implements ClaimView {
         UnseenChanges unseen = new UnseenChanges();
         long hash;
         long heapBytes;
+        int unseenCount;
 
         /** The revision of the last entry that added this slot to {@code recorded}. */
         long recordedAt;
@@ -84,13 +90,24 @@ final class ClaimDirectory implements ClaimView {
         return frozen;
     }
 
-    /** Returns the current content in {@code table} of a broker's unseen changes above a revision. */
-    BrokerChanges changes(String broker, long since, RowDirectory table) {
+    /**
+     * Returns the current content in {@code table} of a broker's unseen changes above a revision. A {@code since} above
+     * the table's revision dates from before a restore, so it does not show which changes the broker has seen.
+     */
+    BrokerChanges changes(String broker, long since, long tableRevision, RowDirectory table) {
         Slot slot = slots.get(broker);
-        if (slot == null || since < slot.claim.overflow()) {
-            return new BrokerChanges(BrokerRows.none(broker), slot != null);
+        if (slot == null || since > tableRevision) {
+            return new BrokerChanges(BrokerRows.none(broker), since > tableRevision);
         }
-        return slot.unseen.contentAbove(since, broker, table);
+        BrokerChanges kept = slot.unseen.contentAbove(since, broker, table);
+        return since < slot.claim.overflow() ? new BrokerChanges(kept.rows(), true) : kept;
+    }
+
+    /** Returns whether a broker's row has an unseen delete or clone. */
+    boolean hasUnseenWholeRow(String broker, String row) {
+        Slot slot = slots.get(broker);
+        UnseenRow unseen = slot == null ? null : slot.unseen.of(row);
+        return unseen != null && unseen.wholeRowRevision() > 0;
     }
 
     void beginChange(long index) {
@@ -111,12 +128,16 @@ final class ClaimDirectory implements ClaimView {
         }
         Slot slot = lastSlot;
         if (slot != null) {
-            if (slot.recordedAt != revision) {
-                slot.recordedAt = revision;
-                slot.unseen = slot.unseen.writable();
-                recorded.add(slot);
-            }
+            markRecorded(slot);
             slot.unseen.record(row, queueId, revision);
+        }
+    }
+
+    private void markRecorded(Slot slot) {
+        if (slot.recordedAt != revision) {
+            slot.recordedAt = revision;
+            slot.unseen = slot.unseen.writable();
+            recorded.add(slot);
         }
     }
 
@@ -127,13 +148,29 @@ final class ClaimDirectory implements ClaimView {
     void endChange() {
         for (Slot slot : recorded) {
             Claim claim = slot.claim;
-            long overflow = claim.overflow();
-            if (slot.unseen.size() > Claim.UNSEEN_CHANGES_MAX) {
-                slot.unseen = new UnseenChanges();
-                overflow = revision;
+            update(slot, claim.sequence(), claim.activeMillis(), claim.progress(), claim.overflow());
+            while (slot.unseenCount > Claim.UNSEEN_CHANGES_MAX) {
+                overflow(slot);
             }
-            update(slot, claim.sequence(), claim.activeMillis(), claim.progress(), overflow);
         }
+        if (unseenCount > Claim.UNSEEN_CHANGES_TOTAL_MAX) {
+            PriorityQueue<Slot> largest = new PriorityQueue<>(MOST_UNSEEN_FIRST);
+            largest.addAll(slots.values());
+            while (unseenCount > Claim.UNSEEN_CHANGES_TOTAL_MAX) {
+                Slot slot = largest.remove();
+                overflow(slot);
+                markRecorded(slot);
+                largest.add(slot);
+            }
+        }
+    }
+
+    /** Drops a claim's changes of positions or, if it has none, its changes of whole rows. */
+    private void overflow(Slot slot) {
+        UnseenChanges kept = slot.unseen.wholeRows();
+        slot.unseen = kept.size() < slot.unseen.size() ? kept : new UnseenChanges();
+        Claim claim = slot.claim;
+        update(slot, claim.sequence(), claim.activeMillis(), claim.progress(), revision);
     }
 
     /** Passes on the name of each broker for which the last entry recorded a change. */
@@ -174,6 +211,7 @@ final class ClaimDirectory implements ClaimView {
         if (slot != null) {
             hash -= slot.hash;
             heapBytes -= slot.heapBytes;
+            unseenCount -= slot.unseenCount;
         }
         return slot != null;
     }
@@ -181,14 +219,16 @@ final class ClaimDirectory implements ClaimView {
     /**
      * Updates a claim for a write that it permits.
      *
-     * @return the changes that the write has not seen, or null if it has not seen an overflow and must change no row
+     * @return the changes that the write has not seen, or null if it is behind and must change no row
      */
     @Nullable
     UnseenChanges written(BrokerWrite write, long timeMillis) {
         String broker = write.rows().broker();
         Slot slot = Objects.requireNonNull(slots.get(broker), broker);
         Claim claim = slot.claim;
-        boolean behind = write.seen() < claim.overflow();
+        // No watch can have returned such a revision, so it dates from before a restore.
+        boolean seenIsInvalid = write.seen() >= revision;
+        boolean behind = seenIsInvalid || write.seen() < claim.overflow();
         Claim.Progress before = claim.progress();
         Claim.Progress progress = write.hasMark() && !behind
                 ? new Claim.Progress(write.mark(), claim.claimant().epoch(), write.logPosition(), write.skipped())
@@ -197,7 +237,9 @@ final class ClaimDirectory implements ClaimView {
                         before.markEpoch(),
                         Math.max(before.logPosition(), write.logPosition()),
                         before.skipped());
-        slot.unseen = slot.unseen.above(write.seen());
+        if (!seenIsInvalid) {
+            slot.unseen = slot.unseen.above(write.seen());
+        }
         update(slot, write.sequence(), timeMillis, progress, behind ? claim.overflow() : 0);
         return behind ? null : slot.unseen;
     }
@@ -220,6 +262,8 @@ final class ClaimDirectory implements ClaimView {
     private void publish(Slot slot, Claim claim) {
         hash -= slot.hash;
         heapBytes -= slot.heapBytes;
+        unseenCount += slot.unseen.size() - slot.unseenCount;
+        slot.unseenCount = slot.unseen.size();
         slot.claim = claim;
         slot.hash = TableHash.claimHash(claim) + slot.unseen.hash();
         slot.heapBytes = slot.unseen.heapBytes()

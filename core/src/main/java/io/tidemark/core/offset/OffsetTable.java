@@ -265,7 +265,7 @@ public final class OffsetTable {
 
         @Override
         public BrokerChanges changes(String broker, long since) {
-            return claims.changes(broker, since, rows);
+            return claims.changes(broker, since, summary.index(), rows);
         }
     }
 

@@ -123,6 +123,9 @@ final class TableEditor implements OffsetEditor {
     public void advance(BrokerRows advanced) {
         for (int r = 0; r < advanced.rows(); r++) {
             String key = advanced.key(r);
+            if (claims.hasUnseenWholeRow(advanced.broker(), key)) {
+                continue;
+            }
             // The puts below can replace this row with a copy, but each of them touches another queue id.
             Row stored = rows.find(key);
             for (int at = advanced.start(r); at < advanced.end(r); at++) {

@@ -86,6 +86,17 @@ final class UnseenChanges {
         return rest;
     }
 
+    /** Returns a copy with only the changes of whole rows. */
+    UnseenChanges wholeRows() {
+        UnseenChanges kept = new UnseenChanges();
+        for (UnseenRow row : rows.values()) {
+            if (row.wholeRowRevision() > 0) {
+                kept.record(row.key(), UnseenChange.WHOLE_ROW, row.wholeRowRevision());
+            }
+        }
+        return kept;
+    }
+
     private void add(UnseenRow row) {
         rows.put(row.key(), row);
         count(row, 1);
@@ -108,20 +119,33 @@ final class UnseenChanges {
         return changes;
     }
 
-    /** Returns the current content in {@code table} of the changes above a revision. */
+    /**
+     * Returns the current content in {@code table} of the changes above a revision, as far as they fit. Whole rows come
+     * first, because a listing does not show that a row was deleted or cloned.
+     */
     BrokerChanges contentAbove(long since, String broker, RowDirectory table) {
         BrokerRows.Builder content = new BrokerRows.Builder(broker);
+        boolean omitted = false;
         for (UnseenRow row : rows.values()) {
             if (row.wholeRowRevision() > since) {
-                content.addWholeRow(row.key(), table.find(row.key()));
-            } else {
-                addPositions(row, since, table, content);
-            }
-            if (content.positions() > WATCHED_POSITIONS_MAX) {
-                return new BrokerChanges(BrokerRows.none(broker), true);
+                Row stored = table.find(row.key());
+                if (stored == null || content.positions() + stored.size() <= WATCHED_POSITIONS_MAX) {
+                    content.addWholeRow(row.key(), stored);
+                } else {
+                    omitted = true;
+                }
             }
         }
-        return new BrokerChanges(content.build(), false);
+        for (UnseenRow row : rows.values()) {
+            if (row.wholeRowRevision() <= since) {
+                if (content.positions() + row.positionsAbove(since) <= WATCHED_POSITIONS_MAX) {
+                    addPositions(row, since, table, content);
+                } else {
+                    omitted = true;
+                }
+            }
+        }
+        return new BrokerChanges(content.build(), omitted);
     }
 
     /** Every unseen position exists, because a removal either supersedes the change or is blocked by it. */

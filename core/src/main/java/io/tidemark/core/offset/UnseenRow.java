@@ -66,6 +66,17 @@ final class UnseenRow {
         return size > 0 && queueIds[0] == UnseenChange.WHOLE_ROW ? revisions[0] : 0;
     }
 
+    /** Returns the number of positions that changed after a revision. */
+    int positionsAbove(long since) {
+        int count = 0;
+        for (int i = 0; i < size; i++) {
+            if (queueIds[i] != UnseenChange.WHOLE_ROW && revisions[i] > since) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     /** Returns whether the position or the whole row has an unseen change. */
     boolean covers(int queueId) {
         return wholeRowRevision() > 0 || Arrays.binarySearch(queueIds, 0, size, queueId) >= 0;

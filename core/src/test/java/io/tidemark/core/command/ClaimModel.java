@@ -61,21 +61,25 @@ final class ClaimModel {
         unseenRows.clear();
     }
 
-    boolean write(BrokerWrite write, long timeMillis) {
+    boolean write(BrokerWrite write, long timeMillis, long revision) {
         if (claimant == null || write.token() != token || write.sequence() <= sequence) {
             return false;
         }
         sequence = write.sequence();
         activeMillis = timeMillis;
-        progress = write.hasMark()
+        boolean behind = write.seen() >= revision;
+        progress = write.hasMark() && !behind
                 ? new Claim.Progress(write.mark(), claimant.epoch(), write.logPosition(), write.skipped())
                 : new Claim.Progress(
                         progress.mark(),
                         progress.markEpoch(),
                         Math.max(progress.logPosition(), write.logPosition()),
                         progress.skipped());
-        unseenPositions.values().removeIf(revision -> revision <= write.seen());
-        unseenRows.values().removeIf(revision -> revision <= write.seen());
+        if (behind) {
+            return true;
+        }
+        unseenPositions.values().removeIf(changed -> changed <= write.seen());
+        unseenRows.values().removeIf(changed -> changed <= write.seen());
         BrokerRows rows = write.rows();
         for (int r = 0; r < rows.rows(); r++) {
             String row = rows.key(r);
@@ -103,6 +107,9 @@ final class ClaimModel {
         }
         BrokerRows rows = command.rows();
         for (int r = 0; r < rows.rows(); r++) {
+            if (unseenRows.containsKey(rows.key(r))) {
+                continue;
+            }
             for (int at = rows.start(r); at < rows.end(r); at++) {
                 PositionKey key = new PositionKey(rows.key(r), rows.queueId(at));
                 Value before = positions.get(key);

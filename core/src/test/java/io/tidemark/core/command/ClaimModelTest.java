@@ -126,13 +126,13 @@ class ClaimModelTest {
                 long mark = random.nextBoolean() ? index : BrokerWrite.NO_MARK;
                 BrokerWrite write = new BrokerWrite(
                         token, sequence, recentRevision(), offset, mark, random.nextInt(3), rows(broker));
-                apply(new WriteBrokerOffsets(index, write), model.write(write, index));
+                apply(new WriteBrokerOffsets(index, write), model.write(write, index, index));
             }
         }
     }
 
     private long recentRevision() {
-        return Math.max(0, index - random.nextInt(1, 40));
+        return Math.max(0, index - random.nextInt(-2, 40));
     }
 
     private BrokerRows rows(String broker) {

@@ -91,6 +91,78 @@ class ClaimsTest {
         assertThat(changes(0).isEmpty()).isTrue();
     }
 
+    @Test
+    void anOverflowKeepsDeletesAndClones() {
+        apply(commit("t@gone@b", 1));
+        apply(commit("t@g@b", 1));
+        apply(claim("b", 0, 0, 1));
+        long deleted = apply(new DeleteOffsets(0, new RowSelection("t", "gone", "b")));
+        apply(new CloneGroup(0, new RowSelection("t", "g", "b"), "copy"));
+        apply(commit("wide@g@b", Claim.UNSEEN_CHANGES_MAX));
+
+        assertThat(changes(0).relist()).isTrue();
+        assertThat(keys(changes(0).rows())).containsExactlyInAnyOrder("t@gone@b", "t@copy@b");
+        assertThat(keys(changes(deleted).rows())).containsExactly("t@copy@b");
+    }
+
+    private static List<String> keys(BrokerRows rows) {
+        return IntStream.range(0, rows.rows()).mapToObj(rows::key).toList();
+    }
+
+    @Test
+    void anOverflowDropsWholeRowsThatDoNotFit() {
+        CommitOffsets.Builder commit = new CommitOffsets.Builder();
+        IntStream.rangeClosed(0, Claim.UNSEEN_CHANGES_MAX).forEach(topic -> commit.put("t" + topic + "@g@b", 0, 1));
+        apply(commit.build(0));
+        apply(claim("b", 0, 0, 1));
+        long deleted = apply(new DeleteOffsets(0, new RowSelection("", "g", "b")));
+
+        assertThat(table.claims().get(0).unseenChanges()).isZero();
+        assertThat(table.claims().get(0).overflow()).isEqualTo(deleted);
+    }
+
+    @Test
+    void theTotalLimitOverflowsTheLargestClaimWithTheLowestName() {
+        for (int n = Claim.UNSEEN_CHANGES_TOTAL_MAX / Claim.UNSEEN_CHANGES_MAX; n > 0; n--) {
+            apply(claim("full" + n, 0, 0, 1));
+            apply(commit("t@g@full" + n, Claim.UNSEEN_CHANGES_MAX));
+        }
+        apply(claim("b", 0, 0, 1));
+        assertThat(overflowed()).isEmpty();
+
+        apply(commit("t@g@b", 1));
+        List<String> woken = new ArrayList<>();
+        table.forEachChangedBroker(woken::add);
+        assertThat(overflowed()).containsExactly("full1");
+        assertThat(woken).containsExactlyInAnyOrder("b", "full1");
+
+        apply(new ForgetBroker(0, "full2"));
+        apply(commit("t@g@b", Claim.UNSEEN_CHANGES_MAX));
+        apply(commit("t@g@full1", Claim.UNSEEN_CHANGES_MAX));
+        assertThat(table.claims().stream().mapToInt(Claim::unseenChanges).sum())
+                .isEqualTo(Claim.UNSEEN_CHANGES_TOTAL_MAX);
+    }
+
+    private List<String> overflowed() {
+        return table.claims().stream()
+                .filter(claim -> claim.overflow() > 0)
+                .map(Claim::broker)
+                .toList();
+    }
+
+    @Test
+    void aRevisionThatTheTableHasNotReachedCountsAsBehind() {
+        long token = apply(claim("b", 0, 0, 1));
+        long last = apply(commit("t@g@b", 1));
+        assertThat(changes(last).isEmpty()).isTrue();
+        assertThat(changes(last + 1).relist()).isTrue();
+
+        apply(write(token, 1, last + 1));
+        assertThat(ownOffset()).isEqualTo(OffsetView.NONE);
+        assertThat(table.claims().get(0).progress()).isEqualTo(new Claim.Progress(0, 0, 50, 0));
+        assertThat(keys(changes(0).rows())).containsExactly("t@g@b");
+    }
+
     /** Replicas visit the deleted rows in different orders, so only the count after the entry may decide. */
     @Test
     void aDeleteThatLowersTheCountDoesNotOverflowOnTheWay() {
@@ -111,7 +183,7 @@ class ClaimsTest {
         apply(new CloneGroup(0, new RowSelection("", "g", "b"), "copy"));
 
         assertThat(changes(0).relist()).isTrue();
-        assertThat(changes(0).rows().rows()).isZero();
+        assertThat(changes(0).rows().positions()).isEqualTo(40_000);
     }
 
     @Test

@@ -28,7 +28,8 @@ class BrokerWriteBatchingTest extends BatcherFixture {
     private RecordingChange write(long sequence, String row, int queues) {
         BrokerRows.Builder rows = new BrokerRows.Builder("b").row(row, false);
         IntStream.range(0, queues).forEach(queueId -> rows.put(queueId, sequence));
-        TableChange write = TableChange.write(new BrokerWrite(1, sequence, 9, 0, BrokerWrite.NO_MARK, 0, rows.build()));
+        TableChange write = TableChange.write(
+                new BrokerWrite(1, sequence, table.summary().index(), 0, BrokerWrite.NO_MARK, 0, rows.build()));
         RecordingChange listener = new RecordingChange();
         batcher.submit(PendingChange.of(write, listener, batcher.deadlineFromNow()));
         return listener;

@@ -100,7 +100,7 @@ public final class RequestRouter {
         handlers.putAll(brokerPlugin(store, brokers, scans));
         handlers.putAll(queriesOfTools(brokers, clientAddress, scans));
         handlers.putAll(nameServer(store, brokers, clientAddress, scans));
-        handlers.putAll(administration(store, brokers, clientAddress));
+        handlers.putAll(administration(store, brokers, clientAddress, scans));
         return new RequestRouter(handlers, access, audit);
     }
 
@@ -183,11 +183,11 @@ public final class RequestRouter {
     }
 
     private static Map<Integer, RequestHandler> administration(
-            OffsetStore store, BrokerNames brokers, String clientAddress) {
+            OffsetStore store, BrokerNames brokers, String clientAddress, TableScans scans) {
         return Map.ofEntries(
                 entry(RequestCode.NODE_STATUS, new NodeStatusHandler(store, brokers, clientAddress)),
                 entry(RequestCode.FORMAT_LEVELS, new FormatLevelsHandler(store)),
-                entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(store, brokers)),
+                entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(store, brokers, scans)),
                 entry(RequestCode.FORGET_BROKER, new ForgetBrokerHandler(store, brokers)),
                 entry(RequestCode.UPGRADE_CLUSTER, AdminRequestHandler.upgradeCluster(store)),
                 entry(RequestCode.REPLACE_MEMBER, AdminRequestHandler.replaceMember(store)),

@@ -6,12 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.ListBrokerRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.failover.wire.RawClient;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.ReadConsistency;
 import io.tidemark.raft.StoreFailure;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,6 +24,7 @@ class TableScansTest {
 
     private static final int SCANS_MAX = 64;
     private static final int LARGE_MAX = 4;
+    private static final int ROW_READS_MAX = 32;
 
     ServedStore served;
     RawClient client;
@@ -152,5 +156,32 @@ class TableScansTest {
         assertThat(failed.code()).isEqualTo(1);
         assertThat(failed.extFields().get("errorKind")).isEqualTo("INTERNAL");
         assertThat(client.call(route()).code()).isZero();
+    }
+
+    @Test
+    void listsOfBrokersCountAsLargeScans() throws Exception {
+        assertLimited(LARGE_MAX, () -> served.request(RequestCode.LIST_BROKERS, ExtFields.EMPTY));
+    }
+
+    @Test
+    void readsOfOneRowAreLimited() throws Exception {
+        BrokerSession.upgraded(served);
+        ExtFields fields = new ListBrokerRequestHeader("b", "", "t@g").toFields();
+        assertLimited(ROW_READS_MAX, () -> served.request(RequestCode.LIST_BROKER_OFFSETS, fields));
+    }
+
+    /** The second round shows that the permits are released. */
+    private void assertLimited(int limit, Supplier<RemotingCommand> request) throws Exception {
+        for (int round = 0; round < 2; round++) {
+            Runnable release = served.store.hold();
+            for (int i = 0; i < limit; i++) {
+                client.send(request.get());
+            }
+            assertThat(client.call(request.get()).extFields().get("errorKind")).isEqualTo("BUSY");
+            release.run();
+            for (int i = 0; i < limit; i++) {
+                assertThat(client.receive().code()).isZero();
+            }
+        }
     }
 }

@@ -165,12 +165,14 @@ class WatchBrokerTest {
             positions.add(new Position(PositionKey.of(BROKER, "t" + row + "x".repeat(100), "g".repeat(200), 0), 1));
         }
         served.store.commitAndWait(positions);
+        reset(served, 0, 1);
+        served.store.deleteAndWait(new RowSelection("t", "g", BROKER));
 
         RemotingCommand response = master.watch(0, 0);
         RemotingCommand page = master.list("", "");
 
         assertThat(WatchResponseHeader.from(response.extFields()).relist()).isTrue();
-        assertThat(rowsOf(response)).isEmpty();
+        assertThat(rowsOf(response)).startsWith("!t@g").hasSizeBetween(6_000, 7_999);
         assertThat(PageResponseHeader.from(succeeded(page).extFields()).more()).isTrue();
     }
 }

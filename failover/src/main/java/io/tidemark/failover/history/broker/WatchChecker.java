@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * Checks that every acknowledged change by an operator reaches the watcher. {@link UnseenChangesChecker} checks the
- * offsets that the watch returns.
+ * offsets that the watch returns. A relist excuses only resets, because the workload's deletes and clones always fit.
  */
 public final class WatchChecker implements BrokerChecker {
 
@@ -34,7 +34,7 @@ public final class WatchChecker implements BrokerChecker {
                 for (BrokerOperation change : changes.subMap(watch.since(), false, operation.revision(), true)
                         .values()) {
                     unwatched.remove(change.revision());
-                    if (!watch.relist() && !reports(watch, (Change) change.action())) {
+                    if (!reports(watch, (Change) change.action())) {
                         finding.violation(Rule.CHANGE_MISSED, "the watch lacks the change", List.of(change, operation));
                     }
                 }
@@ -47,9 +47,10 @@ public final class WatchChecker implements BrokerChecker {
 
     private static boolean reports(Watch watch, Change change) {
         if (change instanceof Reset reset) {
-            return reset.queueIds().stream()
-                    .map(queueId -> new Cell(reset.row(), queueId))
-                    .allMatch(cell -> watch.rows().stream().anyMatch(row -> row.covers(cell)));
+            return watch.relist()
+                    || reset.queueIds().stream()
+                            .map(queueId -> new Cell(reset.row(), queueId))
+                            .allMatch(cell -> watch.rows().stream().anyMatch(row -> row.covers(cell)));
         }
         boolean changed = change instanceof Delete delete ? delete.changed() : ((Clone) change).changed();
         return !changed

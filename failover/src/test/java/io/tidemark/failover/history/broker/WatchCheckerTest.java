@@ -31,8 +31,15 @@ class WatchCheckerTest {
     }
 
     @Test
-    void aRelistStandsForAllChanges() {
+    void aRelistStandsForResets() {
         history.ok(12, new Watch(10, true, List.of())).isValid();
+    }
+
+    @Test
+    void aRelistMustNotOmitADelete() {
+        history.ok(12, new Delete(ROW, true))
+                .ok(12, new Watch(10, true, List.of()))
+                .violates(Rule.CHANGE_MISSED);
     }
 
     @Test

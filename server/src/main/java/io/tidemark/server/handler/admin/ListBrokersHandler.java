@@ -1,51 +1,51 @@
 package io.tidemark.server.handler.admin;
 
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.Consistency;
 import io.tidemark.core.protocol.RemotingCommand;
-import io.tidemark.raft.OffsetQuery;
 import io.tidemark.raft.OffsetStore;
-import io.tidemark.raft.QueryListener;
-import io.tidemark.raft.ReadConsistency;
-import io.tidemark.raft.StoreFailure;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerStates;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.request.StoreFailures;
+import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
 import java.util.List;
 
 /** Handles {@code LIST_BROKERS}: returns the state of every broker that has a claim. */
 public final class ListBrokersHandler implements RequestHandler {
 
-    /**
-     * A read whose result is ignored. Once it completes, this node's claims reflect every write that was acknowledged
-     * before the request. It works at every format level, and does not freeze the table.
-     */
-    private static final OffsetQuery CATCH_UP =
-            new OffsetQuery(List.of(PositionKey.of("", "tidemark", "brokers", 0)), ReadConsistency.LINEARIZABLE);
-
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final TableScans scans;
 
-    public ListBrokersHandler(OffsetStore store, BrokerNames brokers) {
+    public ListBrokersHandler(OffsetStore store, BrokerNames brokers, TableScans scans) {
         this.store = store;
         this.brokers = brokers;
+        this.scans = scans;
     }
 
+    /** The list can take megabytes, so it runs as a scan. The claims are then at least as new as the scan's table. */
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        store.query(CATCH_UP, new QueryListener() {
+        scans.submit(exchange, Consistency.LINEARIZABLE, new TableScan() {
             @Override
-            public void answered(long revision, long[] offsets) {
-                exchange.succeed(AnswerHeader.success(revision).toFields(), list().encode());
+            public boolean looksAtEveryRow() {
+                return false;
             }
 
             @Override
-            public void failed(StoreFailure failure) {
-                StoreFailures.answer(exchange, failure);
+            public void row(String row, OffsetRow offsets) {
+                throw new IllegalStateException("the list of brokers reads no rows, but was passed row=" + row);
+            }
+
+            @Override
+            public void answer(TableAnswer answer) {
+                answer.succeed(AnswerHeader.success(answer.revision()).toFields(), list().encode());
             }
         });
     }

@@ -5,6 +5,7 @@ import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.ListBrokerRequestHeader;
@@ -20,6 +21,7 @@ import io.tidemark.server.request.StoreFailures;
 import io.tidemark.server.scan.TableAnswer;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import java.util.concurrent.Semaphore;
 
 /**
  * Handles {@code LIST_BROKER_OFFSETS}: returns one broker's positions in pages of whole rows, or a single row. All pages
@@ -27,6 +29,10 @@ import io.tidemark.server.scan.TableScans;
  */
 public final class ListBrokerOffsetsHandler implements RequestHandler {
 
+    /** Maximum number of single-row reads in flight. Each can hold 65,536 positions until its response is written. */
+    private static final int ROW_READS_MAX = 32;
+
+    private final Semaphore rowPermits = new Semaphore(ROW_READS_MAX);
     private final OffsetStore store;
     private final BrokerNames brokers;
     private final TableScans scans;
@@ -46,25 +52,29 @@ public final class ListBrokerOffsetsHandler implements RequestHandler {
                     header.after().isEmpty() ? "" : NameFields.requireRow(broker, header.after(), FieldName.AFTER);
             scans.submit(exchange, Consistency.LINEARIZABLE, new Page(broker, after, scans.bodyBytesMax()));
         } else if (header.after().isEmpty()) {
-            store.readRow(
-                    NameFields.requireRow(broker, header.row(), FieldName.ROW),
-                    new ReadResponder<>(
-                            exchange,
-                            (revision, rows) -> exchange.succeed(
-                                    new PageResponseHeader(revision, false, false).toFields(),
-                                    ResponseRows.listing(rows))));
+            readRow(NameFields.requireRow(broker, header.row(), FieldName.ROW), exchange);
         } else {
             throw InvalidFieldException.bad(FieldName.AFTER, header.after(), "either after or row, not both");
         }
     }
 
+    private void readRow(String row, RequestExchange exchange) {
+        if (!rowPermits.tryAcquire()) {
+            exchange.fail(ErrorKind.BUSY, "the node is already serving " + ROW_READS_MAX + " row reads; try again");
+            return;
+        }
+        exchange.whenWritten(rowPermits::release);
+        store.readRow(
+                row,
+                new ReadResponder<>(
+                        exchange,
+                        (revision, rows) -> exchange.succeed(
+                                new PageResponseHeader(revision, false, false).toFields(),
+                                ResponseRows.listing(rows))));
+    }
+
     /** Collects the broker's rows until the page is full. */
     private static final class Page implements TableScan {
-
-        /** Upper bounds on the encoded size of a row without its key, and of a position. */
-        private static final int ROW_BYTES = 10;
-
-        private static final int POSITION_BYTES = 13;
 
         private final String broker;
         private final String after;
@@ -110,7 +120,7 @@ public final class ListBrokerOffsetsHandler implements RequestHandler {
             String key = RowKey.topicAtGroup(row);
             boolean first = positions == 0;
             positions += offsets.size();
-            bytes += ROW_BYTES + key.length() + (long) POSITION_BYTES * offsets.size();
+            bytes += ResponseRows.bytesMax(key, offsets.size());
             full = !first && (positions > BrokerRowsBody.POSITIONS_MAX || bytes > bytesMax);
             if (full) {
                 return false;

@@ -1,7 +1,6 @@
 package io.tidemark.server.handler.broker;
 
 import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
 import io.tidemark.core.protocol.WatchResponseHeader;
@@ -41,6 +40,6 @@ public final class WatchBrokerHandler implements RequestHandler {
         boolean fits = body.length <= bodyBytesMax;
         exchange.succeed(
                 new WatchResponseHeader(revision, changes.relist() || !fits).toFields(),
-                fits ? body : BrokerRowsBody.builder().build().encode());
+                fits ? body : ResponseRows.changesWithin(changes.rows(), bodyBytesMax));
     }
 }
