@@ -88,6 +88,7 @@ public final class Consumer implements AutoCloseable {
         close();
         List<String> command = new ArrayList<>(List.of(
                 "-Drocketmq.log.level=WARN",
+                "-Dcom.rocketmq.remoting.client.connect.timeout=20000",
                 "-Drocketmq.client.rebalance.waitInterval=1000",
                 "-Drocketmq.client.rebalance.minInterval=200"));
         String classPath = System.getProperty("java.class.path");

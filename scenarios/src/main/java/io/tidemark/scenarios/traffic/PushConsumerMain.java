@@ -22,6 +22,8 @@ public final class PushConsumerMain {
         consumer.setNamesrvAddr(arguments.address());
         consumer.setClientIP("127.0.0.1");
         consumer.setPollNameServerInterval(500);
+        // The start fails if the first request to the name server times out, as it can on a busy machine.
+        consumer.setMqClientApiTimeout(20_000);
         consumer.setHeartbeatBrokerInterval(1_000);
         consumer.setPullTimeDelayMillsWhenException(200);
         if (arguments.protocol() == Protocol.POP) {
