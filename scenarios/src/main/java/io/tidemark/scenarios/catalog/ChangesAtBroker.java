@@ -22,7 +22,7 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
         report.check("a reset at the broker reaches Tidemark", this::reset);
         report.check("a clone at the broker reaches Tidemark", this::cloneGroup);
         report.check("a group's deletion at the broker reaches Tidemark", this::deleteGroup);
-        report.check("after a topic's deletion at the broker, Tidemark has the broker's offsets", this::deleteTopic);
+        report.check("a topic's deletion at the broker reaches Tidemark", this::deleteTopic);
     }
 
     private void synchronousCommit() throws Exception {
@@ -77,10 +77,8 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
         IdleGroup group = group(topic, "reader-of-short-lived").createAt(0);
         group.awaitInTidemark(allAt(0));
         broker.admin().deleteTopic(topic);
-        // A stock 4.9 broker keeps the offsets of a deleted topic.
-        Map<Integer, Long> expected = platform == Platform.V4_9 ? allAt(0) : Map.of();
-        group.awaitInBroker(expected);
-        group.awaitInTidemark(expected);
+        group.awaitInBroker(Map.of());
+        group.awaitInTidemark(Map.of());
     }
 
     private IdleGroup stored(String topic, String name) throws IOException {

@@ -42,6 +42,7 @@ record Operations(Platform platform) implements Scenario {
         if (usesRocksDb()) {
             broker.set("configManagerVersion", "v2");
         }
+        broker.set("timerWheelEnable", true);
         SiteListener.install(broker);
 
         broker.unset("tidemarkServers");

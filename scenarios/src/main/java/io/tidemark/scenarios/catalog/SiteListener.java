@@ -49,13 +49,12 @@ final class SiteListener {
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar(broker)))) {
             out.putNextEntry(new JarEntry(CLASS_FILE));
             Files.copy(build.resolve(CLASS_FILE), out);
-            out.putNextEntry(new JarEntry(RESOURCE));
-            out.write("com.example.SiteListener\n".getBytes(US_ASCII));
         }
-        // RocketMQ reads only the first such resource. The order of the jars in lib is undefined, but conf comes first.
-        Path first = broker.installation().conf().resolve(RESOURCE);
-        Files.createDirectories(first.getParent());
-        Files.writeString(first, "io.tidemark.broker.TidemarkPlugin\n");
+        // The site's jar must not have this resource. RocketMQ reads only the first one that it finds, the order of
+        // the jars in lib is undefined, and on java.ext.dirs they even precede conf.
+        Path names = broker.installation().conf().resolve(RESOURCE);
+        Files.createDirectories(names.getParent());
+        Files.writeString(names, "io.tidemark.broker.TidemarkPlugin\ncom.example.SiteListener\n");
         broker.set("transactionCheckInterval", 500);
         broker.set("transactionTimeOut", 100);
     }

@@ -49,6 +49,7 @@ final class StoreFaults implements Scenario {
 
     private static Tallies run(Side side) throws Exception {
         Broker broker = side.broker("broker", Distribution.V5_5, JavaRuntime.current());
+        broker.set("timerWheelEnable", true);
         broker.start();
         Traffic traffic = side.traffic(broker);
         Tallies tallies = new Tallies(loseOffsetFile(side, broker, traffic), recreateTopic(side, broker, traffic));

@@ -70,7 +70,8 @@ public final class Broker implements AutoCloseable {
         set("diskMaxUsedSpaceRatio", 99);
         set("autoCreateTopicEnable", false);
         set("registerNameServerPeriod", 10_000);
-        // The timer wheel is a 37 MB file that the broker reads at start and scans every second. Only POP needs it.
+        // The timer wheel is a 37 MB file that the broker reads at start and scans every second. POP and the
+        // deletion of a topic need it, so those scenarios turn it on.
         set("timerWheelEnable", false);
         // A busy machine must not make the broker reject requests.
         set("brokerFastFailureEnable", false);
