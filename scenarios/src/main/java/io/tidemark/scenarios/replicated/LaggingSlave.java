@@ -53,7 +53,7 @@ record LaggingSlave(Variant variant) implements Scenario {
                 ? new Replication.MasterAndSlave(false)
                 : Replication.Controller.onFreePort(true);
         replication.startStage(stage);
-        stage.report().compare("lagging slave, " + variant.label, stage.sideBySide(side -> run(side, replication)), 10);
+        stage.report().compare("lagging slave, " + variant.label, stage.sideBySide(side -> run(side, replication)));
     }
 
     private Tally run(Side side, Replication replication) throws Exception {
