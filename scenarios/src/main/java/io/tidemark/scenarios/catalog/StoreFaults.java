@@ -118,7 +118,6 @@ final class StoreFaults implements Scenario {
                         "the producer reaches the new topic",
                         () -> !traffic.producer().send(1).isEmpty());
         traffic.producer().send(oldMessages + 100);
-        // A stock broker has forgotten the old offsets for good only after its next flush.
         broker.kill();
         broker.start();
         traffic.consumer().start();
