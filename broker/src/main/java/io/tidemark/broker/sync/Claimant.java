@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
  * lost to another master. Not thread-safe.
  */
 final class Claimant {
-    /** How long a holder must not have written to count as dead. A live holder writes every second. */
-    private static final long DEAD_MILLIS = 4_000;
+    /**
+     * How long a holder must not have written to count as dead. A live holder writes every second. Well below the default
+     * attach timeout, so that a new master can still load before it serves offsets.
+     */
+    private static final long DEAD_MILLIS = 2_500;
 
     /**
      * How long a new master must itself see the holder silent. The holder's idle time alone is no proof, because it includes

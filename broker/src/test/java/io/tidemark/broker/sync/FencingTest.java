@@ -57,7 +57,7 @@ class FencingTest extends TermFixture {
 
     @Test
     void aPausedMasterTakesTheClaimBackFromAnActingSlaveAndKeepsItsProgress() {
-        tidemark.idleMillis = 60_000;
+        tidemark.idleMillis = 2_500;
         Running slave = start(rival(Role.ACTING_MASTER));
         slave.broker.commit(ROW, 0, 500);
         slave.run(1);
