@@ -92,6 +92,8 @@ sealed interface Replication {
                 member.set("slaveReadEnable", true);
                 member.set("totalReplicas", 2);
                 member.set("enableSlaveActingMaster", slaveActsAsMaster);
+                // A returning master stays offline until it has copied the acting master's timer checkpoint.
+                member.set("timerWheelEnable", slaveActsAsMaster);
             }
             Broker master = members.get(0);
             Broker slave = members.get(1);
