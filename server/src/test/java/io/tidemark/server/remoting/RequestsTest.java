@@ -33,6 +33,7 @@ class RequestsTest {
             FailureKind.OUTCOME_UNKNOWN, 4001,
             FailureKind.NO_SPACE, 4003,
             FailureKind.TOO_LARGE, 29,
+            FailureKind.FENCED, 4004,
             FailureKind.REFUSED, 1);
 
     private ServedStore served;
