@@ -89,6 +89,11 @@ public final class Side {
     /** As {@link #traffic(Broker)}, with a consumer that connects to {@code address}. */
     public Traffic traffic(Broker master, Protocol protocol, String address) throws IOException, MQClientException {
         createTopicAndGroup(master);
+        // A new group starts at the end of an empty queue, and would miss a message that arrives while it looks that
+        // up.
+        for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
+            master.admin().pull(topic(), group(), queueId, 0, 1, true);
+        }
         if (protocol == Protocol.POP) {
             master.admin().usePop(topic(), group());
         }
