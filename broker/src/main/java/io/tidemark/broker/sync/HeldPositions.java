@@ -29,6 +29,18 @@ final class HeldPositions {
         }
     }
 
+    /**
+     * Resets a row to exactly these positions. The row is removed first only if it has other positions, because a query in
+     * between would find no offset.
+     */
+    void replace(String row, Map<Integer, Long> positions) {
+        Map<Integer, Long> live = offsets.rows().get(row);
+        if (live != null && !positions.keySet().containsAll(live.keySet())) {
+            offsets.remove(row);
+        }
+        reset(row, positions);
+    }
+
     /** Schedules the positions that consumers have picked up for writing, and returns the names of their rows. */
     List<String> releasePickedUp() {
         List<String> released = new ArrayList<>();

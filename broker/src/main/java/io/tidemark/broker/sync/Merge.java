@@ -85,8 +85,7 @@ final class Merge {
             Row unseen = stored.unseen.get(name);
             copy.put(name, Rows.positions(row));
             if (unseen != null && unseen.replace()) {
-                offsets.remove(name);
-                held.reset(name, clampAll(name, row));
+                held.replace(name, clampAll(name, row));
             } else if (row == null && wasDeletedByEarlierMaster(name)) {
                 offsets.remove(name);
             } else {

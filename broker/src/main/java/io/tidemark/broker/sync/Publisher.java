@@ -272,10 +272,9 @@ final class Publisher {
         SortedMap<Integer, Long> stored = Rows.positions(change);
         Row unsent = batch == null ? null : batch.rows.remove(name);
         if (change.replace()) {
-            context.offsets.remove(name);
             copy.put(name, stored);
             stored.replaceAll((queueId, offset) -> clamp(name, queueId, offset));
-            held.reset(name, stored);
+            held.replace(name, stored);
             return;
         }
         SortedMap<Integer, Long> ownChanges = Rows.positions(unsent);
