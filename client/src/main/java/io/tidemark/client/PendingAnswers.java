@@ -16,6 +16,7 @@ final class PendingAnswers {
     private final AtomicReference<@Nullable Throwable> end = new AtomicReference<>();
 
     private volatile boolean anyAnswer;
+    private volatile boolean ended;
 
     CompletableFuture<RemotingCommand> expect(int opaque) {
         CompletableFuture<RemotingCommand> answer = new CompletableFuture<>();
@@ -56,8 +57,14 @@ final class PendingAnswers {
         return known == null ? new ClosedChannelException() : known;
     }
 
+    /** Returns whether {@link #failAll} has been called. */
+    boolean hasEnded() {
+        return ended;
+    }
+
     /** Fails all pending requests after the connection has closed. */
     void failAll() {
+        ended = true;
         Throwable cause = end();
         byOpaque.values().forEach(answer -> answer.completeExceptionally(cause));
     }

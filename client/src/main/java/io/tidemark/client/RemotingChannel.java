@@ -54,7 +54,7 @@ final class RemotingChannel implements AutoCloseable {
         requireFits(command);
         CompletableFuture<RemotingCommand> answer = pending.expect(opaque);
         // Check after registering: if the connection closes from here on, it fails the registered future.
-        if (!channel.isActive()) {
+        if (isClosedWithKnownCause()) {
             pending.forget(opaque);
             Throwable end = pending.end();
             throw new UnavailableException(
@@ -71,6 +71,11 @@ final class RemotingChannel implements AutoCloseable {
             }
         });
         return answer;
+    }
+
+    /** The TLS handler closes the socket before it reports the cause, and another thread can run in between. */
+    private boolean isClosedWithKnownCause() {
+        return channel.eventLoop().inEventLoop() ? !channel.isActive() : pending.hasEnded();
     }
 
     /**
@@ -148,5 +153,6 @@ final class RemotingChannel implements AutoCloseable {
     @Override
     public void close() {
         channel.close().awaitUninterruptibly();
+        pending.failAll();
     }
 }
