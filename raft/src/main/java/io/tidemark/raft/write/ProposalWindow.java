@@ -1,5 +1,6 @@
 package io.tidemark.raft.write;
 
+import io.tidemark.core.command.BrokerCommand;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -8,7 +9,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The batches in flight, oldest first. The window holds at most {@code entriesMax} batches. While the window is full,
+ * The batches in flight, oldest first. The window has {@code entriesMax} slots. While the window is full,
  * commits queue up and the next batch grows. This is the only batching mechanism: there is no linger timer. Guarded by
  * the batcher's lock.
  *
@@ -19,9 +20,18 @@ import java.util.TreeMap;
  */
 final class ProposalWindow {
 
+    /**
+     * Brokers' entries that share one slot. They cannot be merged, so a full window would only keep them from sharing a
+     * replication round and an fsync.
+     */
+    private static final int BROKER_ENTRIES_PER_SLOT = 4;
+
     private final int entriesMax;
     private final NavigableMap<Long, ProposedBatch> inFlight = new TreeMap<>();
     private final List<ProposedBatch> returned = new ArrayList<>();
+
+    /** The number of brokers' entries in {@link #inFlight}. */
+    private int brokerEntries;
 
     /** Whether new batches are blocked. Set by a failure or by {@code drain}, and cleared once the window is empty. */
     private boolean draining;
@@ -37,7 +47,7 @@ final class ProposalWindow {
     }
 
     boolean hasCapacity() {
-        return !draining && inFlight.size() < entriesMax;
+        return !draining && inFlight.size() - brokerEntries + brokerEntries / BROKER_ENTRIES_PER_SLOT < entriesMax;
     }
 
     /** Returns an upper bound on the positions that the batches in flight add to the table. */
@@ -83,10 +93,15 @@ final class ProposalWindow {
 
     void add(ProposedBatch batch) {
         inFlight.put(batch.sequence(), batch);
+        if (batch.command() instanceof BrokerCommand) {
+            brokerEntries++;
+        }
     }
 
     void settled(ProposedBatch batch, ProposedBatch.Outcome outcome) {
-        inFlight.remove(batch.sequence());
+        if (inFlight.remove(batch.sequence()) != null && batch.command() instanceof BrokerCommand) {
+            brokerEntries--;
+        }
         switch (outcome) {
             case APPLIED -> possiblyAppendedSequence = Math.max(possiblyAppendedSequence, batch.sequence());
             case RETURNED, REFUSED_IN_PART -> {

@@ -52,6 +52,21 @@ class BrokerWriteBatchingTest extends BatcherFixture {
     }
 
     @Test
+    void fourWritesShareOneSlotOfTheWindow() throws InterruptedException {
+        IntStream.rangeClosed(1, 40).forEach(sequence -> write(sequence, "t@g", 1));
+
+        ProposedBatch first = next(ownLog);
+        for (int i = 1; i < 4 * 8; i++) {
+            next(ownLog);
+        }
+        assertThat(batcher.entriesUnderWay()).isEqualTo(4 * 8);
+
+        apply(first);
+        next(ownLog);
+        assertThat(batcher.entriesUnderWay()).isEqualTo(4 * 8);
+    }
+
+    @Test
     void aWriteInFlightCountsAgainstTheCapacity() throws InterruptedException {
         write(1, "t@g", 600);
         ProposedBatch first = next(ownLog);
