@@ -58,13 +58,7 @@ final class MasterTerm implements Term {
         this.countedNanos = startedNanos;
         long mark = context.broker.ranWithoutPlugin() ? Long.MAX_VALUE : context.mark.get();
         this.origin = new Merge.Origin(mark, context.mark.isComplete(), context.broker.takeCut(), role.isActing());
-        this.baseline = copyOfTable();
-    }
-
-    private TableCopy copyOfTable() {
-        TableCopy copy = new TableCopy(context.offsets);
-        copy.takeChanges();
-        return copy;
+        this.baseline = TableCopy.of(context.offsets);
     }
 
     @Override
@@ -173,7 +167,7 @@ final class MasterTerm implements Term {
             publisher = null;
             sequence = current.sequence();
             Map<String, Row> unsent = current.stop();
-            baseline = copyOfTable();
+            baseline = TableCopy.of(context.offsets);
             unsent.values().forEach(baseline::markUnsent);
             origin = new Merge.Origin(mark, true, context.log.end(), role.isActing());
         }

@@ -31,6 +31,9 @@ final class Merge {
     private final TableCopy copy;
     private final HeldPositions held;
 
+    /** By topic and queue id, the highest offset found to be within the log. Many groups read the same queue. */
+    private final Map<String, Map<Integer, Long>> withinLog = new HashMap<>();
+
     private final boolean localIsNewer;
 
     /** The log position up to which this broker's log is the log that Tidemark's offsets refer to. */
@@ -83,7 +86,9 @@ final class Merge {
         for (String name : names) {
             Row row = stored.rows.get(name);
             Row unseen = stored.unseen.get(name);
-            copy.put(name, Rows.positions(row));
+            if (row != null && copy.putListed(row) && unseen == null && isSettled(row)) {
+                continue;
+            }
             if (unseen != null && unseen.replace()) {
                 held.replace(name, clampAll(name, row));
             } else if (row == null && wasDeletedByEarlierMaster(name)) {
@@ -93,6 +98,25 @@ final class Merge {
             }
         }
         return copy;
+    }
+
+    /** Whether a row needs no change if both copies agree on it: no position is held or beyond the log. */
+    private boolean isSettled(Row row) {
+        String topic = RowNames.topic(row.key());
+        Map<Integer, Long> checked = withinLog.computeIfAbsent(topic, name -> new HashMap<>());
+        for (int i = 0; i < row.size(); i++) {
+            long offset = row.offset(i);
+            if (row.held(i)) {
+                return false;
+            }
+            if (offset > checked.getOrDefault(row.queueId(i), 0L)) {
+                if (log.clamp(topic, row.queueId(i), offset, storedCut) != offset) {
+                    return false;
+                }
+                checked.put(row.queueId(i), offset);
+            }
+        }
+        return true;
     }
 
     /**

@@ -38,9 +38,13 @@ final class TableCopy {
         /** Whether the next comparison reports the whole row. */
         boolean resend;
 
+        Entry(int size) {
+            queueIds = new int[size];
+            offsets = new long[size];
+        }
+
         Entry(SortedMap<Integer, Long> positions) {
-            queueIds = new int[positions.size()];
-            offsets = new long[positions.size()];
+            this(positions.size());
             int i = 0;
             for (Map.Entry<Integer, Long> position : positions.entrySet()) {
                 queueIds[i] = position.getKey();
@@ -73,6 +77,32 @@ final class TableCopy {
     /** Creates an empty copy. */
     TableCopy(BrokerOffsets offsets) {
         this.offsets = offsets;
+    }
+
+    /** Returns a copy of the broker's current table. */
+    static TableCopy of(BrokerOffsets offsets) {
+        TableCopy copy = new TableCopy(offsets);
+        offsets.rows().forEach((name, live) -> {
+            if (RowNames.isReplicated(name) && !copy.putIfDense(name, live)) {
+                copy.put(name, copy.current(name));
+            }
+        });
+        return copy;
+    }
+
+    /** Copies a row without sorting if its queue ids are 0 to size - 1, as in nearly all rows. */
+    private boolean putIfDense(String name, Map<Integer, Long> live) {
+        Entry entry = new Entry(live.size());
+        for (int queueId = 0; queueId < entry.queueIds.length; queueId++) {
+            Long offset = live.get(queueId);
+            if (offset == null || offset < 0) {
+                return false;
+            }
+            entry.queueIds[queueId] = queueId;
+            entry.offsets[queueId] = offset;
+        }
+        put(name, entry);
+        return true;
     }
 
     int positions() {
@@ -180,8 +210,24 @@ final class TableCopy {
 
     /** Records the whole content of a row in Tidemark. A row without positions does not exist. */
     void put(String name, SortedMap<Integer, Long> content) {
-        Entry old = content.isEmpty() ? rows.remove(name) : rows.put(name, new Entry(content));
-        positions += content.size() - (old == null ? 0 : old.queueIds.length);
+        put(name, new Entry(content));
+    }
+
+    /** Records a row that was listed from Tidemark, and returns whether the broker's row is the same. */
+    boolean putListed(Row listed) {
+        Entry entry = new Entry(listed.size());
+        for (int i = 0; i < listed.size(); i++) {
+            entry.queueIds[i] = listed.queueId(i);
+            entry.offsets[i] = listed.offset(i);
+        }
+        put(listed.key(), entry);
+        Map<Integer, Long> live = offsets.rows().get(listed.key());
+        return live != null && entry.matches(live);
+    }
+
+    private void put(String name, Entry entry) {
+        Entry old = entry.queueIds.length == 0 ? rows.remove(name) : rows.put(name, entry);
+        positions += entry.queueIds.length - (old == null ? 0 : old.queueIds.length);
     }
 
     /** Records some positions of a row in Tidemark. */
