@@ -63,7 +63,8 @@
         <rocketmq.version>5.5.0</rocketmq.version>
         <!-- The 4.x release that tests run in a class loader or process of its own. -->
         <rocketmq4.version>4.9.7</rocketmq4.version>
-        <!-- An older 5.x release and the gRPC client, which scripts/scenarios runs as processes. -->
+        <!-- Older 5.x releases and the gRPC client, which scripts/scenarios runs as processes. -->
+        <rocketmq51.version>5.1.4</rocketmq51.version>
         <rocketmq53.version>5.3.3</rocketmq53.version>
         <rocketmq-client-java.version>5.0.8</rocketmq-client-java.version>
         <!-- Systems that scripts/peers benchmarks. The build does not use them. -->

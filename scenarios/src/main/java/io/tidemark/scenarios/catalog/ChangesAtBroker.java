@@ -49,8 +49,8 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
 
     private void reset() throws Exception {
         IdleGroup group = stored(side.topic(), "reset-at-broker");
-        if (platform == Platform.V4_9) {
-            // For a group without consumers, mqadmin resets a 4.9 broker with ordinary commits.
+        if (platform == Platform.V4_9 || platform == Platform.V5_1) {
+            // For a group without consumers, mqadmin resets these brokers with ordinary commits.
             group.commitAll(0);
         } else {
             broker.admin().resetByTime(side.topic(), group.name(), 1);

@@ -7,6 +7,7 @@ import java.io.IOException;
 /** A RocketMQ release, with the Java on which the single-broker scenarios run it. */
 enum Platform {
     V4_9(Distribution.V4_9, 8),
+    V5_1(Distribution.V5_1, 8),
     V5_3(Distribution.V5_3, 11),
     V5_5(Distribution.V5_5, Runtime.version().feature());
 

@@ -17,6 +17,8 @@ public enum Distribution {
     /** Broker and name server. */
     V4_9("server", "rocketmq4.version"),
     /** Broker, name server and controller. */
+    V5_1("server", "rocketmq51.version"),
+    /** Broker, name server and controller. */
     V5_3("server", "rocketmq53.version"),
     /** Broker, name server and controller. */
     V5_5("server", "rocketmq.version"),

@@ -65,6 +65,7 @@ public final class Installation {
     public JavaProcess start(List<String> jvmOptions, String mainClass, String... arguments) {
         List<String> command = new ArrayList<>(List.of(
                 "-Drocketmq.home.dir=" + home,
+                "-Drmq.logback.configurationFile=" + conf().resolve("rmq.logback.xml"),
                 "-Drocketmq.log.level=WARN",
                 "-Drocketmq.broker.diskSpaceWarningLevelRatio=0.99",
                 "-Drocketmq.broker.diskSpaceCleanForciblyRatio=0.99"));
