@@ -62,7 +62,7 @@ final class ScaleCommand implements Callable<Integer> {
             names = "--pause-millis",
             paramLabel = "N",
             description = "Shortest time between the starts of two writes of one broker.")
-    private int pauseMillis = 10;
+    private int pauseMillis = 25;
 
     @Option(names = "--warm-up", paramLabel = "N", description = "Seconds of load before the measurement.")
     private int warmUpSeconds = 30;

@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Publisher {
     private static final long MILLIS = 1_000_000;
-    private static final long SCAN_NANOS_MIN = 10 * MILLIS;
+
+    /** The shortest pause between scans. Each write costs the broker a thread switch, and the cluster a log entry. */
+    private static final long SCAN_NANOS_MIN = 25 * MILLIS;
+
     private static final long HEARTBEAT_NANOS = 1_500 * MILLIS;
     private static final long RETRY_SKIPPED_NANOS = 60_000 * MILLIS;
 
@@ -41,6 +44,9 @@ final class Publisher {
      * so these keep each kind of scan at about 1 % of a CPU. Each new mark starts a full scan too.
      */
     private static final long FULL_SCAN_NANOS_PER_POSITION = 10_000;
+
+    /** With a longer pause, the marks alone start the full scans, once a second. A timer would scan just before each. */
+    private static final long FULL_SCAN_NANOS_MAX = 500 * MILLIS;
 
     private static final long ACTIVE_SCAN_NANOS_PER_ROW = 50_000;
 
@@ -209,8 +215,9 @@ final class Publisher {
             retriedNanos = now;
             skipped.retry(copy);
         }
+        long fullPause = FULL_SCAN_NANOS_PER_POSITION * copy.positions();
         boolean full =
-                mark != scannedMark || isDue(now - fullScanNanos, FULL_SCAN_NANOS_PER_POSITION * copy.positions());
+                mark != scannedMark || (fullPause <= FULL_SCAN_NANOS_MAX && isDue(now - fullScanNanos, fullPause));
         int active = activeRows.size() + copy.frozen().size();
         if (full || !commits.waiters.isEmpty() || isDue(now - activeScanNanos, ACTIVE_SCAN_NANOS_PER_ROW * active)) {
             activeScanNanos = now;

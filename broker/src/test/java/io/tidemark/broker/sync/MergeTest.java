@@ -79,6 +79,18 @@ class MergeTest extends TermFixture {
     }
 
     @Test
+    void offsetsThatBothCopiesAgreeOnAreClampedToo() {
+        first.broker.commit(ROW, 0, 900);
+        first.broker.commit(OTHER, 0, 500);
+        first.run(2);
+        FakeBroker truncated = first.broker.saved();
+        truncated.end = 600;
+        start(truncated);
+        assertThat(truncated.offset(ROW, 0)).isEqualTo(600);
+        assertThat(truncated.offset(OTHER, 0)).isEqualTo(500);
+    }
+
+    @Test
     void offsetsAreClampedToTheEndOfTheEpochThatWroteThem() {
         staleCopyBefore(900);
         FakeBroker promoted = new FakeBroker();
