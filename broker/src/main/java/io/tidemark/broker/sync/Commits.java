@@ -84,6 +84,11 @@ final class Commits {
         listener.notDurable("too many commits are waiting for Tidemark");
     }
 
+    /** Whether the sender of a commit that has not been taken yet waits for a response. */
+    synchronized boolean isAwaited() {
+        return !untaken.isEmpty();
+    }
+
     synchronized Taken take() {
         Taken taken = new Taken(new HashMap<>(positions), new ArrayList<>(untaken));
         positions.clear();

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -21,11 +22,17 @@ final class HeldPositions {
         this.copy = copy;
     }
 
-    /** Resets positions in the broker. The copy must already have Tidemark's values for them. */
+    /**
+     * Resets positions in the broker. The copy must already have Tidemark's values for them. An offset that was lowered to
+     * the end of its queue is written at once, because the next master would lower it to a later end.
+     */
     void reset(String row, Map<Integer, Long> positions) {
         if (!positions.isEmpty()) {
             offsets.reset(row, positions);
             copy.frozen().computeIfAbsent(row, name -> new HashSet<>()).addAll(positions.keySet());
+            List<Integer> lowered = new ArrayList<>(positions.keySet());
+            lowered.removeIf(queueId -> Objects.equals(positions.get(queueId), copy.get(row, queueId)));
+            copy.resend(row, lowered);
         }
     }
 

@@ -31,6 +31,9 @@ final class MasterTerm implements Term {
     private final Status status;
     private final long startedNanos;
 
+    /** The table's mark when the term began; null after the first attach. The mark advances only while offsets are served. */
+    private @Nullable Long firstMark;
+
     private Merge.Origin origin;
 
     /** The broker's table at the time of {@link #origin}. Null while there is a {@link #publisher}. */
@@ -56,7 +59,8 @@ final class MasterTerm implements Term {
         this.status = new Status(Status.State.LOADING, role.epoch);
         this.startedNanos = context.nanos();
         this.countedNanos = startedNanos;
-        long mark = context.broker.ranWithoutPlugin() ? Long.MAX_VALUE : context.mark.get();
+        this.firstMark = context.mark.get();
+        long mark = context.broker.ranWithoutPlugin() ? Long.MAX_VALUE : firstMark;
         this.origin = new Merge.Origin(mark, context.mark.isComplete(), context.broker.takeCut(), role.isActing());
         this.baseline = TableCopy.of(context.offsets);
     }
@@ -141,12 +145,14 @@ final class MasterTerm implements Term {
 
     private void attach(StoredOffsets stored) {
         Map<String, Row> moved = Objects.requireNonNull(baseline).takeChanges();
-        Merge merge = new Merge(context.offsets, context.log, stored, origin, moved);
+        boolean servedOwnOffsets = firstMark != null && firstMark != context.mark.get();
+        firstMark = null;
+        Merge merge = new Merge(context.offsets, context.log, stored, origin, moved, servedOwnOffsets);
         TableCopy copy = merge.run();
         context.mark.setComplete();
         context.mark.advance(stored.claim.mark);
         baseline = null;
-        publisher = new Publisher(context, tidemark, stored, copy, Math.max(sequence, stored.claim.sequence));
+        publisher = new Publisher(context, role, tidemark, stored, copy, Math.max(sequence, stored.claim.sequence));
         watcher = new Watcher(context.connect(), stored.revision, context.logger);
         status.token = stored.claim.token;
         status.cause = "";

@@ -23,11 +23,15 @@ import org.jspecify.annotations.Nullable;
  * there later. Used once, by one thread.
  */
 final class Merge {
+    /** The most by which a clean stop puts the broker's mark ahead of Tidemark's, in milliseconds. */
+    private static final long CLEAN_STOP_MILLIS = 3_000;
+
     private final BrokerOffsets offsets;
     private final MessageLog log;
     private final StoredOffsets stored;
     private final Origin local;
     private final Map<String, Row> moved;
+    private final boolean servedOwnOffsets;
     private final TableCopy copy;
     private final HeldPositions held;
 
@@ -61,8 +65,18 @@ final class Merge {
         }
     }
 
-    /** @param moved the changes that the broker has made as master, by row name */
-    Merge(BrokerOffsets offsets, MessageLog log, StoredOffsets stored, Origin local, Map<String, Row> moved) {
+    /**
+     * @param moved the changes that the broker has made as master, by row name
+     * @param servedOwnOffsets whether the broker gave up waiting for this merge, and has served its own table since
+     */
+    Merge(
+            BrokerOffsets offsets,
+            MessageLog log,
+            StoredOffsets stored,
+            Origin local,
+            Map<String, Row> moved,
+            boolean servedOwnOffsets) {
+        this.servedOwnOffsets = servedOwnOffsets;
         this.offsets = offsets;
         this.log = log;
         this.stored = stored;
@@ -136,18 +150,22 @@ final class Merge {
         own.entrySet().removeIf(position -> position.getKey() < 0 || position.getValue() < 0);
         Row move = moved.get(name);
         Set<Integer> movedQueues = Rows.positions(move).keySet();
-        boolean missingMeansDeleted =
-                (move != null && move.replace()) || (localIsNewer && local.complete && !stored.overflowed);
+        boolean deletedAsMaster = move != null && move.replace();
+        boolean missingMeansDeleted = deletedAsMaster || (localIsNewer && local.complete && !stored.overflowed);
         Map<Integer, Long> resets = new TreeMap<>();
         for (int i = 0; row != null && i < row.size(); i++) {
             int queueId = row.queueId(i);
             Long ownOffset = own.remove(queueId);
             boolean isUnseen = unseen.contains(queueId);
-            if (ownOffset == null && missingMeansDeleted && !isUnseen) {
+            if (ownOffset == null && (isUnseen ? deletedAsMaster && !row.held(i) : missingMeansDeleted)) {
                 continue;
             }
-            if (row.held(i) && (isUnseen || !wasPickedUp(row.offset(i), ownOffset))) {
+            if (row.held(i) && isUnseen) {
                 resets.put(queueId, clamp(name, queueId, row.offset(i), Long.MAX_VALUE));
+            } else if (row.held(i) && !wasPickedUp(row.offset(i), ownOffset, movedQueues.contains(queueId))) {
+                // After an overflow, the reset may be newer than the promotion.
+                resets.put(
+                        queueId, clamp(name, queueId, row.offset(i), stored.overflowed ? Long.MAX_VALUE : storedCut));
             } else if (!movedQueues.contains(queueId)) {
                 set(name, queueId, ownOffset, choose(name, queueId, row.offset(i), ownOffset, isUnseen));
             }
@@ -158,23 +176,29 @@ final class Merge {
     }
 
     /** Whether a consumer moved on from a reset while Tidemark was unreachable, so that the hold was never released. */
-    private boolean wasPickedUp(long resetOffset, @Nullable Long own) {
-        return localIsNewer && stored.claim.mark != 0 && !stored.overflowed && own != null && own != resetOffset;
+    private boolean wasPickedUp(long resetOffset, @Nullable Long own, boolean movedAsMaster) {
+        boolean ownIsLater = (localIsNewer && stored.claim.mark != 0) || (servedOwnOffsets && movedAsMaster);
+        return ownIsLater && !stored.overflowed && own != null && own != resetOffset;
     }
 
     private long choose(String name, int queueId, long storedOffset, @Nullable Long own, boolean isUnseen) {
         if (own != null && localIsNewer) {
-            // An unseen commit, such as one that a slave passed on, can be older or newer than the broker's offset.
-            return clamp(name, queueId, isUnseen ? Math.max(own, storedOffset) : own, local.cut);
+            // A slave passes commits on after a clean stop. If the broker ran on detached, its offset may be a later
+            // reset.
+            boolean stoppedFirst = stored.claim.mark == 0 || local.mark - stored.claim.mark <= CLEAN_STOP_MILLIS;
+            return clamp(name, queueId, isUnseen && stoppedFirst ? Math.max(own, storedOffset) : own, local.cut);
         }
         long offset = clamp(name, queueId, storedOffset, storedCut);
+        if (own != null && stored.claim.logPosition > storedCut) {
+            // The log lacks a part that the offsets depend on, which may hold the retry of a message that they have
+            // passed.
+            offset = Math.min(own, offset);
+        }
         if (local.acting) {
-            // The master's log is longer than this one, so Tidemark keeps the unclamped offset for the master's return.
+            // The master's log is longer than this one, so Tidemark keeps its offset for the master's return.
             copy.update(name, Collections.singletonMap(queueId, offset));
         }
-        // If the log lacks a part that the offsets depend on, it may lack the retry of a message that they have passed.
-        boolean logIsShort = !local.acting && stored.claim.logPosition > storedCut;
-        return own != null && logIsShort ? Math.min(own, offset) : offset;
+        return offset;
     }
 
     private Map<Integer, Long> clampAll(String name, @Nullable Row row) {

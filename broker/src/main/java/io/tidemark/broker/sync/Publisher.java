@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class Publisher {
     private static final long MILLIS = 1_000_000;
 
-    /** The shortest pause between scans. Each write costs the broker a thread switch, and the cluster a log entry. */
+    /** The shortest pause between scans, unless a synchronous commit waits. Each write costs the cluster a log entry. */
     private static final long SCAN_NANOS_MIN = 25 * MILLIS;
 
     private static final long HEARTBEAT_NANOS = 1_500 * MILLIS;
@@ -75,6 +75,7 @@ final class Publisher {
     private long durableMark;
     private long safeLogPosition;
     private long scannedMark;
+    private long scannedNanos;
     private long fullScanNanos;
     private long activeScanNanos;
     private long retriedNanos;
@@ -99,7 +100,7 @@ final class Publisher {
      * @param copy Tidemark's content at the revision {@code stored.revision}
      * @param sequence at least every sequence number that was sent under this claim
      */
-    Publisher(Context context, Tidemark tidemark, StoredOffsets stored, TableCopy copy, long sequence) {
+    Publisher(Context context, Role role, Tidemark tidemark, StoredOffsets stored, TableCopy copy, long sequence) {
         this.context = context;
         this.tidemark = tidemark;
         this.token = stored.claim.token;
@@ -110,7 +111,8 @@ final class Publisher {
         this.sequence = sequence;
         this.durableSequence = stored.claim.sequence;
         this.durableMark = stored.claim.mark;
-        this.safeLogPosition = Math.min(stored.claim.logPosition, context.log.end());
+        // An acting master leaves Tidemark's offsets as they are, so they still depend on its master's log.
+        this.safeLogPosition = Math.min(stored.claim.logPosition, role.isActing() ? Long.MAX_VALUE : context.log.end());
         this.retriedNanos = context.nanos();
         this.writtenNanos = retriedNanos;
     }
@@ -209,6 +211,10 @@ final class Publisher {
     private @Nullable Batch scan(long now) {
         // The mark and the commits are read before the table, and the end of the log after it.
         long mark = context.mark.sendable();
+        if (mark == scannedMark && now - scannedNanos < SCAN_NANOS_MIN && !context.commits.isAwaited()) {
+            return null;
+        }
+        scannedNanos = now;
         Commits.Taken commits = context.commits.take();
         Set<String> names = new HashSet<>(commits.positions.keySet());
         if (now - retriedNanos >= RETRY_SKIPPED_NANOS) {
@@ -216,10 +222,9 @@ final class Publisher {
             skipped.retry(copy);
         }
         long fullPause = FULL_SCAN_NANOS_PER_POSITION * copy.positions();
-        boolean full =
-                mark != scannedMark || (fullPause <= FULL_SCAN_NANOS_MAX && isDue(now - fullScanNanos, fullPause));
+        boolean full = mark != scannedMark || (fullPause <= FULL_SCAN_NANOS_MAX && now - fullScanNanos >= fullPause);
         int active = activeRows.size() + copy.frozen().size();
-        if (full || !commits.waiters.isEmpty() || isDue(now - activeScanNanos, ACTIVE_SCAN_NANOS_PER_ROW * active)) {
+        if (full || !commits.waiters.isEmpty() || now - activeScanNanos >= ACTIVE_SCAN_NANOS_PER_ROW * active) {
             activeScanNanos = now;
             fullScanNanos = full ? now : fullScanNanos;
             activeRows.values().removeIf(changedNanos -> now - changedNanos > ACTIVE_NANOS);
@@ -233,10 +238,6 @@ final class Publisher {
         scannedMark = mark;
         changes.keySet().forEach(name -> activeRows.put(name, now));
         return new Batch(changes, commits.waiters, mark, changes.isEmpty() ? safeLogPosition : context.log.end());
-    }
-
-    private static boolean isDue(long elapsedNanos, long intervalNanos) {
-        return elapsedNanos >= Math.max(SCAN_NANOS_MIN, intervalNanos);
     }
 
     private void send(Batch current) throws IOException {

@@ -168,7 +168,13 @@ final class SlaveTerm implements Term {
                 if (offset != null && !committedHere) {
                     String topic = RowNames.topic(lookup.row);
                     long clamped = context.log.clamp(topic, lookup.queueId, offset, Long.MAX_VALUE);
-                    context.offsets.commit(lookup.row, lookup.queueId, clamped);
+                    Long own = ownOffset(lookup.row, lookup.queueId);
+                    // As in Merge: a short log may lack the retry of a message that Tidemark's offset has passed.
+                    boolean useLower =
+                            own != null && own >= 0 && own < clamped && current.logPosition > context.log.end();
+                    if (!useLower) {
+                        context.offsets.commit(lookup.row, lookup.queueId, clamped);
+                    }
                 }
             } finally {
                 lookup.done.run();

@@ -110,8 +110,93 @@ class MergeTest extends TermFixture {
         FakeBroker slave = staleCopyBefore(900);
         slave.role = Role.ACTING_MASTER;
         slave.end = 600;
+        slave.table.remove(ROW);
         assertThat(start(slave).broker.offset(ROW, 0)).isEqualTo(600);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(900);
+    }
+
+    @Test
+    void anActingMasterWithAShortLogKeepsItsLowerOffsetEvenIfItIsPromotedLater() {
+        FakeBroker slave = staleCopyBefore(500);
+        slave.role = Role.ACTING_MASTER;
+        slave.end = 600;
+        Running acting = start(slave).run(4);
+        assertThat(slave.offset(ROW, 0)).isEqualTo(100);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(500);
+
+        FakeBroker promoted = slave.saved();
+        promoted.end = 600;
+        acting.run(2);
+        assertThat(start(promoted).broker.offset(ROW, 0)).isEqualTo(100);
+    }
+
+    @Test
+    void aResetBeyondTheQueueIsStoredAsLoweredSoThatARestartSkipsNothing() {
+        tidemark.reset(ROW, 0, 5_000);
+        first.receiveChanges();
+        assertThat(first.broker.isResetPending(ROW, 0)).isTrue();
+
+        FakeBroker restarted = first.broker.saved();
+        restarted.end = 2_000;
+        assertThat(start(restarted).broker.offset(ROW, 0)).isEqualTo(1_000);
+    }
+
+    @Test
+    void aPendingResetIsClampedToWhereTheLogEndedAtPromotion() {
+        tidemark.reset(ROW, 0, 900);
+        first.receiveChanges();
+        FakeBroker promoted = new FakeBroker();
+        promoted.end = 600;
+        tidemark.down = true;
+        Running second = start(promoted);
+        promoted.end = 2_000;
+        tidemark.down = false;
+        second.run(1);
+        assertThat(promoted.offset(ROW, 0)).isEqualTo(600);
+    }
+
+    @Test
+    void aDeliveredResetDoesNotUndoWhatHappenedDuringAnOutage() {
+        tidemark.reset(ROW, 0, 500);
+        first.receiveChanges();
+        tidemark.down = true;
+        Running second = start(first.broker.saved());
+        second.broker.commit(ROW, 0, 20);
+        second.run(5);
+        tidemark.down = false;
+        second.run(1);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(20);
+        assertThat(second.broker.isResetPending(ROW, 0)).isFalse();
+    }
+
+    @Test
+    void anUnseenCommitDoesNotReviveARowThatTheBrokerDeletedLater() {
+        tidemark.down = true;
+        tidemark.set(ROW, 0, 900);
+        Running second = start(first.broker.saved());
+        second.broker.remove(ROW);
+        tidemark.down = false;
+        second.run(2);
+        assertThat(second.broker.table).doesNotContainKey(ROW);
+        assertThat(tidemark.rowNames()).isEmpty();
+    }
+
+    @Test
+    void anUnseenCommitDoesNotUndoAResetThatTheBrokerMadeWhileDetached() {
+        tidemark.down = true;
+        tidemark.set(ROW, 0, 900);
+        Running second = start(first.broker.saved());
+        second.broker.commit(ROW, 0, 10);
+        second.run(5);
+        tidemark.down = false;
+        assertThat(start(second.broker.saved()).broker.offset(ROW, 0)).isEqualTo(10);
+    }
+
+    @Test
+    void anUnseenCommitWinsOverTheTableOfACleanStop() {
+        first.context.mark.advanceLocally();
+        tidemark.set(ROW, 0, 900);
+        assertThat(start(first.broker.saved()).broker.offset(ROW, 0)).isEqualTo(900);
     }
 
     @ParameterizedTest

@@ -192,4 +192,18 @@ class PublishingTest extends TermFixture {
         master.term.finish(true);
         assertThat(tidemark.offset(OTHER, 0)).isEqualTo(5);
     }
+
+    @Test
+    void onewayCommitsWaitForTheNextScanButSynchronousOnesDoNot() {
+        master.broker.commit(ROW, 0, 101);
+        master.context.commits.add(ROW, 0, null, master.context.nanos());
+        master.stepAfter(10);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
+        master.stepAfter(20);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(101);
+
+        CommitResult result = master.commitAndWait(ROW, 102);
+        master.stepAfter(1);
+        assertThat(result.text).isEqualTo("durable");
+    }
 }

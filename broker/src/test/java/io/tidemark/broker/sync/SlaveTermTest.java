@@ -27,10 +27,24 @@ class SlaveTermTest extends TermFixture {
     void aQueryGetsTidemarksOffsetClampedToTheSlavesLog() {
         master.broker.commit(ROW, 0, 900);
         master.run(1);
+        slave.run(1);
+        lookUp();
+        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(900);
+
+        slave.broker.table.remove(ROW);
+        slave.broker.end = 600;
+        lookUp();
+        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(600);
+    }
+
+    @Test
+    void aQueryKeepsTheSlavesLowerOffsetIfItsLogIsShort() {
+        master.broker.commit(ROW, 0, 500);
+        master.run(1);
         slave.broker.end = 600;
         slave.run(1);
         lookUp();
-        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(600);
+        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(100);
     }
 
     @Test

@@ -45,6 +45,12 @@ abstract class TermFixture {
             return this;
         }
 
+        /** Runs one step after some simulated milliseconds. */
+        void stepAfter(int pauseMillis) {
+            millis += pauseMillis;
+            term.step();
+        }
+
         /** Runs until the broker has applied and confirmed every change that was made in Tidemark. */
         void receiveChanges() {
             tidemark.watchDelayed = false;
