@@ -265,6 +265,10 @@ final class Request {
         return read(RequestCode.FORMAT_LEVELS, ExtFields.EMPTY);
     }
 
+    static Request formCluster() {
+        return change(RequestCode.FORM_CLUSTER, ExtFields.EMPTY);
+    }
+
     static Request upgradeCluster() {
         return change(RequestCode.UPGRADE_CLUSTER, ExtFields.EMPTY);
     }

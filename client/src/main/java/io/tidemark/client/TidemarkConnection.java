@@ -217,6 +217,16 @@ public final class TidemarkConnection implements AutoCloseable {
         return step(Request.upgradeCluster());
     }
 
+    /**
+     * Requests the bootstrap of a new cluster from nodes that wait with {@code waitWhenEmpty=true}. Any member serves the
+     * request. Repeat the call every second or sooner until the result is done, which means that a cluster exists.
+     *
+     * @throws RefusedException if this node does not wait for the request, or holds unusable data
+     */
+    public StepAnswer formCluster() throws TidemarkException {
+        return step(Request.formCluster());
+    }
+
     @Override
     public void close() {
         channel.close();

@@ -8,6 +8,9 @@ import io.tidemark.raft.StoreSettings.MemberAddress;
  */
 public sealed interface AdminRequest {
 
+    /** Bootstraps a cluster if all members are empty and wait for this request. Any node serves it, without a leader. */
+    record FormCluster() implements AdminRequest {}
+
     /** Adds a running node as a learner. */
     record AddMember(MemberAddress member) implements AdminRequest {}
 

@@ -280,7 +280,9 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public void administer(AdminRequest request, AdminListener listener) {
         Leadership.View view = parts.leadership.view();
-        if (view.isLeader()) {
+        if (request instanceof AdminRequest.FormCluster) {
+            BootstrapGate.reportExisting(parts.identity.clusterId(), listener);
+        } else if (view.isLeader()) {
             parts.administration.submit(request, listener);
         } else {
             listener.failed(new StoreFailure(

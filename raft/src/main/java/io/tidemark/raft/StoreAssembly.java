@@ -130,8 +130,8 @@ final class StoreAssembly {
         members = new Members(settings);
         tls = PeerTls.of(settings, host.troubles());
         rpc = resources.add(new RaftRpc(members.self().getEndpoint(), tls));
-        nodeIdentity = resources.add(
-                new NodeIdentity(IdentitySettings.of(settings), directory, snapshotTables, rpc, host.troubles()));
+        nodeIdentity = resources.add(new NodeIdentity(
+                IdentitySettings.of(settings), directory, snapshotTables, rpc, host.troubles(), host.bootstrap()));
         rpc.admit(new AdmittedNodes(members, leadership, nodeIdentity::membersTold, System::nanoTime));
         rpc.start();
         identity = nodeIdentity.establish();

@@ -14,10 +14,12 @@ import java.util.function.Consumer;
  * @param afterBurst runs a task once the calling thread has submitted all commits that it has read, so that they share a
  *     log entry. A task that is submitted several times before then may run only once. {@code Runnable::run} is valid
  * @param timer the node's shared scheduler, for periodic tasks that never block
+ * @param bootstrap supplies operators' bootstrap requests while the store opens
  */
 public record StoreHost(
         Troubles troubles,
         StoreObserver observer,
         Consumer<StoreFault> onFault,
         Executor afterBurst,
-        ScheduledExecutorService timer) {}
+        ScheduledExecutorService timer,
+        BootstrapGate bootstrap) {}

@@ -35,6 +35,7 @@ import java.util.Optional;
  * @param sync whether log, meta and snapshots are fsynced
  * @param tls the files for TLS on the Raft port; empty for plain connections
  * @param history how much history the node keeps
+ * @param waitWhenEmpty whether a node without usable data waits for an operator's command instead of exiting
  */
 public record StoreSettings(
         String nodeId,
@@ -57,7 +58,8 @@ public record StoreSettings(
         long logBytesMax,
         boolean sync,
         Optional<TlsFiles> tls,
-        HistorySettings history) {
+        HistorySettings history,
+        boolean waitWhenEmpty) {
 
     public StoreSettings {
         members = List.copyOf(members);
@@ -106,7 +108,8 @@ public record StoreSettings(
                 logBytesMax,
                 sync,
                 tls,
-                HistorySettings.DEFAULT);
+                HistorySettings.DEFAULT,
+                false);
     }
 
     /**

@@ -60,7 +60,13 @@ abstract class ThreeStores {
         try {
             return ReplicatedOffsetStore.open(
                     TestSettings.of(nodeId, members, root, root.resolve("raft/log"), form),
-                    new StoreHost(new Troubles(), new StoreObserver() {}, faults::add, Runnable::run, timer));
+                    new StoreHost(
+                            new Troubles(),
+                            new StoreObserver() {},
+                            faults::add,
+                            Runnable::run,
+                            timer,
+                            new BootstrapGate(System::nanoTime)));
         } catch (Exception e) {
             throw new IllegalStateException(nodeId, e);
         }

@@ -162,7 +162,8 @@ final class NodeProcess {
                         faulted(fault);
                     },
                     listener.afterReading(),
-                    timer);
+                    timer,
+                    store.bootstrap());
             OpenStore open = openStore(settings, host);
             LOG.info("node={} is open", settings.store().nodeId());
             open.peers().ifPresent(lag::start);

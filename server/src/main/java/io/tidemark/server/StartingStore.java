@@ -7,6 +7,7 @@ import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
+import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.FailureKind;
@@ -48,6 +49,8 @@ final class StartingStore implements OffsetStore {
 
     private final String nodeId;
     private final Troubles troubles;
+    private final BootstrapGate bootstrap = new BootstrapGate(System::nanoTime);
+
     private volatile OffsetStore current;
 
     /** Serves commits, changes and linearizable reads. */
@@ -74,6 +77,11 @@ final class StartingStore implements OffsetStore {
     /** Delegates all requests from now on, because the settings match the stored data. */
     void checked() {
         trusted = current;
+    }
+
+    /** Returns the gate that receives bootstrap requests until the store is open. */
+    BootstrapGate bootstrap() {
+        return bootstrap;
     }
 
     private OffsetStore readBy(ReadConsistency consistency) {
@@ -182,7 +190,11 @@ final class StartingStore implements OffsetStore {
 
     @Override
     public void administer(AdminRequest request, AdminListener listener) {
-        current.administer(request, listener);
+        if (request instanceof AdminRequest.FormCluster && current instanceof Refusing) {
+            bootstrap.request(listener);
+        } else {
+            current.administer(request, listener);
+        }
     }
 
     /** Rejects all requests; used until the store is open and checked. */

@@ -5,7 +5,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark cluster}, a group of commands. */
-@Command(name = "cluster", description = "Shows the cluster's status and completes an upgrade.")
+@Command(name = "cluster", description = "Shows the cluster's status, bootstraps it and completes an upgrade.")
 public final class ClusterCommand {
 
     private ClusterCommand() {}
@@ -14,6 +14,7 @@ public final class ClusterCommand {
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new ClusterCommand())
                 .addSubcommand(new ClusterStatusCommand(terminal))
+                .addSubcommand(new ClusterFormCommand(terminal))
                 .addSubcommand(new ClusterUpgradeCommand(terminal));
     }
 }

@@ -165,7 +165,7 @@ public final class Servers {
     }
 
     /** Tries the nodes in order until one is available. An unavailable node has changed nothing. */
-    private <T> T askAny(Question<T> question) throws TidemarkException, CommandFailedException {
+    public <T> T askAny(Question<T> question) throws TidemarkException, CommandFailedException {
         List<UnavailableException> failures = new ArrayList<>();
         for (NamedServer server : servers) {
             try {

@@ -189,5 +189,8 @@ public final class RequestCode {
     /** Lists a page of one group's positions with their lag and status. */
     public static final int DESCRIBE_GROUP_LAG = 11_043;
 
+    /** Bootstraps a cluster of empty, waiting nodes; no fields, response {@link MemberResponseHeader}. */
+    public static final int FORM_CLUSTER = 11_044;
+
     private RequestCode() {}
 }

@@ -72,6 +72,19 @@ final class ClusterEnquiry {
         }
     }
 
+    /** Asks until a leader responds; empty once no node that responds belongs to a cluster. */
+    Optional<Answer> askLeaderWhileClusterExists(String why) throws StartCancelledException {
+        while (true) {
+            SortedMap<String, HelloReply> replies = peers.askAll("");
+            Optional<Answer> answer = leaderAmong(replies.values());
+            if (answer.isPresent() || replies.values().stream().noneMatch(reply -> reply.kind() == HelloReply.FORMED)) {
+                return answer;
+            }
+            peers.pause(why + ", and its cluster has no leader: " + describe(replies)
+                    + ". Start the other nodes or, if a majority has lost its data, see tidemark recover");
+        }
+    }
+
     private Optional<Answer> leaderAmong(Collection<HelloReply> replies) {
         return replies.stream()
                 .filter(reply -> reply.kind() == HelloReply.FORMED && reply.leading())

@@ -1,6 +1,7 @@
 package io.tidemark.raft.identity;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.start.StartCancelledException;
 import java.util.List;
@@ -20,16 +21,24 @@ import org.slf4j.LoggerFactory;
  * have the same member list. It then generates the cluster id and stores it with every node's incarnation. Each other
  * node waits until a formed node lists it with its current incarnation, and stores the same data. So one node creates
  * the id, the id is durable before any other node sees it, and an interrupted node can resume.
+ *
+ * <p>Without {@code --form}, the node with the smallest id also waits until an operator requests the bootstrap at any of
+ * the nodes.
  */
 final class ClusterForming {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterForming.class);
 
+    private static final String IDLE =
+            "its data directory is empty, and it has found no cluster. For a new cluster, run: tidemark cluster form --execute. If all nodes lost their data, restore a backup instead (tidemark restore)";
+
     private final IdentitySettings settings;
     private final String incarnation;
     private final PeerPoll peers;
+    private final BootstrapGate bootstrap;
 
-    ClusterForming(IdentitySettings settings, String incarnation, PeerPoll peers) {
+    ClusterForming(IdentitySettings settings, String incarnation, PeerPoll peers, BootstrapGate bootstrap) {
+        this.bootstrap = bootstrap;
         this.settings = settings;
         this.incarnation = incarnation;
         this.peers = peers;
@@ -48,12 +57,21 @@ final class ClusterForming {
                     .filter(reply -> reply.kind() == HelloReply.FORMED)
                     .toList();
             if (!formed.isEmpty()) {
+                bootstrap.clusterExists(formed.get(0).clusterId());
                 return adopt(formed);
             }
-            if (allReady(replies) && settings.nodeId().equals(settings.members().firstKey())) {
+            boolean requested = settings.form()
+                    || bootstrap.isRequested()
+                    || replies.values().stream().anyMatch(HelloReply::formRequested);
+            if (requested
+                    && allReady(replies)
+                    && settings.nodeId().equals(settings.members().firstKey())) {
                 return Optional.of(found(replies));
             }
-            peers.pause(waitingFor(replies));
+            String obstacles = obstacles(replies);
+            bootstrap.accept(
+                    "waiting to bootstrap a cluster of " + settings.members().keySet() + obstacles);
+            peers.pause((requested ? "to bootstrap a cluster" : IDLE) + obstacles);
         }
     }
 
@@ -89,21 +107,24 @@ final class ClusterForming {
     }
 
     private boolean allReady(Map<String, HelloReply> replies) {
-        return replies.size() == settings.peers().size()
+        return replies.keySet().containsAll(settings.peers().keySet())
                 && replies.values().stream().allMatch(reply -> reply.kind() == HelloReply.FREE);
     }
 
-    private String waitingFor(Map<String, HelloReply> replies) {
+    /** Describes the nodes that are not ready, each after a comma; "" if all are ready. */
+    private String obstacles(Map<String, HelloReply> replies) {
         TreeSet<String> missing = new TreeSet<>(settings.peers().keySet());
         missing.removeAll(replies.keySet());
-        StringBuilder line = new StringBuilder("to bootstrap a cluster");
+        StringBuilder line = new StringBuilder();
         if (!missing.isEmpty()) {
             line.append(", no response yet from ").append(missing);
         }
         StringBuilder wrong = new StringBuilder();
         replies.forEach((nodeId, reply) -> {
             if (reply.kind() == HelloReply.WAITING) {
-                line.append(", nodeId=").append(nodeId).append(" is up but was not started with --form");
+                line.append(", nodeId=")
+                        .append(nodeId)
+                        .append(" is up but was not started with --form or waitWhenEmpty=true, or is not empty");
             } else if (reply.kind() == HelloReply.WRONG || !reply.members().equals(settings.membersText())) {
                 wrong.append(", nodeId=").append(nodeId).append(" has members=").append(reply.members());
             }

@@ -1,6 +1,7 @@
 package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import java.util.List;
@@ -12,12 +13,14 @@ import java.util.stream.Collectors;
 final class HelloResponder {
 
     private final IdentitySettings settings;
+    private final BootstrapGate bootstrap;
 
     private volatile HelloReply standing;
     private volatile MembershipSource membership = Optional::empty;
     private volatile Supplier<List<Endpoint>> known = List::of;
 
-    HelloResponder(IdentitySettings settings) {
+    HelloResponder(IdentitySettings settings, BootstrapGate bootstrap) {
+        this.bootstrap = bootstrap;
         this.settings = settings;
         this.standing = unformed(HelloReply.WAITING, "");
     }
@@ -34,6 +37,7 @@ final class HelloResponder {
 
     /** Starts reporting this identity, which must be on disk. The node's storage may not be verified yet. */
     void formed(StoredIdentity identity) {
+        bootstrap.clusterExists(identity.clusterId());
         standing = HelloReply.formed(
                 settings.nodeId(),
                 identity.incarnation(),
@@ -59,7 +63,7 @@ final class HelloResponder {
         if (present.kind() == HelloReply.FREE && !request.members().equals(settings.membersText())) {
             return unformed(HelloReply.WRONG, present.incarnation());
         }
-        return present;
+        return present.kind() == HelloReply.FREE && bootstrap.isRequested() ? present.requestingForm() : present;
     }
 
     private HelloReply unformed(int kind, String incarnation) {

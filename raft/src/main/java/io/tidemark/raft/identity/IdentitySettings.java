@@ -14,8 +14,10 @@ import java.util.stream.Collectors;
  * @param nodeId this node's id
  * @param members the Raft addresses of all members by node id, including this node
  * @param form whether a node with an empty directory may bootstrap a new cluster with the other members
+ * @param waitWhenEmpty whether a node without usable data waits for an operator's command instead of exiting
  */
-public record IdentitySettings(String nodeId, SortedMap<String, Endpoint> members, boolean form) {
+public record IdentitySettings(
+        String nodeId, SortedMap<String, Endpoint> members, boolean form, boolean waitWhenEmpty) {
 
     /** Node ids appear between '=' and ',' in files and messages, so they must contain neither. */
     private static final Pattern NODE_ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
@@ -26,6 +28,11 @@ public record IdentitySettings(String nodeId, SortedMap<String, Endpoint> member
             requireArgument(NODE_ID.matcher(member).matches(), "nodeId=" + member + ", expected " + NODE_ID);
         }
         requireArgument(members.containsKey(nodeId), "nodeId=" + nodeId + " is not one of members=" + members.keySet());
+    }
+
+    /** Creates the settings of a node that exits if it has lost its data. */
+    public IdentitySettings(String nodeId, SortedMap<String, Endpoint> members, boolean form) {
+        this(nodeId, members, form, false);
     }
 
     public Endpoint address() {
@@ -56,6 +63,6 @@ public record IdentitySettings(String nodeId, SortedMap<String, Endpoint> member
     public static IdentitySettings of(StoreSettings settings) {
         SortedMap<String, Endpoint> members = new TreeMap<>();
         settings.members().forEach(member -> members.put(member.nodeId(), member.endpoint()));
-        return new IdentitySettings(settings.nodeId(), members, settings.form());
+        return new IdentitySettings(settings.nodeId(), members, settings.form(), settings.waitWhenEmpty());
     }
 }

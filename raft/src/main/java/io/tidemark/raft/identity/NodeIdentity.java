@@ -2,6 +2,7 @@ package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
@@ -45,6 +46,9 @@ import org.slf4j.LoggerFactory;
  *       moves its files aside and joins.</td></tr>
  * </table>
  *
+ * <p>With {@code waitWhenEmpty}, a voter waits until it is replaced instead of refusing to start, and an empty node also
+ * takes part in a bootstrap that an operator requests.
+ *
  * <p>A first start writes the incarnation, then the storage, then the identity. So an identity without storage always
  * means data loss, never an interrupted first start. A voter never starts empty by itself, so three lost disks never
  * become an empty cluster.
@@ -58,6 +62,7 @@ public final class NodeIdentity implements AutoCloseable {
     private final IdentitySettings settings;
     private final DataDirectory directory;
     private final Troubles troubles;
+    private final BootstrapGate bootstrap;
     private final IdentityFile identityFile;
     private final IncarnationFile incarnationFile;
     private final SnapshotTables snapshotTables;
@@ -77,14 +82,16 @@ public final class NodeIdentity implements AutoCloseable {
             DataDirectory directory,
             SnapshotTables snapshotTables,
             RaftRpc rpc,
-            Troubles troubles) {
+            Troubles troubles,
+            BootstrapGate bootstrap) {
+        this.bootstrap = bootstrap;
         this.snapshotTables = snapshotTables;
         this.settings = settings;
         this.directory = directory;
         this.troubles = troubles;
         this.identityFile = new IdentityFile(directory);
         this.incarnationFile = new IncarnationFile(directory);
-        this.responder = new HelloResponder(settings);
+        this.responder = new HelloResponder(settings, bootstrap);
         this.peers = new PeerPoll(settings, rpc, troubles);
         this.hellos = Threads.pool("hello-answer-" + rpc.address().getPort(), 2);
         rpc.serve(
@@ -195,13 +202,18 @@ public final class NodeIdentity implements AutoCloseable {
 
     private StoredIdentity firstStart() throws StoreStartException {
         String incarnation = incarnationFile.readOrCreate();
+        if (settings.waitWhenEmpty()) {
+            return awaitCluster(incarnation);
+        }
         if (settings.form()) {
-            responder.free(incarnation);
-            Optional<StoredIdentity> founded = new ClusterForming(settings, incarnation, peers).form();
+            Optional<StoredIdentity> founded = form(incarnation);
             if (founded.isPresent()) {
                 return record(founded.get());
             }
-            responder.waiting();
+        } else {
+            bootstrap.reject(
+                    "node=" + settings.nodeId()
+                            + " waits to join an existing cluster; to bootstrap a new one, start every member with waitWhenEmpty=true or with --form");
         }
         ClusterEnquiry.Answer answer = enquiry().askLeader("to find a cluster to join");
         if (Founder.isListed(answer.founders(), settings.nodeId(), incarnation)) {
@@ -212,10 +224,70 @@ public final class NodeIdentity implements AutoCloseable {
         return record(answer.identity(settings.nodeId(), incarnation));
     }
 
+    /** Waits until a cluster exists; empty if this directory did not take part in its bootstrap. */
+    private Optional<StoredIdentity> form(String incarnation) throws StartCancelledException {
+        responder.free(incarnation);
+        Optional<StoredIdentity> founded = new ClusterForming(settings, incarnation, peers, bootstrap).form();
+        if (founded.isEmpty()) {
+            responder.waiting();
+        }
+        return founded;
+    }
+
+    /** Waits with an empty directory until a cluster is bootstrapped, or until an existing one does not count on its vote. */
+    private StoredIdentity awaitCluster(String incarnation) throws StoreStartException {
+        String loss = "its data directory is empty";
+        while (true) {
+            Optional<StoredIdentity> founded = form(incarnation);
+            if (founded.isPresent()) {
+                return record(founded.get());
+            }
+            // The other nodes may lose their data too, so a bootstrap can become possible again.
+            Optional<ClusterEnquiry.Answer> answer = enquiry().askLeaderWhileClusterExists(loss);
+            while (answer.isPresent() && answer.get().voter()) {
+                pauseForReplacement(answer.get(), loss);
+                answer = enquiry().askLeaderWhileClusterExists(loss);
+            }
+            if (answer.isPresent()) {
+                return record(answer.get().identity(settings.nodeId(), incarnation));
+            }
+        }
+    }
+
+    /** Waits with unusable storage until this node is no longer a voter, and then starts empty. */
+    private StoredIdentity awaitReplacement(Optional<StoredIdentity> known, String loss) throws StoreStartException {
+        while (true) {
+            ClusterEnquiry.Answer answer = enquiry().askLeader(loss);
+            requireSameCluster(known, answer);
+            if (!answer.voter()) {
+                return startEmpty(answer);
+            }
+            pauseForReplacement(answer, loss);
+        }
+    }
+
+    private void pauseForReplacement(ClusterEnquiry.Answer answer, String loss) throws StartCancelledException {
+        peers.pause(loss + ", but it is a voter of clusterId=" + answer.clusterId()
+                + " and must not vote without its data. Run: tidemark member replace " + settings.nodeId()
+                + " --execute");
+    }
+
+    /** Stops reporting a cluster to other nodes, and rules out a bootstrap over the remains of one. */
+    private void storageLost(Optional<StoredIdentity> known) {
+        responder.waiting();
+        if (known.isEmpty()) {
+            bootstrap.reject("node=" + settings.nodeId() + " is not empty: " + directory.root()
+                    + " holds incomplete or corrupt data; see the node's log");
+        }
+    }
+
     /** Handles a used directory that has lost part of its identity or Raft state. */
     private StoredIdentity rejoin(Optional<StoredIdentity> known, String loss) throws StoreStartException {
-        responder.waiting();
+        storageLost(known);
         LOG.error("nodeId={} was wiped: {}; asking the others whether it is a voter", settings.nodeId(), loss);
+        if (settings.waitWhenEmpty()) {
+            return awaitReplacement(known, "it was wiped (" + loss + ")");
+        }
         ClusterEnquiry.Answer answer = enquiry().askLeader("it was wiped (" + loss + ")");
         requireSameCluster(known, answer);
         requireNotVoter(answer, loss);
@@ -225,8 +297,11 @@ public final class NodeIdentity implements AutoCloseable {
     /** Handles corrupt storage. Fails unless a leader confirms in time that this node is not a voter. */
     private StoredIdentity replaceDamaged(Optional<StoredIdentity> known, DamagedStorageException damage)
             throws StoreStartException {
-        responder.waiting();
+        storageLost(known);
         LOG.error("{}", damage.getMessage());
+        if (settings.waitWhenEmpty()) {
+            return awaitReplacement(known, "its storage is corrupt (" + damage.file() + ": " + damage.damage() + ")");
+        }
         Optional<ClusterEnquiry.Answer> answer =
                 enquiry().askLeader("its storage is corrupt (" + damage.damage() + ")", CORRUPTION_TIMEOUT);
         if (answer.isEmpty()) {

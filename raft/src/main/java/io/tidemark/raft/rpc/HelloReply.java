@@ -33,6 +33,9 @@ public final class HelloReply {
     /** The first release does not send this field. */
     private int formatLevel = FormatLevel.OLDEST;
 
+    /** The first release does not send this field. */
+    private boolean formRequested;
+
     /** For {@link MessageSerializer}. */
     HelloReply() {}
 
@@ -89,6 +92,18 @@ public final class HelloReply {
         HelloReply reply = formed(nodeId, incarnation, clusterId, founders, replaced, formatLevel);
         reply.known = addresses;
         return reply;
+    }
+
+    /** Returns a copy for a node without a cluster at which an operator is requesting a bootstrap. */
+    public HelloReply requestingForm() {
+        HelloReply reply = unformed(kind, nodeId, incarnation, members);
+        reply.formRequested = true;
+        return reply;
+    }
+
+    /** Whether an operator is requesting a bootstrap at the node. */
+    public boolean formRequested() {
+        return formRequested;
     }
 
     public int kind() {

@@ -1,6 +1,7 @@
 package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.BootstrapGate;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.StoreStartException;
@@ -33,7 +34,8 @@ final class TestNode implements AutoCloseable {
         this.directory = DataDirectory.at(root);
         this.lock = DirectoryLock.acquire(directory);
         this.rpc = new RaftRpc(settings.address());
-        this.identity = new NodeIdentity(settings, directory, new SnapshotTables(), rpc, troubles);
+        this.identity = new NodeIdentity(
+                settings, directory, new SnapshotTables(), rpc, troubles, new BootstrapGate(System::nanoTime));
         rpc.start();
     }
 

@@ -197,6 +197,7 @@ public final class RequestHandlers {
                 entry(RequestCode.FORMAT_LEVELS, new FormatLevelsHandler(store)),
                 entry(RequestCode.LIST_BROKERS, new ListBrokersHandler(store, brokers, scans)),
                 entry(RequestCode.FORGET_BROKER, new ForgetBrokerHandler(store, brokers)),
+                entry(RequestCode.FORM_CLUSTER, AdminRequestHandler.formCluster(store)),
                 entry(RequestCode.UPGRADE_CLUSTER, AdminRequestHandler.upgradeCluster(store)),
                 entry(RequestCode.REPLACE_MEMBER, AdminRequestHandler.replaceMember(store)),
                 entry(RequestCode.TRANSFER_LEADERSHIP, AdminRequestHandler.transferLeadership(store)),

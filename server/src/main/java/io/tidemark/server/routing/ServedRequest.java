@@ -75,6 +75,7 @@ public enum ServedRequest {
     PROMOTE_MEMBER(RequestCode.PROMOTE_MEMBER, ADMIN, ServedRequest::everything),
     REMOVE_MEMBER(RequestCode.REMOVE_MEMBER, ADMIN, ServedRequest::everything),
     REPLACE_MEMBER(RequestCode.REPLACE_MEMBER, ADMIN, ServedRequest::everything),
+    FORM_CLUSTER(RequestCode.FORM_CLUSTER, ADMIN, ServedRequest::everything),
     UPGRADE_CLUSTER(RequestCode.UPGRADE_CLUSTER, ADMIN, ServedRequest::everything),
     FORGET_BROKER(RequestCode.FORGET_BROKER, ADMIN, ServedRequest::everything),
     TRANSFER_LEADERSHIP(RequestCode.TRANSFER_LEADERSHIP, ADMIN, ServedRequest::everything),

@@ -47,6 +47,8 @@ final class Keys {
     /** The default is a placeholder; the loader substitutes the directory. */
     final Setting<Path> logPath = add(Setting.optional("logPath", "<storePathRootDir>/raft", Kinds.PATH_KIND));
 
+    final Setting<Boolean> waitWhenEmpty = add(Setting.optional("waitWhenEmpty", "false", Kinds.BOOLEAN_KIND));
+
     final Setting<String> listenAddress = add(Setting.optional("listenAddress", "127.0.0.1", Kinds.HOST_KIND));
     final Setting<Integer> listenPort = port("listenPort", 10_911);
 

@@ -165,7 +165,8 @@ final class SettingsLoader {
                 value(keys.logBytesMax),
                 value(keys.sync),
                 tls.raft(),
-                new HistorySettings(Duration.ofHours(value(keys.historyRetentionHours)), value(keys.historyBytesMax)));
+                new HistorySettings(Duration.ofHours(value(keys.historyRetentionHours)), value(keys.historyBytesMax)),
+                value(keys.waitWhenEmpty));
         HttpSettings http = new HttpSettings(value(keys.httpAddress), value(keys.httpPort), tls.http());
         return new ServerSettings(
                 value(keys.brokerName),

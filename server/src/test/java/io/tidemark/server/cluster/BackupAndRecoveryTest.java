@@ -1,11 +1,11 @@
 package io.tidemark.server.cluster;
 
-import static java.util.stream.Collectors.joining;
+import static io.tidemark.server.cluster.Commands.addresses;
+import static io.tidemark.server.cluster.Commands.run;
+import static io.tidemark.server.cluster.Commands.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.cli.TidemarkMain;
-import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkClient;
@@ -19,13 +19,10 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.MemberChanges;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -201,14 +198,6 @@ class BackupAndRecoveryTest {
         assertThat(node.data().resolve("founding")).doesNotExist();
     }
 
-    private static String settings(ClusterNode node) {
-        return node.directory().resolve("tidemark.conf").toString();
-    }
-
-    private static String addresses(List<ClusterNode> nodes) {
-        return nodes.stream().map(node -> node.address().toString()).collect(joining(","));
-    }
-
     private static TidemarkClient client(List<ClusterNode> nodes) {
         return TidemarkClient.builder()
                 .servers(nodes.stream().map(ClusterNode::address).toArray(ServerAddress[]::new))
@@ -226,20 +215,5 @@ class BackupAndRecoveryTest {
         try (TidemarkClient client = client(List.of(node))) {
             return client.fetch(key).offset();
         }
-    }
-
-    /** Carries out a command of {@code tidemark} that succeeds; returns what it said. */
-    private static String run(String... arguments) {
-        return run(0, arguments);
-    }
-
-    private static String run(int expected, String... arguments) {
-        StringWriter said = new StringWriter();
-        PrintWriter printer = new PrintWriter(said, true);
-        int exitCode = TidemarkMain.run(new Terminal(printer, printer, false, Map.of()), arguments);
-        assertThat(exitCode)
-                .as("exit code of %s, which said: %s", List.of(arguments), said)
-                .isEqualTo(expected);
-        return said.toString();
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.AdminRequest.AddMember;
+import io.tidemark.raft.AdminRequest.FormCluster;
 import io.tidemark.raft.AdminRequest.PromoteMember;
 import io.tidemark.raft.AdminRequest.RemoveMember;
 import io.tidemark.raft.AdminRequest.ReplaceMember;
@@ -70,6 +71,11 @@ public final class AdminRequestHandler implements RequestHandler {
                 store,
                 fields ->
                         new TransferLeadership(MemberRequestHeader.from(fields).node()));
+    }
+
+    /** Serves one step of {@code cluster form}. */
+    public static AdminRequestHandler formCluster(OffsetStore store) {
+        return new AdminRequestHandler(store, fields -> new FormCluster());
     }
 
     /** Serves {@code cluster upgrade}. */
