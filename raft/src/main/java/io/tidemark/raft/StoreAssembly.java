@@ -8,6 +8,7 @@ import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.protocol.HostPort;
 import io.tidemark.raft.admin.ElectionTimerWatch;
 import io.tidemark.raft.admin.FormatCompatibility;
 import io.tidemark.raft.admin.LogStallWatch;
@@ -36,6 +37,7 @@ import io.tidemark.raft.read.SmallRead;
 import io.tidemark.raft.read.Watches;
 import io.tidemark.raft.rpc.ForwardReply;
 import io.tidemark.raft.rpc.ForwardRequest;
+import io.tidemark.raft.rpc.ListenAddress;
 import io.tidemark.raft.rpc.PeerChannels;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.rpc.PeerStateRequest;
@@ -62,7 +64,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The composition root of the raft module. The constructor creates and wires every part of a store, and {@link #start}
@@ -108,7 +109,6 @@ final class StoreAssembly {
     private final DeferredFaults faults;
     private final StartFault startFault = new StartFault();
     private final SnapshotTables snapshotTables = new SnapshotTables();
-    private final @Nullable PeerTls tls;
     private final RaftRpc rpc;
     private final NodeIdentity nodeIdentity;
     private final String groupId;
@@ -128,8 +128,9 @@ final class StoreAssembly {
         directory = new DataDirectory(settings.rootDir(), settings.logPath());
         resources.add(DirectoryLock.acquire(directory));
         members = new Members(settings);
-        tls = PeerTls.of(settings, host.troubles());
-        rpc = resources.add(new RaftRpc(members.self().getEndpoint(), tls));
+        PeerTls tls = PeerTls.of(settings, host.troubles());
+        HostPort listenAddress = new ListenAddress(settings).await(host.troubles());
+        rpc = resources.add(new RaftRpc(members.self().getEndpoint(), listenAddress, tls));
         nodeIdentity = resources.add(new NodeIdentity(
                 IdentitySettings.of(settings), directory, snapshotTables, rpc, host.troubles(), host.bootstrap()));
         rpc.admit(new AdmittedNodes(members, leadership, nodeIdentity::membersTold, System::nanoTime));
@@ -285,7 +286,7 @@ final class StoreAssembly {
     }
 
     private NodeOptions nodeOptions() {
-        NodeOptions options = RaftOptionsFactory.nodeOptions(settings, tls);
+        NodeOptions options = RaftOptionsFactory.nodeOptions(settings, rpc);
         options.setServiceFactory(snapshots.serviceFactory());
         options.setLogUri(directory.log().toString());
         options.setRaftMetaUri(directory.meta().toString());

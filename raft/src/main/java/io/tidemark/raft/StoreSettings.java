@@ -1,6 +1,7 @@
 package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.core.protocol.HostPort;
 import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.raft.history.HistorySettings;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.Optional;
  * @param tls the files for TLS on the Raft port; empty for plain connections
  * @param history how much history the node keeps
  * @param waitWhenEmpty whether a node without usable data waits for an operator's command instead of exiting
+ * @param raftListenAddress the local address of the Raft port; by default, this node's address in {@code members}
  */
 public record StoreSettings(
         String nodeId,
@@ -59,13 +61,14 @@ public record StoreSettings(
         boolean sync,
         Optional<TlsFiles> tls,
         HistorySettings history,
-        boolean waitWhenEmpty) {
+        boolean waitWhenEmpty,
+        HostPort raftListenAddress) {
 
     public StoreSettings {
         members = List.copyOf(members);
     }
 
-    /** Creates settings with the default history settings. */
+    /** Creates settings with the default history settings and listen address. */
     public StoreSettings(
             String nodeId,
             List<MemberAddress> members,
@@ -109,7 +112,17 @@ public record StoreSettings(
                 sync,
                 tls,
                 HistorySettings.DEFAULT,
-                false);
+                false,
+                memberAddress(nodeId, members));
+    }
+
+    /** Returns the address that {@code members} lists for this node. */
+    public static HostPort memberAddress(String nodeId, List<MemberAddress> members) {
+        return members.stream()
+                .filter(member -> member.nodeId().equals(nodeId))
+                .map(member -> new HostPort(member.host(), member.port()))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("nodeId=" + nodeId + " is not in members"));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.audit.AuditLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +39,7 @@ public final class Main {
 
     /** Runs a node with a store from this factory, then exits the process. */
     static void exit(StoreFactory storeFactory, String... arguments) {
+        disableDnsCache();
         LogEscaper.install((LoggerContext) LoggerFactory.getILoggerFactory());
         Runtime runtime = Runtime.getRuntime();
         StopDeadline deadline = new StopDeadline(STOP_LIMIT, BROKEN_LIMIT, code -> runtime.halt(code.code()));
@@ -46,6 +48,15 @@ public final class Main {
         runtime.addShutdownHook(
                 Threads.create("tidemark-stop", () -> runtime.halt(node.stop().code())));
         System.exit(node.run(List.of(arguments)).code());
+    }
+
+    /**
+     * Makes every lookup reach the system's resolver. By default, the JVM would hide a member's new address for 30 s, and
+     * a new name for 10 s. Must run before the first lookup.
+     */
+    private static void disableDnsCache() {
+        Security.setProperty("networkaddress.cache.ttl", "0");
+        Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
     private static StoreFactory.OpenStore openStore(StoreSettings settings, StoreHost host)

@@ -42,10 +42,9 @@ final class OpenPorts {
             }
         }
         StoreSettings store = settings.store();
-        if (store.tls().isEmpty()) {
-            store.members().stream()
-                    .filter(member -> member.nodeId().equals(store.nodeId()) && !isLoopback(member.host()))
-                    .forEach(self -> ports.add("other nodes at " + self.host() + " with tls.raft.enable=false"));
+        String raftHost = store.raftListenAddress().host();
+        if (store.tls().isEmpty() && !isLoopback(raftHost)) {
+            ports.add("other nodes at " + raftHost + " with tls.raft.enable=false");
         }
         if (!ports.isEmpty()) {
             warnings.add("ANY CLIENT THAT REACHES THIS NODE CAN READ AND CHANGE ALL OFFSETS: it listens for "

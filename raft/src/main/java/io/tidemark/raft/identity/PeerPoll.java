@@ -1,6 +1,7 @@
 package io.tidemark.raft.identity;
 
 import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.rpc.CallFailure;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.RaftRpc;
@@ -50,7 +51,8 @@ final class PeerPoll implements AutoCloseable {
 
     private volatile List<Endpoint> membersTold = List.of();
 
-    private final Map<String, String> misnamed = new ConcurrentSkipListMap<>();
+    /** Why a configured peer gave no usable response to the last poll, by node id. */
+    private final Map<String, String> problems = new ConcurrentSkipListMap<>();
 
     private long lastLineNanos = System.nanoTime() - BETWEEN_LINES.toNanos() + TimeUnit.SECONDS.toNanos(2);
 
@@ -103,18 +105,27 @@ final class PeerPoll implements AutoCloseable {
                     answered.accept(reply);
                 } else {
                     LOG.debug("no response from address={}", address, error);
+                    failed(address, error);
                 }
                 open.countDown();
             });
         });
     }
 
+    private void failed(Endpoint address, Throwable error) {
+        settings.peers().forEach((nodeId, configured) -> {
+            if (configured.equals(address)) {
+                problems.put(nodeId, nodeId + " at " + address + ": " + CallFailure.reason(error));
+            }
+        });
+    }
+
     private void named(String nodeId, Endpoint address, HelloReply reply, Map<String, HelloReply> replies) {
         if (reply.nodeId().equals(nodeId)) {
-            misnamed.remove(nodeId);
+            problems.remove(nodeId);
             replies.put(nodeId, reply);
         } else {
-            misnamed.put(nodeId, address + " responds as nodeId=" + reply.nodeId() + ", not as nodeId=" + nodeId);
+            problems.put(nodeId, address + " responds as nodeId=" + reply.nodeId() + ", not as nodeId=" + nodeId);
         }
     }
 
@@ -124,7 +135,7 @@ final class PeerPoll implements AutoCloseable {
      * @param waitingFor the reason, which is raised as a warning and logged every 10 seconds
      */
     void pause(String waitingFor) throws StartCancelledException {
-        String line = "waiting: " + waitingFor + (misnamed.isEmpty() ? "" : ", " + misnamed.values());
+        String line = "waiting: " + waitingFor + (problems.isEmpty() ? "" : ", " + problems.values());
         troubles.report(WAITING, line);
         long now = System.nanoTime();
         if (now - lastLineNanos >= BETWEEN_LINES.toNanos()) {

@@ -5,8 +5,7 @@ import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.rpc.PeerNodeOptions;
-import io.tidemark.raft.rpc.PeerTls;
-import org.jspecify.annotations.Nullable;
+import io.tidemark.raft.rpc.RaftRpc;
 
 /** Builds Tidemark's JRaft options. Comments give the reasons for departing from JRaft's defaults. */
 public final class RaftOptionsFactory {
@@ -18,10 +17,10 @@ public final class RaftOptionsFactory {
     /**
      * Creates the options.
      *
-     * @param tls the TLS setup for the Raft port; null for plain connections
+     * @param rpc the node's Raft port
      */
-    public static NodeOptions nodeOptions(StoreSettings settings, @Nullable PeerTls tls) {
-        NodeOptions options = new PeerNodeOptions(tls);
+    public static NodeOptions nodeOptions(StoreSettings settings, RaftRpc rpc) {
+        NodeOptions options = new PeerNodeOptions(rpc);
         options.setRaftOptions(raftOptions(settings));
         options.setElectionTimeoutMs(settings.electionTimeoutMillis());
         // SnapshotScheduler takes the snapshots. JRaft's timer empties the log when there is nothing new to save, and a

@@ -89,7 +89,7 @@ public final class StoppedNode implements AutoCloseable {
         Set<Endpoint> nodes = new LinkedHashSet<>(identity.peers().values());
         nodes.addAll(voters);
         nodes.remove(address());
-        try (RaftRpc rpc = new RaftRpc(address(), PeerTls.of(settings, new Troubles()))) {
+        try (RaftRpc rpc = new RaftRpc(address(), settings.raftListenAddress(), PeerTls.of(settings, new Troubles()))) {
             rpc.start();
             return RollCall.call(identity, rpc, nodes);
         }

@@ -1,23 +1,20 @@
 package io.tidemark.raft.rpc;
 
 import com.alipay.sofa.jraft.option.NodeOptions;
-import org.jspecify.annotations.Nullable;
 
 /**
- * JRaft's node options plus the TLS setup. JRaft passes them to {@link PeerRpcFactory}, which creates the node's
- * client.
+ * JRaft's node options plus the node's Raft port. JRaft passes them to {@link PeerRpcFactory}, which gives JRaft's
+ * client the port's TLS setup and resolved names.
  */
 public final class PeerNodeOptions extends NodeOptions {
 
-    private final @Nullable PeerTls tls;
+    private final RaftRpc rpc;
 
-    /** Creates the options; {@code tls} is null for plain connections. */
-    public PeerNodeOptions(@Nullable PeerTls tls) {
-        this.tls = tls;
+    public PeerNodeOptions(RaftRpc rpc) {
+        this.rpc = rpc;
     }
 
-    @Nullable
-    PeerTls tls() {
-        return tls;
+    RaftRpc rpc() {
+        return rpc;
     }
 }

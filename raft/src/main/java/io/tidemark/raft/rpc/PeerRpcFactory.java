@@ -5,7 +5,6 @@ import com.alipay.remoting.ConnectionEventType;
 import com.alipay.sofa.jraft.option.RpcOptions;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.impl.BoltRaftRpcFactory;
-import com.alipay.sofa.jraft.rpc.impl.BoltRpcClient;
 import com.alipay.sofa.jraft.util.SPI;
 import io.netty.channel.ChannelException;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -14,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the RPC clients of JRaft and of Tidemark: an {@link OneProbeRpcClient} around bolt's client. A connection
+ * Creates the RPC clients of JRaft and of Tidemark: an {@link OneProbeRpcClient} around a {@link PeerClient}. A connection
  * closes if sent data stays unacknowledged for {@link #UNACKNOWLEDGED_MILLIS_MAX}.
  *
  * <p>Without this timeout, a connection survives a network partition, and TCP retransmits with exponential backoff.
@@ -32,18 +31,20 @@ public final class PeerRpcFactory extends BoltRaftRpcFactory {
     static final int UNACKNOWLEDGED_MILLIS_MAX = 1_500;
 
     @Override
-    public RpcClient createRpcClient(ConfigHelper<RpcClient> helper) {
-        BoltRpcClient client = (BoltRpcClient) super.createRpcClient(helper);
+    public RpcClient createRpcClient(@Nullable ConfigHelper<RpcClient> helper) {
+        PeerClient client = new PeerClient();
+        if (helper != null) {
+            helper.config(client);
+        }
         client.getRpcClient()
                 .addConnectionEventProcessor(ConnectionEventType.CONNECT, (remote, connection) -> bound(connection));
         return new OneProbeRpcClient(client, System::nanoTime);
     }
 
-    /** Returns the TLS setup that JRaft applies to a node's client before starting it; null without TLS. */
+    /** Returns the setup that JRaft applies to a node's client before starting it. */
     @Override
     public @Nullable ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions options) {
-        PeerTls tls = options instanceof PeerNodeOptions node ? node.tls() : null;
-        return tls == null ? null : tls::secure;
+        return options instanceof PeerNodeOptions node ? node.rpc()::configure : null;
     }
 
     private static void bound(Connection connection) {

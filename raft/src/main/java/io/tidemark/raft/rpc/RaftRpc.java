@@ -6,10 +6,13 @@ import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcClient;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
+import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
+import io.tidemark.core.protocol.HostPort;
 import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -40,6 +43,8 @@ public final class RaftRpc implements AutoCloseable {
     private static final int REPLY_THREADS = 2;
 
     private final Endpoint address;
+    private final HostPort listenAddress;
+    private final PeerNames names;
     private final @Nullable PeerTls tls;
     private final MessageSerializer messages;
     private final RpcServer server;
@@ -60,12 +65,24 @@ public final class RaftRpc implements AutoCloseable {
         this(address, null);
     }
 
+    /** A port that listens on the member's address. */
+    public RaftRpc(Endpoint address, @Nullable PeerTls tls) {
+        this(address, new HostPort(address.getIp().replaceAll("[\\[\\]]", ""), address.getPort()), tls);
+    }
+
     /**
-     * @param address where to listen, and how other nodes name this one
+     * @param address the member's address, by which other nodes reach this one
+     * @param listenAddress the local address to bind
      * @param tls how it is spoken, in both directions; null for none
      */
-    public RaftRpc(Endpoint address, @Nullable PeerTls tls) {
+    public RaftRpc(Endpoint address, HostPort listenAddress, @Nullable PeerTls tls) {
+        this(address, listenAddress, tls, InetAddress::getAllByName);
+    }
+
+    RaftRpc(Endpoint address, HostPort listenAddress, @Nullable PeerTls tls, PeerNames.Resolver resolver) {
         BoltProperties.set();
+        this.listenAddress = listenAddress;
+        this.names = new PeerNames(resolver);
         this.address = address;
         this.tls = tls;
         this.messages = MessageSerializer.installed();
@@ -75,10 +92,15 @@ public final class RaftRpc implements AutoCloseable {
         this.connects = Threads.pool("raft-connect-" + address.getPort(), CONNECT_THREADS);
         PeerServer.Admission admission =
                 tls == null ? (connection, request) -> true : new PeerAdmission(() -> members.get())::admits;
-        PeerServer bolt = new PeerServer(address.getIp(), address.getPort(), tls, admission);
+        PeerServer bolt = new PeerServer(listenAddress.host(), listenAddress.port(), tls, admission);
         this.server = new BoltRpcServer(bolt);
         RaftRpcServerFactory.addRaftRequestProcessors(server, raftRequests, cliRequests);
-        this.client = RpcFactoryHelper.rpcFactory().createRpcClient(tls == null ? null : tls::secure);
+        this.client = RpcFactoryHelper.rpcFactory().createRpcClient(this::configure);
+    }
+
+    /** Gives a new client this node's TLS setup and resolved names. */
+    void configure(RpcClient created) {
+        ((PeerClient) created).configure(names, tls);
     }
 
     /**
@@ -96,14 +118,18 @@ public final class RaftRpc implements AutoCloseable {
         client.init(new RpcOptions());
         clientStarted = true;
         PromptResponses.install();
+        // This class looks up the local host's name when it is loaded, which would otherwise happen under the lock of
+        // the
+        // first replicator that sends a snapshot.
+        Threads.create("raft-names", FileService::getInstance).start();
         boolean listening;
         try {
             listening = server.init(null);
         } catch (RuntimeException e) {
-            throw new IOException("cannot listen on raftAddress=" + address + ": " + e.getMessage(), e);
+            throw new IOException("cannot listen on raftAddress=" + listenAddress + ": " + e.getMessage(), e);
         }
         if (!listening) {
-            throw new IOException("cannot listen on raftAddress=" + address + ", is the port in use?");
+            throw new IOException("cannot listen on raftAddress=" + listenAddress + ", is the port in use?");
         }
     }
 
@@ -114,7 +140,7 @@ public final class RaftRpc implements AutoCloseable {
         }
     }
 
-    /** Where this node listens. */
+    /** Returns this member's address. */
     public Endpoint address() {
         return address;
     }
@@ -139,7 +165,7 @@ public final class RaftRpc implements AutoCloseable {
 
     /**
      * Sends a request to another node. Requests to one node are sent in call order. If there is no connection, the call
-     * blocks for up to {@code timeout} while it connects; see {@link #connected}.
+     * blocks for up to {@code timeout} for the first lookup of a name, and again while it connects; see {@link #connected}.
      *
      * @return the response or the failure, completed on a thread of this class, which must not be blocked. After a
      *     failure, the other node may or may not have received the request, unless the cause is a
@@ -151,6 +177,7 @@ public final class RaftRpc implements AutoCloseable {
         messages.allow(reply);
         CompletableFuture<R> answer = new CompletableFuture<>();
         try {
+            names.awaitFirstLookup(to.getIp(), timeout);
             client.invokeAsync(to, request, null, new ReplyCallback<>(reply, answer, replies), timeout.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -163,6 +190,7 @@ public final class RaftRpc implements AutoCloseable {
 
     /** Whether there is a connection to this node. If not, starts connecting in the background. Never blocks. */
     public boolean connected(Endpoint to) {
+        names.refresh(to.getIp());
         if (client.checkConnection(to)) {
             return true;
         }

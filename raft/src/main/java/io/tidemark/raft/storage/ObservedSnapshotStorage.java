@@ -1,6 +1,8 @@
 package io.tidemark.raft.storage;
 
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.option.SnapshotCopierOptions;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
@@ -9,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * JRaft's snapshot storage, with three additions. It tracks whether a follower is copying a snapshot. It adds a
+ * JRaft's snapshot storage, with four additions. It tracks whether a follower is copying a snapshot. It adds a
  * checksum to JRaft's meta file. It deletes the ballast file if the disk is too full to create a directory, because
- * JRaft would halt the node on that error.
+ * JRaft would halt the node on that error. It copies snapshots from a leader with an IPv6 address.
  */
 final class ObservedSnapshotStorage extends LocalSnapshotStorage {
 
@@ -37,6 +39,12 @@ final class ObservedSnapshotStorage extends LocalSnapshotStorage {
     public @Nullable SnapshotReader open() {
         SnapshotReader reader = super.open();
         return reader == null ? null : new ObservedSnapshotReader(this, raftOptions, reader, reads);
+    }
+
+    @Override
+    public @Nullable SnapshotCopier startToCopyFrom(String uri, SnapshotCopierOptions options) {
+        SnapshotSource source = SnapshotSource.of(uri, options);
+        return super.startToCopyFrom(source.uri(), source.options());
     }
 
     @Override

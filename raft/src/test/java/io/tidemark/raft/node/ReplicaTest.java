@@ -18,6 +18,7 @@ import io.tidemark.raft.apply.NoSnapshots;
 import io.tidemark.raft.apply.OffsetStateMachine;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.cluster.Members;
+import io.tidemark.raft.rpc.RaftRpc;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +54,8 @@ class ReplicaTest {
         OffsetTable table = new OffsetTable();
         Leadership leadership = new Leadership();
         Replica replica = new Replica("tidemark-c0ffee", members, leadership);
-        NodeOptions options = RaftOptionsFactory.nodeOptions(settings, null);
+        RaftRpc unstarted = new RaftRpc(members.self().getEndpoint());
+        NodeOptions options = RaftOptionsFactory.nodeOptions(settings, unstarted);
         options.setServiceFactory(new NoLog());
         options.setLogUri(directory.resolve("log").toString());
         options.setRaftMetaUri(directory.resolve("meta").toString());

@@ -42,6 +42,14 @@ final class Keys {
 
     final Setting<String> nodeId = add(Setting.required("nodeId", Kinds.NODE_ID_KIND));
     final Setting<List<MemberAddress>> members = add(Setting.required("members", Kinds.MEMBERS_KIND));
+
+    /** The defaults are placeholders; the loader substitutes this node's address in {@link #members}. */
+    final Setting<String> raftListenAddress =
+            add(Setting.optional("raftListenAddress", "<host in members>", Kinds.HOST_KIND));
+
+    final Setting<Integer> raftListenPort =
+            add(Setting.optional("raftListenPort", "<port in members>", Kinds.integer("a port", 1, 65_535)));
+
     final Setting<Path> storePathRootDir = add(Setting.required("storePathRootDir", Kinds.PATH_KIND));
 
     /** The default is a placeholder; the loader substitutes the directory. */

@@ -166,7 +166,8 @@ final class SettingsLoader {
                 value(keys.sync),
                 tls.raft(),
                 new HistorySettings(Duration.ofHours(value(keys.historyRetentionHours)), value(keys.historyBytesMax)),
-                value(keys.waitWhenEmpty));
+                value(keys.waitWhenEmpty),
+                raftListenAddress());
         HttpSettings http = new HttpSettings(value(keys.httpAddress), value(keys.httpPort), tls.http());
         return new ServerSettings(
                 value(keys.brokerName),
@@ -178,6 +179,13 @@ final class SettingsLoader {
                 value(keys.httpAuthentication),
                 store,
                 shown());
+    }
+
+    private HostPort raftListenAddress() {
+        HostPort member = StoreSettings.memberAddress(value(keys.nodeId), value(keys.members));
+        return new HostPort(
+                isGiven(keys.raftListenAddress) ? value(keys.raftListenAddress) : member.host(),
+                isGiven(keys.raftListenPort) ? value(keys.raftListenPort) : member.port());
     }
 
     private LimitSettings limits() {

@@ -39,6 +39,15 @@ class ServerSettingsTest {
     }
 
     @Test
+    void raftListenAddressAndPortEachDefaultToTheMembersAddress() throws Exception {
+        assertThat(load(LEAST).store().raftListenAddress()).hasToString("[::1]:10922");
+        assertThat(load(LEAST + "raftListenAddress=0.0.0.0").store().raftListenAddress())
+                .hasToString("0.0.0.0:10922");
+        assertThat(load(LEAST + "raftListenPort=7000").store().raftListenAddress())
+                .hasToString("[::1]:7000");
+    }
+
+    @Test
     void threeKeysAreEnough() throws Exception {
         ServerSettings settings = load(LEAST);
 
