@@ -15,6 +15,7 @@
             <outputDirectory>bin</outputDirectory>
             <includes>
                 <include>cluster</include>
+                <include>healthcheck</include>
                 <include>server</include>
                 <include>tidemark</include>
             </includes>
@@ -38,6 +39,7 @@
                 <include>conf/accounts.conf</include>
                 <include>conf/tidemark.conf</include>
                 <include>conf/logback.xml</include>
+                <include>conf/logback-stdout.xml</include>
                 <include>conf/logging.properties</include>
                 <include>conf/monitoring/**</include>
                 <include>conf/systemd/**</include>

@@ -6,18 +6,19 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A node's parsed command line.
  *
- * @param config the settings file
+ * @param config the settings file, if there is one
  * @param form whether an empty data directory may bootstrap a new cluster
- * @param overrides settings that take precedence over the file, in the order given
+ * @param overrides settings that take precedence over the file and the environment, in the order given
  */
-record CommandLine(Path config, boolean form, Map<String, String> overrides) {
+record CommandLine(Optional<Path> config, boolean form, Map<String, String> overrides) {
 
-    static final String USAGE = "usage: server --config FILE [--form] [--set key=value]...";
+    static final String USAGE = "usage: server [--config FILE] [--form] [--set key=value]...";
 
     /** @throws UsageException if an argument is invalid; the message names it */
     static CommandLine parse(List<String> arguments) throws UsageException {
@@ -40,10 +41,7 @@ record CommandLine(Path config, boolean form, Map<String, String> overrides) {
                 default -> throw new UsageException("unknown option " + argument);
             }
         }
-        if (config == null) {
-            throw new UsageException("--config is missing");
-        }
-        return new CommandLine(config, form, Collections.unmodifiableMap(overrides));
+        return new CommandLine(Optional.ofNullable(config), form, Collections.unmodifiableMap(overrides));
     }
 
     private static String valueOf(String option, List<String> arguments, int i) throws UsageException {

@@ -10,9 +10,10 @@ import io.tidemark.server.settings.SettingsException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
 /**
- * Bootstraps a cluster on the node that a settings file describes. The command line loads this class with
+ * Bootstraps a cluster on the node that a settings file and the environment describe. The command line loads this class with
  * {@link java.util.ServiceLoader}.
  */
 public final class NodeFounder implements ClusterFounder {
@@ -29,7 +30,8 @@ public final class NodeFounder implements ClusterFounder {
 
     private static StoreSettings load(String settings) throws IOException {
         try {
-            return ServerSettings.load(Path.of(settings), Map.of(), false).store();
+            Optional<Path> file = settings.isEmpty() ? Optional.empty() : Optional.of(Path.of(settings));
+            return ServerSettings.load(file, System.getenv(), Map.of(), false).store();
         } catch (SettingsException e) {
             throw new IOException(e.getMessage(), e);
         }

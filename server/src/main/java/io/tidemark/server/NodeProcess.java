@@ -74,7 +74,8 @@ final class NodeProcess {
         NodeExitCode code;
         try {
             CommandLine commandLine = CommandLine.parse(arguments);
-            code = serve(ServerSettings.load(commandLine.config(), commandLine.overrides(), commandLine.form()));
+            code = serve(ServerSettings.load(
+                    commandLine.config(), System.getenv(), commandLine.overrides(), commandLine.form()));
         } catch (UsageException | SettingsException e) {
             errors.println(e.getMessage());
             code = NodeExitCode.BAD_SETTINGS;

@@ -7,6 +7,7 @@ import io.tidemark.server.CommandLine.UsageException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,12 +20,17 @@ class CommandLineTest {
                 CommandLine.parse(List.of("--set", "members=n1=h:1", "--form", "--config", "a.conf", "--set", "sync="));
 
         assertThat(commandLine)
-                .isEqualTo(new CommandLine(Path.of("a.conf"), true, Map.of("members", "n1=h:1", "sync", "")));
+                .isEqualTo(
+                        new CommandLine(Optional.of(Path.of("a.conf")), true, Map.of("members", "n1=h:1", "sync", "")));
+    }
+
+    @Test
+    void needsNoSettingsFile() throws UsageException {
+        assertThat(CommandLine.parse(List.of()).config()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-                    --form                        | --config is missing
                     --config                      | --config needs a value
                     --config a --set              | --set needs a value
                     --config a --set key          | --set key, expected key=value

@@ -25,9 +25,9 @@ final class FoundingSteps {
 
     @Option(
             names = "--config",
-            required = true,
             paramLabel = "FILE",
-            description = "The node's settings file. Stop the node and run the command on its host.")
+            description = "The node's settings file, unless all its settings are in the environment."
+                    + " Stop the node and run the command on its host.")
     private String config = "";
 
     @Mixin

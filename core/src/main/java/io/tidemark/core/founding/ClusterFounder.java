@@ -17,7 +17,7 @@ public interface ClusterFounder {
     /**
      * Plans a bootstrap from a backup.
      *
-     * @param settings the node's settings file
+     * @param settings the node's settings file, or "" if all its settings are in the environment
      * @param backup a {@code consumerOffset.json} written by Tidemark
      * @param execute whether the plan will be executed, which requires an exclusive lock on the directory
      * @throws IOException if the settings, the backup or the directory is unusable; the message gives the remedy

@@ -12,7 +12,10 @@ import java.util.List;
 record Problem(int line, String text) {
 
     /** Sort key for a setting that is missing from the file. */
-    static final int AFTER_THE_FILE = Integer.MAX_VALUE - 1;
+    static final int AFTER_THE_FILE = Integer.MAX_VALUE - 2;
+
+    /** Sort key for a setting from the environment. */
+    static final int ENVIRONMENT = Integer.MAX_VALUE - 1;
 
     /** Sort key for a setting from the command line. */
     static final int COMMAND_LINE = Integer.MAX_VALUE;

@@ -32,13 +32,25 @@ public record ServerSettings(
         List<ShownSetting> shown) {
 
     /**
-     * Reads a settings file.
+     * Reads a settings file, and ignores the environment.
      *
      * @param overrides values that take precedence over the file
      * @param form whether an empty directory may bootstrap a new cluster
      * @throws SettingsException if the settings are invalid; it lists all problems
      */
     public static ServerSettings load(Path file, Map<String, String> overrides, boolean form) throws SettingsException {
-        return SettingsLoader.load(file, overrides, form);
+        return load(Optional.of(file), Map.of(), overrides, form);
+    }
+
+    /**
+     * Reads the settings from a file, an environment and overrides. A later source takes precedence.
+     *
+     * @param form whether an empty directory may bootstrap a new cluster
+     * @throws SettingsException if the settings are invalid; it lists all problems
+     */
+    public static ServerSettings load(
+            Optional<Path> file, Map<String, String> environment, Map<String, String> overrides, boolean form)
+            throws SettingsException {
+        return SettingsLoader.load(file, environment, overrides, form);
     }
 }

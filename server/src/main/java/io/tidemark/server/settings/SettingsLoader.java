@@ -13,11 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the settings from a file and overrides; single use. It validates every key before using any, so that all
+ * Builds the settings from a file, the environment and overrides; single use. It validates every key before using any, so that all
  * problems are reported together, in file order.
  */
 final class SettingsLoader {
@@ -26,22 +27,28 @@ final class SettingsLoader {
 
     private final Keys keys = new Keys();
     private final TlsLoader tls = new TlsLoader(keys, this);
-    private final Path file;
+    private final Optional<Path> file;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
-    private SettingsLoader(Path file) {
+    private SettingsLoader(Optional<Path> file) {
         this.file = file;
     }
 
-    static ServerSettings load(Path file, Map<String, String> overrides, boolean form) throws SettingsException {
+    static ServerSettings load(
+            Optional<Path> file, Map<String, String> environment, Map<String, String> overrides, boolean form)
+            throws SettingsException {
         SettingsLoader loader = new SettingsLoader(file);
-        loader.collect(SettingsFile.read(file), overrides);
+        if (file.isPresent()) {
+            loader.collect(SettingsFile.read(file.get()));
+        }
+        loader.collect(SettingsEnvironment.read(environment, loader.keys.all()));
+        loader.collect(overrides);
         loader.check();
         return loader.settings(form);
     }
 
-    private void collect(SettingsFile settingsFile, Map<String, String> overrides) {
+    private void collect(SettingsFile settingsFile) {
         // Logged before the checks, because a warning often explains why one of them fails.
         settingsFile.warnings().forEach(LOG::warn);
         problems.addAll(settingsFile.problems());
@@ -51,6 +58,15 @@ final class SettingsLoader {
                 problem(entry, "the key only once, but it is also set at " + earlier.place());
             }
         }
+    }
+
+    private void collect(SettingsEnvironment environment) {
+        environment.warnings().forEach(LOG::warn);
+        problems.addAll(environment.problems());
+        environment.entries().forEach(entry -> entries.put(entry.key(), entry));
+    }
+
+    private void collect(Map<String, String> overrides) {
         overrides.forEach(
                 (key, value) -> entries.put(key, new Entry(key, value.strip(), "--set", Problem.COMMAND_LINE)));
     }
@@ -73,7 +89,10 @@ final class SettingsLoader {
         if (entry == null) {
             if (setting.isRequired()) {
                 String text = "%s: %s is missing, expected %s"
-                        .formatted(file, setting.name(), setting.kind().expected());
+                        .formatted(
+                                placeToSet(setting),
+                                setting.name(),
+                                setting.kind().expected());
                 problems.add(new Problem(Problem.AFTER_THE_FILE, text));
             }
         } else if (!isGood(setting)) {
@@ -229,9 +248,14 @@ final class SettingsLoader {
                         : new Entry(
                                 setting.name(),
                                 String.valueOf(setting.defaultText()),
-                                file + " (default)",
+                                placeToSet(setting) + " (default)",
                                 Problem.AFTER_THE_FILE),
                 expected);
+    }
+
+    /** Returns where the operator would add a setting: the file if there is one, or else the setting's variable. */
+    private String placeToSet(Setting<?> setting) {
+        return file.map(Path::toString).orElseGet(() -> SettingsEnvironment.variable(setting));
     }
 
     private void problem(Entry entry, String expected) {

@@ -1,5 +1,5 @@
 /**
- * A node's settings: the settings file, command-line overrides and their validation. Uses no other package of the
+ * A node's settings: the settings file, the environment, command-line overrides and their validation. Uses no other package of the
  * server.
  */
 @NullMarked
