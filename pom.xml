@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>io.tidemark</groupId>
@@ -16,6 +17,17 @@
             <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
         </license>
     </licenses>
+    <url>${publish.url}</url>
+    <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+        <connection>${publish.scm.connection}</connection>
+        <url>${publish.scm.url}</url>
+    </scm>
+    <developers>
+        <developer>
+            <name>${publish.developer.name}</name>
+            <email>${publish.developer.email}</email>
+        </developer>
+    </developers>
 
     <modules>
         <module>core</module>
@@ -38,6 +50,8 @@
         <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
         <jraft.version>1.4.1</jraft.version>
+        <!-- The version that jraft-core depends on. It names the package's trimmed copy; PackageTest compares the two. -->
+        <rocksdb.version>8.8.1</rocksdb.version>
         <!-- 4.1.138 to 4.1.140 lack the native jars that their netty-all depends on. -->
         <netty.version>4.1.137.Final</netty.version>
         <jackson.version>2.22.4</jackson.version>
@@ -82,6 +96,13 @@
         <!-- The release that scripts/test upgrades a cluster from. -->
         <previous-release.commit>31196eac7ddeee2844804f61f2ee07d73f679031</previous-release.commit>
 
+        <!-- Supplied by the publisher; see docs/internals/publishing.md. -->
+        <publish.url/>
+        <publish.scm.connection/>
+        <publish.scm.url/>
+        <publish.developer.name/>
+        <publish.developer.email/>
+
         <!-- Test JVMs per module. Modules whose tests start nodes or brokers use one. -->
         <forkCount>2</forkCount>
 
@@ -89,6 +110,7 @@
         <start-archive.skip>${maven.test.skip}</start-archive.skip>
         <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
+        <flatten-maven-plugin.version>1.7.0</flatten-maven-plugin.version>
         <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
         <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
@@ -96,10 +118,13 @@
         <maven-dependency-plugin.version>3.9.0</maven-dependency-plugin.version>
         <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
         <maven-enforcer-plugin.version>3.7.0</maven-enforcer-plugin.version>
+        <maven-gpg-plugin.version>3.2.8</maven-gpg-plugin.version>
         <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
         <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
+        <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
         <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
         <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
+        <maven-source-plugin.version>3.3.1</maven-source-plugin.version>
         <maven-surefire-plugin.version>3.5.4</maven-surefire-plugin.version>
         <spotless-maven-plugin.version>3.11.0</spotless-maven-plugin.version>
     </properties>
@@ -343,6 +368,13 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-jar-plugin</artifactId>
                     <version>${maven-jar-plugin.version}</version>
+                    <configuration>
+                        <archive>
+                            <manifest>
+                                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+                            </manifest>
+                        </archive>
+                    </configuration>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>
@@ -490,6 +522,133 @@
             <modules>
                 <module>dist</module>
             </modules>
+        </profile>
+        <!-- With -DwithoutTests, no test is compiled, and modules do not depend on those that only their tests use. So
+             "-pl MODULE -am" builds just what MODULE needs at run time. -->
+        <profile>
+            <id>without-tests</id>
+            <activation>
+                <property>
+                    <name>withoutTests</name>
+                </property>
+            </activation>
+            <properties>
+                <maven.test.skip>true</maven.test.skip>
+                <spotless.check.skip>true</spotless.check.skip>
+            </properties>
+        </profile>
+        <!-- What a public Maven repository requires; see docs/internals/publishing.md. -->
+        <profile>
+            <id>publish</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>publisher</id>
+                                <goals>
+                                    <goal>enforce</goal>
+                                </goals>
+                                <configuration>
+                                    <rules>
+                                        <requireProperty>
+                                            <property>publish.url</property>
+                                            <regex>.+</regex>
+                                            <regexMessage>Set -Dpublish.url; see docs/internals/publishing.md.</regexMessage>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.scm.connection</property>
+                                            <regex>.+</regex>
+                                            <regexMessage>Set -Dpublish.scm.connection; see docs/internals/publishing.md.</regexMessage>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.scm.url</property>
+                                            <regex>.+</regex>
+                                            <regexMessage>Set -Dpublish.scm.url; see docs/internals/publishing.md.</regexMessage>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.developer.name</property>
+                                            <regex>.+</regex>
+                                            <regexMessage>Set -Dpublish.developer.name; see docs/internals/publishing.md.</regexMessage>
+                                        </requireProperty>
+                                        <requireProperty>
+                                            <property>publish.developer.email</property>
+                                            <regex>.+</regex>
+                                            <regexMessage>Set -Dpublish.developer.email; see docs/internals/publishing.md.</regexMessage>
+                                        </requireProperty>
+                                    </rules>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <!-- Writes the publisher's values into the POMs, and leaves out the build and the tests. -->
+                    <plugin>
+                        <groupId>org.codehaus.mojo</groupId>
+                        <artifactId>flatten-maven-plugin</artifactId>
+                        <version>${flatten-maven-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>published-pom</id>
+                                <phase>process-resources</phase>
+                                <goals>
+                                    <goal>flatten</goal>
+                                </goals>
+                                <configuration>
+                                    <flattenMode>ossrh</flattenMode>
+                                    <updatePomFile>true</updatePomFile>
+                                    <outputDirectory>${project.build.directory}</outputDirectory>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-source-plugin</artifactId>
+                        <version>${maven-source-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>sources</id>
+                                <goals>
+                                    <goal>jar-no-fork</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-javadoc-plugin</artifactId>
+                        <version>${maven-javadoc-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>javadoc</id>
+                                <goals>
+                                    <goal>jar</goal>
+                                </goals>
+                                <configuration>
+                                    <doclint>all,-missing</doclint>
+                                    <quiet>true</quiet>
+                                    <notimestamp>true</notimestamp>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-gpg-plugin</artifactId>
+                        <version>${maven-gpg-plugin.version}</version>
+                        <executions>
+                            <execution>
+                                <id>signatures</id>
+                                <goals>
+                                    <goal>sign</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

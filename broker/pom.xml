@@ -42,24 +42,6 @@
                 </exclusion>
             </exclusions>
         </dependency>
-        <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-server</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-failover</artifactId>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
@@ -86,4 +68,36 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- What the tests need of other modules. See the profile without-tests in the root pom.xml. -->
+        <profile>
+            <id>with-tests</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <dependencies>
+                <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-server</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-failover</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

@@ -30,14 +30,6 @@
             <groupId>info.picocli</groupId>
             <artifactId>picocli</artifactId>
         </dependency>
-        <!-- For ScriptedNode. -->
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-client</artifactId>
-            <version>${project.version}</version>
-            <type>test-jar</type>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>ch.qos.logback</groupId>
             <artifactId>logback-classic</artifactId>
@@ -61,4 +53,26 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- What the tests need of other modules. See the profile without-tests in the root pom.xml. -->
+        <profile>
+            <id>with-tests</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <dependencies>
+                <!-- For ScriptedNode. -->
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-client</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

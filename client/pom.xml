@@ -11,7 +11,7 @@
 
     <artifactId>tidemark-client</artifactId>
     <name>Tidemark client</name>
-    <description>The Java client.</description>
+    <description>The Java client of Tidemark, a replicated store of RocketMQ consumer offsets.</description>
 
     <dependencies>
         <dependency>
@@ -37,28 +37,40 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-    <build>
-        <plugins>
-            <!-- The tests of the command line use the same scripted node. -->
-            <plugin>
-                <groupId>org.apache.maven.plugins</groupId>
-                <artifactId>maven-jar-plugin</artifactId>
-                <executions>
-                    <execution>
-                        <id>test-fixtures</id>
-                        <goals>
-                            <goal>test-jar</goal>
-                        </goals>
-                        <configuration>
-                            <!-- Created even with -Dmaven.test.skip, because Maven resolves it all the same. -->
-                            <skip>false</skip>
-                            <includes>
-                                <include>**/ScriptedNode*.class</include>
-                            </includes>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
+
+    <profiles>
+        <!-- What the tests of other modules need. See the profile without-tests in the root pom.xml. -->
+        <profile>
+            <id>with-tests</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <!-- The tests of the command line use the same scripted node. -->
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-jar-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>test-fixtures</id>
+                                <goals>
+                                    <goal>test-jar</goal>
+                                </goals>
+                                <configuration>
+                                    <!-- Created even with -Dmaven.test.skip, because Maven resolves it all the same. -->
+                                    <skip>false</skip>
+                                    <includes>
+                                        <include>**/ScriptedNode*.class</include>
+                                    </includes>
+                                </configuration>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+    </profiles>
 </project>

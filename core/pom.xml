@@ -81,4 +81,14 @@
         </dependency>
     </dependencies>
 
+
+    <build>
+        <resources>
+            <!-- Writes the project's version into version.properties. -->
+            <resource>
+                <directory>src/main/resources</directory>
+                <filtering>true</filtering>
+            </resource>
+        </resources>
+    </build>
 </project>

@@ -37,11 +37,6 @@
             <artifactId>tidemark-broker</artifactId>
             <scope>provided</scope>
         </dependency>
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-failover</artifactId>
-            <scope>test</scope>
-        </dependency>
     </dependencies>
 
     <build>
@@ -123,7 +118,7 @@
                         </goals>
                         <configuration>
                             <includeScope>provided</includeScope>
-                            <excludeArtifactIds>tidemark-broker</excludeArtifactIds>
+                            <excludeArtifactIds>tidemark-broker,rocksdbjni</excludeArtifactIds>
                             <outputDirectory>${project.build.directory}/lib/server</outputDirectory>
                         </configuration>
                     </execution>
@@ -134,6 +129,22 @@
                 <artifactId>maven-assembly-plugin</artifactId>
                 <version>${maven-assembly-plugin.version}</version>
                 <executions>
+                    <execution>
+                        <id>rocksdb</id>
+                        <phase>package</phase>
+                        <goals>
+                            <goal>single</goal>
+                        </goals>
+                        <configuration>
+                            <descriptors>
+                                <descriptor>src/assembly/rocksdb.xml</descriptor>
+                            </descriptors>
+                            <outputDirectory>${project.build.directory}/lib/server</outputDirectory>
+                            <finalName>rocksdbjni-${rocksdb.version}</finalName>
+                            <appendAssemblyId>false</appendAssemblyId>
+                            <attach>false</attach>
+                        </configuration>
+                    </execution>
                     <execution>
                         <id>package</id>
                         <phase>package</phase>
@@ -189,4 +200,23 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- What the tests need of other modules. See the profile without-tests in the root pom.xml. -->
+        <profile>
+            <id>with-tests</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-failover</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

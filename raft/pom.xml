@@ -56,11 +56,6 @@
             <artifactId>slf4j-api</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-failover</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
@@ -72,4 +67,22 @@
         </dependency>
     </dependencies>
 
+    <profiles>
+        <!-- What the tests need of other modules. See the profile without-tests in the root pom.xml. -->
+        <profile>
+            <id>with-tests</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-failover</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

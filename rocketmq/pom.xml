@@ -31,30 +31,6 @@
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
-        <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-server</artifactId>
-            <version>${project.version}</version>
-            <scope>test</scope>
-            <exclusions>
-                <exclusion>
-                    <groupId>*</groupId>
-                    <artifactId>*</artifactId>
-                </exclusion>
-            </exclusions>
-        </dependency>
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-failover</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <!-- Tests run scripts/tidemark, so it must be built first. -->
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-cli</artifactId>
-            <scope>test</scope>
-        </dependency>
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-broker</artifactId>
@@ -123,6 +99,7 @@
                             <goal>copy</goal>
                         </goals>
                         <configuration>
+                            <skip>${maven.test.skip}</skip>
                             <outputDirectory>${project.build.directory}/rocketmq4</outputDirectory>
                             <stripVersion>true</stripVersion>
                             <artifactItems>
@@ -183,4 +160,42 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- What the tests need of other modules. See the profile without-tests in the root pom.xml. -->
+        <profile>
+            <id>with-tests</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <dependencies>
+                <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-server</artifactId>
+                    <version>${project.version}</version>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-failover</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <!-- Tests run scripts/tidemark, so it must be built first. -->
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-cli</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

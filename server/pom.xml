@@ -64,16 +64,6 @@
             <artifactId>logback-classic</artifactId>
         </dependency>
         <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-cli</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
-            <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-failover</artifactId>
-            <scope>test</scope>
-        </dependency>
-        <dependency>
             <groupId>org.awaitility</groupId>
             <artifactId>awaitility</artifactId>
             <scope>test</scope>
@@ -253,6 +243,7 @@
                             <goal>copy</goal>
                         </goals>
                         <configuration>
+                            <skip>${maven.test.skip}</skip>
                             <outputDirectory>${project.build.directory}/rocketmq4-client</outputDirectory>
                             <stripVersion>true</stripVersion>
                             <artifactItems>
@@ -315,4 +306,28 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <!-- What the tests need of other modules. See the profile without-tests in the root pom.xml. -->
+        <profile>
+            <id>with-tests</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <dependencies>
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-cli</artifactId>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-failover</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+    </profiles>
 </project>

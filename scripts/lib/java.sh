@@ -1,10 +1,11 @@
 # shellcheck shell=bash
 # Shared helpers for all scripts: messages, ports, finding Java 17+ and class paths. Source this file; do not run it.
+# Like the scripts in the package, it must work with the bash 3.2 and the BSD tools of macOS (PortableScriptsTest).
 
 # Java decodes file names by the locale. Without a locale it cannot open files with non-ASCII names.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
 *[Uu][Tt][Ff]*) ;;
-*) export LC_ALL=C.UTF-8 ;;
+*) if [[ $OSTYPE == darwin* ]]; then export LC_ALL=en_US.UTF-8; else export LC_ALL=C.UTF-8; fi ;;
 esac
 
 die() { # MESSAGE [EXIT-CODE]
@@ -15,6 +16,24 @@ die() { # MESSAGE [EXIT-CODE]
 # Whether something listens on a loopback port.
 is_open() { # PORT
     (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null
+}
+
+# Whether a process has this argument. A process that has exited has no arguments, even before it is reaped.
+has_argument() { # PID ARGUMENT
+    [[ $1 =~ ^[0-9]+$ && " $(ps -ww -o args= -p "$1" 2>/dev/null) " == *" $2 "* ]]
+}
+
+need_ps() {
+    ps -o args= -p $$ >/dev/null 2>&1 || die 'ps is missing, or lacks the option -p. Install it (on Linux, the package procps).'
+}
+
+# Prints the physical path of a file, after following all symbolic links.
+real_path() { # FILE
+    local file=$1 link
+    while link=$(readlink "$file"); do
+        if [[ $link == /* ]]; then file=$link; else file=$(dirname "$file")/$link; fi
+    done
+    printf '%s/%s\n' "$(CDPATH='' cd -P "$(dirname "$file")" && pwd)" "${file##*/}"
 }
 
 # The major version of the Java in a home directory, or 0. The `release` file spares starting a JVM.
@@ -34,19 +53,24 @@ java_major() { # HOME
     printf '%s\n' "${version:-0}"
 }
 
-# Prints the home of a Java 17+ that has bin/PROGRAM: JAVA_HOME first, then the PATH, then the usual folder.
+# Prints the home of a Java 17+ that has bin/PROGRAM: JAVA_HOME first, then the PATH, then the usual directories.
 java_home_with() { # PROGRAM (java or javac)
     local program=$1 found home
     local -a candidates=()
     [[ -z ${JAVA_HOME:-} ]] || candidates+=("$JAVA_HOME")
     if found=$(command -v "$program"); then
-        found=$(readlink -f "$found")
-        candidates+=("${found%/bin/*}")
+        found=$(real_path "$found")
+        # On macOS, /usr/bin/java only forwards to the Java that java_home names.
+        if [[ $found == /usr/bin/* && -x /usr/libexec/java_home ]]; then
+            found=$(/usr/libexec/java_home -v 17+ 2>/dev/null)/bin/$program || found=''
+        fi
+        [[ -z $found ]] || candidates+=("${found%/bin/*}")
     fi
-    for home in /usr/lib/jvm/*; do
+    for home in /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home \
+        {/opt/homebrew,/usr/local}/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
         [[ -L $home ]] || candidates+=("$home")
     done
-    for home in "${candidates[@]}"; do
+    for home in ${candidates[@]+"${candidates[@]}"}; do
         if [[ -x $home/bin/$program ]] && (($(java_major "$home") >= 17)); then
             printf '%s\n' "$home"
             return
@@ -63,11 +87,20 @@ access_options() { # HOME
     fi
 }
 
+# A release package has RocksDB's native library only for the platforms in dist/src/assembly/rocksdb.xml.
+need_packaged_platform() {
+    case $OSTYPE/$HOSTTYPE in
+    linux*/x86_64 | linux*/aarch64 | darwin*) ;;
+    *) die "this package has no RocksDB library for $OSTYPE on $HOSTTYPE, only for Linux and macOS on x86-64 and arm64. Use one of those, or build and run Tidemark from its source tree, which has RocksDB's other platforms." 2 ;;
+    esac
+}
+
 # Prints the class path of an executable module: cli (the tidemark command), server (a node) or a developer tool.
 # Only this function knows where the jars are in a release package and in a source tree.
 module_class_path() { # ROOT MODULE
     if [[ -d $1/lib ]]; then
         # A release package. Server-only jars have their own directory, so that the command line starts without them.
+        [[ $2 == cli ]] || need_packaged_platform
         printf '%s' "$1/lib/*"
         [[ $2 == cli ]] || printf ':%s' "$1/lib/$2/*"
         return

@@ -70,3 +70,7 @@ need_build_tools() {
     export JAVA_HOME
     command -v mvn >/dev/null || die 'Maven (mvn) was not found; install Maven 3.8.1 or newer.'
 }
+
+project_version() { # ROOT
+    sed -n 's:^    <version>\(.*\)</version>$:\1:p' "$1/pom.xml"
+}

@@ -18,6 +18,7 @@ import io.tidemark.cli.offline.RecoverCommand;
 import io.tidemark.cli.offline.RestoreCommand;
 import io.tidemark.cli.offset.OffsetsCommand;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.core.version.BuildVersion;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -27,7 +28,7 @@ import picocli.CommandLine.Command;
         description = "Shows and changes the consumer offsets, groups and nodes of a Tidemark cluster.",
         mixinStandardHelpOptions = true,
         scope = CommandLine.ScopeType.INHERIT,
-        version = "tidemark 0.1.0",
+        versionProvider = TidemarkCommand.Version.class,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:success",
@@ -38,6 +39,15 @@ import picocli.CommandLine.Command;
             "5:no such position, group, broker, bookmark or change"
         })
 final class TidemarkCommand {
+
+    /** The output of {@code --version}. */
+    static final class Version implements CommandLine.IVersionProvider {
+
+        @Override
+        public String[] getVersion() {
+            return new String[] {"tidemark " + BuildVersion.CURRENT};
+        }
+    }
 
     /** Creates the command line, ready to execute one command. */
     static CommandLine commandLine(Terminal terminal) {

@@ -31,9 +31,9 @@ class ClusterCommandTest {
         assertThat(result.rows())
                 .satisfiesExactly(
                         heading -> assertThat(heading)
-                                .isEqualTo("NAME ROLE CLIENT TERM APPLIED POSITIONS TABLE HASH TROUBLE"),
+                                .isEqualTo("NAME ROLE CLIENT TERM APPLIED POSITIONS TABLE HASH VERSION TROUBLE"),
                         leader -> assertThat(leader)
-                                .isEqualTo("n1 LEADER " + node.address() + " 2 100 1 00000000000000ff"),
+                                .isEqualTo("n1 LEADER " + node.address() + " 2 100 1 00000000000000ff -"),
                         down -> assertThat(down).startsWith(NOBODY + " DOWN " + NOBODY + " - - - - "),
                         unheard ->
                                 assertThat(unheard).startsWith("n2 UNHEARD - ").contains("127.0.0.1:3"));
@@ -57,6 +57,21 @@ class ClusterCommandTest {
                 .hasSize(4)
                 .satisfies(lines -> assertThat(lines.get(2))
                         .contains("\"name\":\"n2\",\"role\":\"DOWN\",\"client\":\"" + NOBODY + "\""));
+    }
+
+    @Test
+    void statusShowsTheVersionOfEachNodeThatReportsOne() throws IOException {
+        node.runsVersion("7.1.0");
+        try (TableNode old = new TableNode()) {
+            String command = "cluster status --server " + node.address() + "," + old.address();
+
+            assertThat(run(command).rows().get(1)).endsWith("00000000000000ff 7.1.0");
+            assertThat(run(command + " --output csv").out().lines())
+                    .startsWith(
+                            "name,role,client,term,applied,positions,tableHash,trouble,version",
+                            "n1,LEADER," + node.address() + ",2,100,1,00000000000000ff,,7.1.0",
+                            "n1,LEADER," + old.address() + ",2,100,0,00000000000000ff,,");
+        }
     }
 
     @Test

@@ -66,6 +66,7 @@ final class TableNode implements AutoCloseable {
 
     private Runnable beforeRead = () -> {};
     private Runnable beforeStatus = () -> {};
+    private volatile ExtFields statusFields = ExtFields.EMPTY;
     private int readsBefore;
 
     /** Null while the node acts as a release that does not know LIST_BROKERS. */
@@ -186,7 +187,7 @@ final class TableNode implements AutoCloseable {
             case RequestCode.RESTORE_OFFSETS -> sendChanged(peer, request, restore(request));
             case RequestCode.NODE_STATUS -> {
                 beforeStatus.run();
-                send(peer, request, ExtFields.EMPTY, status());
+                send(peer, request, statusFields, status());
             }
             case RequestCode.QUERY_OFFSETS -> {
                 if (readsBefore-- == 0) {
@@ -272,6 +273,11 @@ final class TableNode implements AutoCloseable {
 
     private void sendChanged(ScriptedNode.Peer peer, RemotingCommand request, long changed) throws IOException {
         send(peer, request, new ChangedResponseHeader(++revision, changed).toFields());
+    }
+
+    /** Reports a version from now on. Until then it reports none, like a node of the first release. */
+    void runsVersion(String version) {
+        statusFields = ExtFields.of(FieldName.VERSION, version);
     }
 
     private ExtFields page() {

@@ -230,6 +230,13 @@ final class Answer {
         return NodeStatusBody.decode(command.body());
     }
 
+    /** A node's status, and its version or "" if it reports none. */
+    record VersionedStatus(NodeStatusBody status, String version) {}
+
+    VersionedStatus versionedStatus() throws TidemarkException {
+        return new VersionedStatus(status(), command.extFields().getOr(FieldName.VERSION, ""));
+    }
+
     StepAnswer step() throws TidemarkException {
         requireSuccess();
         boolean done = MemberResponseHeader.from(command.extFields()).done();

@@ -13,6 +13,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
@@ -182,10 +183,18 @@ final class Calls {
     }
 
     Call<ClusterStatus> clusterStatus() {
+        return survey(ClusterReport::status);
+    }
+
+    Call<ClusterReport> clusterReport() {
+        return survey(report -> report);
+    }
+
+    private <T> Call<T> survey(Function<ClusterReport, T> part) {
         return new Call<>(1, options.deadline(), false, until -> {
             StatusSurvey survey = new StatusSurvey(route, loop);
             loop.execute(() -> survey.start(until));
-            return survey.result();
+            return survey.result().thenApply(part);
         });
     }
 

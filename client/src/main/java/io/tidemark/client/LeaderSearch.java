@@ -2,6 +2,7 @@ package io.tidemark.client;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.tidemark.client.Answer.VersionedStatus;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -26,11 +27,11 @@ final class LeaderSearch {
     private static final Duration HEAD_START = Duration.ofMillis(150);
 
     /** Placeholder status for a node that denies this client permission to read its status. */
-    private static final NodeStatusBody DENIED_STATUS =
-            new NodeStatusBody("", "", "", 0, 0, "", "", "", "", "", 0, List.of(), List.of());
+    private static final VersionedStatus DENIED_STATUS =
+            new VersionedStatus(new NodeStatusBody("", "", "", 0, 0, "", "", "", "", "", 0, List.of(), List.of()), "");
 
-    /** A server that responded. */
-    record Found(ServerLink link, RemotingChannel channel, NodeStatusBody status) {
+    /** A server that responded. Its version is "" if it reports none. */
+    record Found(ServerLink link, RemotingChannel channel, NodeStatusBody status, String version) {
 
         boolean knowsLeader() {
             return !status.leaderClient().isEmpty();
@@ -95,22 +96,22 @@ final class LeaderSearch {
     }
 
     private static CompletableFuture<Found> ask(
-            ServerLink link, Function<RemotingChannel, CompletableFuture<NodeStatusBody>> question) {
+            ServerLink link, Function<RemotingChannel, CompletableFuture<VersionedStatus>> question) {
         return link.open()
-                .thenCompose(channel ->
-                        question.apply(channel).thenCompose(status -> found(new Found(link, channel, status))))
+                .thenCompose(channel -> question.apply(channel)
+                        .thenCompose(node -> found(new Found(link, channel, node.status(), node.version()))))
                 .whenComplete((found, failure) -> link.statusRequestEnded(failure));
     }
 
-    private static CompletableFuture<NodeStatusBody> askStatus(RemotingChannel channel, long waitNanos) {
-        return channel.ask(Request.status(), Answer::status, waitNanos);
+    private static CompletableFuture<VersionedStatus> askStatus(RemotingChannel channel, long waitNanos) {
+        return channel.ask(Request.status(), Answer::versionedStatus, waitNanos);
     }
 
     /**
      * Requests a status for routing. A node that denies permission counts as reachable but leaderless. Requests are
      * then still sent to it, so that callers get the permission error instead of a connection error.
      */
-    static CompletableFuture<NodeStatusBody> askForRoute(RemotingChannel channel, long waitNanos) {
+    static CompletableFuture<VersionedStatus> askForRoute(RemotingChannel channel, long waitNanos) {
         return askStatus(channel, waitNanos).exceptionally(failure -> {
             if (failure instanceof NoPermissionException) {
                 return DENIED_STATUS;

@@ -203,6 +203,7 @@ final class Route {
         }
         checking = true;
         CompletableFuture<NodeStatusBody> unused = LeaderSearch.askForRoute(channel, connector.statusWaitNanos())
+                .thenApply(Answer.VersionedStatus::status)
                 .whenComplete(FaultLog.logging((status, failure) -> {
                     checking = false;
                     if (failure != null) {

@@ -5,6 +5,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,9 @@ final class StatusSurvey {
 
     private final Route route;
     private final EventLoop loop;
-    private final CompletableFuture<ClusterStatus> result = new CompletableFuture<>();
+    private final CompletableFuture<ClusterReport> result = new CompletableFuture<>();
     private final Map<ServerLink, NodeReport> reports = new LinkedHashMap<>();
+    private final Map<ServerAddress, String> versions = new HashMap<>();
     private int asked;
     private long deadlineNanos;
 
@@ -37,7 +39,7 @@ final class StatusSurvey {
     void start(long deadlineNanos) {
         this.deadlineNanos = deadlineNanos;
         ScheduledFuture<?> deadline = loop.schedule(this::end, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-        CompletableFuture<ClusterStatus> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
+        CompletableFuture<ClusterReport> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
         // Start the count at 1, so that an immediate response cannot finish the survey early.
         asked = 1;
         route.links().forEach(this::ask);
@@ -45,7 +47,7 @@ final class StatusSurvey {
     }
 
     /** Thread-safe. */
-    CompletableFuture<ClusterStatus> result() {
+    CompletableFuture<ClusterReport> result() {
         return result;
     }
 
@@ -59,6 +61,9 @@ final class StatusSurvey {
                         link, Math.max(1, deadlineNanos - System.nanoTime()))
                 .whenComplete(FaultLog.logging((found, failure) -> {
                     reports.put(link, report(link.address(), found, failure));
+                    if (found != null && !found.version().isEmpty()) {
+                        versions.put(link.address(), found.version());
+                    }
                     if (found != null && found.knowsLeader()) {
                         ServerLink leader = route.linkToLeader(found.status());
                         if (leader != null && !isKnown(found.status().leaderClient())) {
@@ -95,7 +100,7 @@ final class StatusSurvey {
                 .filter(report -> !isOtherNameOfGiven(report.getKey()))
                 .map(Map.Entry::getValue)
                 .toList();
-        result.complete(new ClusterStatus(nodes, unheard()));
+        result.complete(new ClusterReport(new ClusterStatus(nodes, unheard()), versions));
     }
 
     /** Returns whether this discovered address belongs to a server that has responded under a configured address. */

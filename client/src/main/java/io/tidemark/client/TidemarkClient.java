@@ -487,6 +487,16 @@ public final class TidemarkClient implements AutoCloseable {
         return admission.start(calls::clusterStatus);
     }
 
+    /** As {@link #clusterStatus}, with the version that each node runs. */
+    public ClusterReport clusterReport() throws TidemarkException {
+        return admission.await(calls.clusterReport());
+    }
+
+    /** As {@link #clusterReport}, without blocking. */
+    public CompletableFuture<ClusterReport> clusterReportAsync() {
+        return admission.start(calls::clusterReport);
+    }
+
     /**
      * Makes one node write its snapshot, including {@code consumerOffset.json}, now.
      *

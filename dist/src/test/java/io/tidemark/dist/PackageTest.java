@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The package as an operator has it: unpacked by one user, and run by another one who may write nothing in it. */
 class PackageTest {
@@ -56,7 +57,7 @@ class PackageTest {
         if (Files.isDirectory(installed)) {
             try (Stream<Path> all = Files.list(installed)) {
                 for (Path home : all.toList()) {
-                    if (version(home) >= 17) {
+                    if (javaVersion(home) >= 17) {
                         homes.add(home.toRealPath());
                     }
                 }
@@ -66,7 +67,7 @@ class PackageTest {
     }
 
     /** The major version of the Java in a directory, 0 where there is none. */
-    private static int version(Path home) throws IOException {
+    private static int javaVersion(Path home) throws IOException {
         Path release = home.resolve("release");
         if (!Files.isExecutable(home.resolve("bin").resolve("java")) || !Files.isReadable(release)) {
             return 0;
@@ -101,6 +102,8 @@ class PackageTest {
             String server = node.address().toString();
             assertThat(tidemark(java, "offsets", "get", "--server", server, "--group", "billing", "--output", "csv"))
                     .contains(",orders,billing,3,1000,");
+            assertThat(tidemark(java, "cluster", "status", "--server", server, "--output", "json"))
+                    .contains("\"version\":\"" + version() + "\"");
             assertThat(node.stop()).isZero();
             assertThat(node.output()).doesNotContain("WARNING:");
         }
@@ -118,6 +121,49 @@ class PackageTest {
         assertThat(run(List.of("systemd-analyze", "verify", here.toString())).lines())
                 .as("what it says of other units is not ours")
                 .noneMatch(line -> line.contains("tidemark@"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server", "tidemark"})
+    void programsPrintThePackagesVersionEvenThroughSymbolicLinks(String name) throws Exception {
+        Path absolute = Files.createSymbolicLink(directory.resolve("link to " + name), Path.of(program(name)));
+        Path relative = Files.createSymbolicLink(directory.resolve(name), absolute.getFileName());
+
+        assertThat(run(List.of(relative.toString(), "--version"))).isEqualTo("tidemark " + version() + "\n");
+    }
+
+    @Test
+    void rocksDbHasTheLibrariesOfLinuxAndMacOsOnly() throws IOException {
+        Path server = unpacked.resolve("lib").resolve("server");
+        String name = jars(server).stream()
+                .filter(jar -> jar.startsWith("rocksdbjni-"))
+                .findFirst()
+                .orElseThrow();
+        try (ZipFile jar = new ZipFile(server.resolve(name).toFile())) {
+            assertThat(jar.stream().map(ZipEntry::getName).filter(entry -> entry.startsWith("librocksdb")))
+                    .containsExactlyInAnyOrder(
+                            "librocksdbjni-linux64.so",
+                            "librocksdbjni-linux64-musl.so",
+                            "librocksdbjni-linux-aarch64.so",
+                            "librocksdbjni-linux-aarch64-musl.so",
+                            "librocksdbjni-osx-x86_64.jnilib",
+                            "librocksdbjni-osx-arm64.jnilib");
+        }
+    }
+
+    @Test
+    void onAnotherPlatformOnlyTheCommandsThatNeedRocksDbAreRejected() throws Exception {
+        String config = Files.createFile(directory.resolve("s390x.conf")).toString();
+        for (List<String> command : List.of(
+                List.of("env", "HOSTTYPE=s390x", program("server"), "--config", config),
+                List.of("env", "HOSTTYPE=s390x", program("tidemark"), "dump-log", directory.toString()))) {
+            Process process = start(command);
+            assertThat(new String(process.getInputStream().readAllBytes(), UTF_8))
+                    .contains("no RocksDB library for", "s390x", "source tree");
+            assertThat(process.waitFor()).isEqualTo(2);
+        }
+        assertThat(run(List.of("env", "HOSTTYPE=s390x", program("tidemark"), "--help")))
+                .contains("offsets");
     }
 
     @Test
@@ -163,6 +209,11 @@ class PackageTest {
                     .map(file -> file.getFileName().toString())
                     .toList();
         }
+    }
+
+    /** Returns the version in the name of the package's directory. */
+    private static String version() {
+        return unpacked.getFileName().toString().substring("tidemark-".length());
     }
 
     private static String program(String name) {

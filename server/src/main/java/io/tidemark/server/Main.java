@@ -1,6 +1,7 @@
 package io.tidemark.server;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.ReplicatedOffsetStore;
 import io.tidemark.raft.StoreHost;
 import io.tidemark.raft.StoreSettings;
@@ -34,6 +35,10 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        if (List.of(arguments).equals(List.of("--version"))) {
+            System.out.println("tidemark " + BuildVersion.CURRENT);
+            return;
+        }
         exit(Main::openStore, arguments);
     }
 

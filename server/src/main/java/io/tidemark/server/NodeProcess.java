@@ -1,6 +1,7 @@
 package io.tidemark.server;
 
 import io.tidemark.core.access.AccountsException;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFault;
 import io.tidemark.raft.StoreHost;
@@ -111,6 +112,7 @@ final class NodeProcess {
 
     private NodeExitCode serve(ServerSettings settings)
             throws SettingsException, ListenException, NodeStartException, InterruptedException {
+        LOG.info("node={} is starting, version={}", settings.store().nodeId(), BuildVersion.CURRENT);
         Troubles troubles = new Troubles();
         AccessControl access = access(settings, troubles);
         StartingStore store = new StartingStore(settings.store().nodeId(), troubles);

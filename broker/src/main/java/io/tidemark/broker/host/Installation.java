@@ -81,7 +81,8 @@ public final class Installation {
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
                 .start(replicator::isClosed);
         Runtime.getRuntime().addShutdownHook(new Thread(replicator::close, "tidemark-shutdown"));
-        logger.info("installed for brokerName=" + brokerName + " strict=" + settings.strict());
+        logger.info("installed for brokerName=" + brokerName + " strict=" + settings.strict() + " version="
+                + Installation.class.getPackage().getImplementationVersion());
     }
 
     private static void requireReachable(Supplier<Tidemark> connections, PluginSettings settings) {

@@ -6,6 +6,7 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.ClusterReport;
 import io.tidemark.client.ClusterStatus;
 import io.tidemark.client.NodeReport;
 import io.tidemark.client.TidemarkException;
@@ -13,11 +14,13 @@ import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -35,7 +38,11 @@ import picocli.CommandLine.Mixin;
 final class ClusterStatusCommand implements Callable<Integer> {
 
     private static final List<String> COLUMNS =
-            List.of("name", "role", "client", "term", "applied", "positions", "tableHash", "trouble");
+            List.of("name", "role", "client", "term", "applied", "positions", "tableHash", "trouble", "version");
+
+    /** A table ends with the long warnings. In JSON and CSV, new columns come last, so that the others keep their places. */
+    private static final List<String> TABLE_COLUMNS =
+            List.of("name", "role", "client", "term", "applied", "positions", "tableHash", "version", "trouble");
 
     private final Terminal terminal;
 
@@ -51,11 +58,12 @@ final class ClusterStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, IOException {
-        ClusterStatus cluster = servers.clusterStatus();
-        try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
+        ClusterReport report = servers.clusterReport();
+        ClusterStatus cluster = report.status();
+        try (RowPrinter rows = output.rows(terminal, columns())) {
             Set<String> shown = new HashSet<>();
             for (NodeReport node : cluster.nodes()) {
-                shown.add(print(rows, node, cluster));
+                shown.add(print(rows, node, report));
             }
             for (Member member : cluster.unheard()) {
                 if (!shown.contains(member.name())) {
@@ -63,7 +71,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                             List.of("no response from this member (it may be a node listed as DOWN); Raft address "
                                     + member.raft());
                     String client = member.client().isEmpty() ? null : member.client();
-                    rows.row(member.name(), "UNHEARD", client, null, null, null, null, trouble);
+                    row(rows, null, trouble, member.name(), "UNHEARD", client, null, null, null, null);
                 }
             }
         }
@@ -83,7 +91,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
     }
 
     /** Prints the row of a queried node and returns the name shown for it. */
-    private String print(RowPrinter rows, NodeReport node, ClusterStatus cluster) throws IOException {
+    private String print(RowPrinter rows, NodeReport node, ClusterReport report) throws IOException {
+        ClusterStatus cluster = report.status();
         if (node.status().isEmpty()) {
             String address = node.address().toString();
             String name = cluster.unheard().stream()
@@ -91,20 +100,34 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     .map(Member::name)
                     .findFirst()
                     .orElseGet(() -> servers.nameOf(node));
-            rows.row(name, "DOWN", address, null, null, null, null, List.of(node.failure()));
+            row(rows, null, List.of(node.failure()), name, "DOWN", address, null, null, null, null);
             return name;
         }
         NodeStatusBody status = node.status().get();
-        rows.row(
+        row(
+                rows,
+                report.versions().get(node.address()),
+                troubles(status, cluster),
                 status.name(),
                 status.role(),
                 status.client(),
                 status.term(),
                 status.applied(),
                 status.positions(),
-                status.tableHash(),
-                troubles(status, cluster));
+                status.tableHash());
         return status.name();
+    }
+
+    private List<String> columns() {
+        return output.forPeople() ? TABLE_COLUMNS : COLUMNS;
+    }
+
+    private void row(RowPrinter rows, @Nullable String version, List<String> trouble, @Nullable Object... leading)
+            throws IOException {
+        List<@Nullable Object> cells = new ArrayList<>(Arrays.asList(leading));
+        cells.add(trouble);
+        cells.add(columns().indexOf("version"), version);
+        rows.row(cells.toArray());
     }
 
     /** Returns the node's own warnings, plus those found by comparing it with the leader. */

@@ -3,6 +3,7 @@ package io.tidemark.cli.connect;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.exit.FileFailure;
+import io.tidemark.client.ClusterReport;
 import io.tidemark.client.ClusterStatus;
 import io.tidemark.client.Credentials;
 import io.tidemark.client.NodeReport;
@@ -89,9 +90,14 @@ public final class Servers {
 
     /** Asks all nodes for their status, and waits for each as long as {@code --answer-timeout} allows. */
     public ClusterStatus clusterStatus() throws TidemarkException {
+        return clusterReport().status();
+    }
+
+    /** As {@link #clusterStatus}, with the version of each node. */
+    public ClusterReport clusterReport() throws TidemarkException {
         // A status request times out after half of silenceMax at the earliest.
         try (TidemarkClient client = client(answerTimeout.multipliedBy(2))) {
-            return client.clusterStatus();
+            return client.clusterReport();
         }
     }
 

@@ -158,6 +158,9 @@ public final class FieldName {
     /** Not a wire field: the name that errors use for a batch's position list. */
     public static final String POSITIONS = "positions";
 
+    /** The version of the node that reports its status. */
+    public static final String VERSION = "version";
+
     private FieldName() {}
 
     /** Returns the name that errors use for part of a position in a batch, such as {@code positions[17].queueId}. */

@@ -1,5 +1,6 @@
 package io.tidemark.server.http;
 
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreStatus;
@@ -21,10 +22,12 @@ final class ClusterResource implements HttpResource {
 
     /**
      * @param node the name of the responding node
+     * @param version the version that the responding node runs
      * @param leader the leader's name, or "" if none is known
      */
     private record Cluster(
             String node,
+            String version,
             String clusterId,
             String leader,
             long term,
@@ -58,6 +61,7 @@ final class ClusterResource implements HttpResource {
                 200,
                 new Cluster(
                         status.nodeId(),
+                        BuildVersion.CURRENT,
                         status.clusterId(),
                         status.leaderId(),
                         status.term(),

@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreStatus;
@@ -49,6 +50,10 @@ final class NodeGauges {
         this.lags = MultiGauge.builder("tidemark.follower.lag")
                 .description("Log entries by which a member's applied index trails the leader's; leader only")
                 .baseUnit("entries")
+                .register(registry);
+        Gauge.builder("tidemark.build.info", () -> 1)
+                .description("Always 1; the label has the version that the node runs")
+                .tag("version", BuildVersion.CURRENT)
                 .register(registry);
         cluster();
         queues();

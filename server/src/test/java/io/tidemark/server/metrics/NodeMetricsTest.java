@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.TableSummary;
 import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.raft.StoreFigures.Peer;
 import io.tidemark.raft.StoreFigures.Snapshots;
@@ -119,6 +120,7 @@ class NodeMetricsTest {
 
         assertThat(metrics.scrape().lines())
                 .contains(
+                        "tidemark_build_info{version=\"" + BuildVersion.CURRENT + "\"} 1",
                         "tidemark_ready 1.0",
                         "tidemark_leader 1.0",
                         "tidemark_term 12.0",

@@ -1,8 +1,10 @@
 package io.tidemark.server.handler.admin;
 
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreStatus;
 import io.tidemark.server.request.BrokerNames;
@@ -29,7 +31,9 @@ public final class NodeStatusHandler implements RequestHandler {
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        exchange.succeed(ExtFields.EMPTY, body(store.status()).encode());
+        exchange.succeed(
+                ExtFields.of(FieldName.VERSION, BuildVersion.CURRENT),
+                body(store.status()).encode());
     }
 
     private NodeStatusBody body(StoreStatus status) {

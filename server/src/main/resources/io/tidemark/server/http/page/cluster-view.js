@@ -32,7 +32,7 @@ export class ClusterView {
         this.#node = cluster.node;
         this.#answeredAt = timeOfDay(Date.now());
         document.body.classList.remove("outdated");
-        setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}`);
+        setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}, version ${cluster.version}`);
         fillTable(document.getElementById("members"), cluster.members.map(memberRow));
         showVerdict(judge(cluster, health, brokers));
     }
