@@ -83,6 +83,16 @@ groups:
           description: 'The follower is down, partitioned or too slow. Until it catches up, the cluster tolerates one failure fewer.'
           runbook: docs/operating/alerts.md#tidemarkfollowerbehind
 
+      - alert: TidemarkFollowerStalled
+        expr: tidemark_stalled_followers > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Followers of {{ $labels.instance }} make no progress'
+          description: 'The leader names them in "tidemark cluster status". Until they catch up, the cluster tolerates fewer failures.'
+          runbook: docs/operating/alerts.md#tidemarkfollowerstalled
+
       - alert: TidemarkTableFull
         expr: tidemark_table_filled_ratio > 0.8
         for: 5m

@@ -327,3 +327,21 @@ tests:
               summary: 'Group billing has lag and no consumers in tidemark'
               description: 'Start its consumers. If the group or one of its topics is retired, delete those offsets.'
               runbook: docs/operating/alerts.md#tidemarkgroupstopped
+
+  - name: a follower makes no progress
+    interval: 15s
+    input_series:
+      - series: 'tidemark_stalled_followers{job="tidemark", instance="n1"}'
+        values: '0 1x12'
+    alert_rule_test:
+      - alertname: TidemarkFollowerStalled
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: TidemarkFollowerStalled
+        eval_time: 3m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, instance: n1}
+            exp_annotations:
+              summary: 'Followers of n1 make no progress'
+              description: 'The leader names them in "tidemark cluster status". Until they catch up, the cluster tolerates fewer failures.'
+              runbook: docs/operating/alerts.md#tidemarkfollowerstalled

@@ -354,7 +354,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
                 parts.diskSpace.logBytes(),
                 parts.diskSpace.freeBytes(),
                 snapshots.figures(),
-                parts.peers.others());
+                parts.peers.others(),
+                parts.stalledFollowers.count());
     }
 
     /** Returns this node's channels to the other members. */

@@ -22,6 +22,7 @@ import io.tidemark.raft.cluster.MembershipWatch;
 import io.tidemark.raft.cluster.OtherMembers;
 import io.tidemark.raft.cluster.PeerConnections;
 import io.tidemark.raft.cluster.PeerDirectory;
+import io.tidemark.raft.cluster.StalledFollowers;
 import io.tidemark.raft.forward.CommitForwarder;
 import io.tidemark.raft.forward.ForwardedCommitReceiver;
 import io.tidemark.raft.history.store.NodeHistory;
@@ -89,6 +90,7 @@ final class StoreAssembly {
     final Replica replica;
     final PeerDirectory peers;
     final OtherMembers others;
+    final StalledFollowers stalledFollowers;
     final NodeState state;
     final OffsetCommitBatcher batcher;
     final ReadIndexGate reads;
@@ -144,6 +146,8 @@ final class StoreAssembly {
         replica = new Replica(groupId, members, leadership);
         peers = new PeerDirectory(groupId, rpc, members, replica::appliedIndex, executor("tidemark-peers"));
         others = new OtherMembers(replica.node(), rpc, members, peers);
+        stalledFollowers =
+                new StalledFollowers(() -> leadership.view().isLeader() ? peers.lagging() : List.of(), host.troubles());
         state = new NodeState(settings, replica, members, leadership, peers, this::warnings);
         batcher = createBatcher();
         watches = resources.add(new Watches(table, PARKED_WATCHES_MAX));
@@ -269,6 +273,7 @@ final class StoreAssembly {
                         host.troubles(),
                         directory.log()))
                 .start(host.timer(), Duration.ofMillis(settings.electionTimeoutMillis()));
+        resources.add(stalledFollowers).start(host.timer());
         snapshots.start();
         faults.pass();
     }

@@ -18,6 +18,7 @@ import java.util.List;
  * @param logBytes the log's size on disk, updated every second
  * @param logDiskFreeBytes free space on the log's disk
  * @param others the last reported state of each other member; omits members that have not responded yet
+ * @param stalledFollowers on the leader, the members that are behind and make no progress; otherwise 0
  */
 public record StoreFigures(
         long appliedIndex,
@@ -30,11 +31,12 @@ public record StoreFigures(
         long logBytes,
         long logDiskFreeBytes,
         Snapshots snapshots,
-        List<Peer> others) {
+        List<Peer> others,
+        int stalledFollowers) {
 
     /** The statistics before the store is open. */
     public static final StoreFigures NONE = new StoreFigures(
-            0, 0, 0, 0, 0, 0, 0, 0, 0, new Snapshots(0, 0, Duration.ZERO, Duration.ZERO, 0, 0), List.of());
+            0, 0, 0, 0, 0, 0, 0, 0, 0, new Snapshots(0, 0, Duration.ZERO, Duration.ZERO, 0, 0), List.of(), 0);
 
     /** A member that has not responded for this long counts as unreachable. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(3);

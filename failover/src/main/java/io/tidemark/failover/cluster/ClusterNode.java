@@ -50,7 +50,7 @@ public final class ClusterNode {
     private final String name;
     private final Path directory;
     private final ServerAddress address;
-    private final String raftAddress;
+    private volatile String raftAddress;
     private final ServerAddress httpAddress;
     private final ServerLauncher launcher;
     private final Map<String, String> settings = new LinkedHashMap<>();
@@ -103,6 +103,11 @@ public final class ClusterNode {
     /** Where its Raft is reached, host:port. */
     public String raftAddress() {
         return raftAddress;
+    }
+
+    /** Changes the host of its Raft address; an IPv6 address needs brackets. */
+    void raftHost(String host) {
+        raftAddress = host + raftAddress.substring(raftAddress.lastIndexOf(':'));
     }
 
     /** Where it answers HTTP requests. */

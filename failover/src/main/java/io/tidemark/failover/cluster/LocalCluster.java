@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -88,6 +89,12 @@ public final class LocalCluster implements AutoCloseable {
     public void giveUp(ClusterNode node) {
         nodes.remove(node);
         former.add(node);
+        set("members", members(nodes));
+    }
+
+    /** Gives the members' Raft ports other hosts than their client ports. Call before any node has started. */
+    public void addressMembersBy(Function<ClusterNode, String> host) {
+        nodes.forEach(node -> node.raftHost(host.apply(node)));
         set("members", members(nodes));
     }
 

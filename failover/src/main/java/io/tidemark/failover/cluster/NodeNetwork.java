@@ -27,6 +27,10 @@ public final class NodeNetwork implements AutoCloseable {
     private static final String CLIENTS = "clients";
 
     private static final int SUBNETS = 254;
+
+    /** Additional addresses end in 100 to 199. */
+    private static final int ADDITIONAL = 100;
+
     private static final Pattern OUT_OF_ORDER = Pattern.compile("TCPOFOQueue\\s+(\\d+)");
 
     /** Of this process, since several networks may be there at once; others begin elsewhere, most likely. */
@@ -40,6 +44,7 @@ public final class NodeNetwork implements AutoCloseable {
     private final int nodes;
     private final Thread removeWithThisProcess = new Thread(this::remove, "remove-networks");
     private int cuts;
+    private int addressesAdded;
 
     public NodeNetwork(int nodes) {
         this.nodes = nodes;
@@ -59,6 +64,18 @@ public final class NodeNetwork implements AutoCloseable {
         }
         try (NodeNetwork network = new NodeNetwork(1)) {
             return !network.hosts().isEmpty();
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    /** Returns whether these networks can have IPv6 addresses, which a kernel may have disabled. */
+    public static boolean hasIpv6() {
+        if (!isInstalled("ip")) {
+            return false;
+        }
+        try (NodeNetwork network = new NodeNetwork(1)) {
+            return ip("-n %s -6 addr show dev lo", network.namespace(1)).contains("::1");
         } catch (IllegalStateException e) {
             return false;
         }
@@ -103,6 +120,36 @@ public final class NodeNetwork implements AutoCloseable {
     /** What a command line begins with so that its process runs in the network of this node, the first being 1. */
     public List<String> entrance(int node) {
         return List.of("ip", "netns", "exec", namespace(node));
+    }
+
+    /** As {@link #entrance}, for the switch's own network. */
+    List<String> switchEntrance() {
+        return List.of("ip", "netns", "exec", switchboard);
+    }
+
+    /** Gives the switch an address, and returns it. */
+    String addSwitchAddress() {
+        String address = subnet + "253";
+        ip("-n %s addr add %s/24 dev switch", switchboard, address);
+        return address;
+    }
+
+    /** Gives the node another IPv4 address, and returns it. */
+    String addAddress(ClusterNode node) {
+        String address = subnet + (ADDITIONAL + addressesAdded++ % ADDITIONAL);
+        ip("-n %s addr add %s/24 dev eth0", namespace(numberOf(node)), address);
+        return address;
+    }
+
+    void removeAddress(ClusterNode node, String address) {
+        ip("-n %s addr del %s/24 dev eth0", namespace(numberOf(node)), address);
+    }
+
+    /** Gives the node an IPv6 address, and returns it in brackets. */
+    public String addIpv6Address(ClusterNode node) {
+        String address = "fd74:6d::" + numberOf(node);
+        ip("-n %s addr add %s/64 dev eth0 nodad", namespace(numberOf(node)), address);
+        return "[" + address + "]";
     }
 
     /** Pulls this node's cable: nothing reaches it, and nothing that it sends reaches anybody, clients included. */
@@ -260,7 +307,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /** Of the network that a node runs in, by its address: a later node may have taken it over from an earlier one. */
-    private static int numberOf(ClusterNode node) {
+    static int numberOf(ClusterNode node) {
         String host = node.address().host();
         return Integer.parseInt(host.substring(host.lastIndexOf('.') + 1));
     }

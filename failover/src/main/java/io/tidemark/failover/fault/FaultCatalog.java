@@ -58,7 +58,10 @@ public final class FaultCatalog {
                 new MixedFaults(),
                 new LateBatch(),
                 new RivalClaims(),
-                new WatchedChanges());
+                new WatchedChanges(),
+                new Ipv6Members(),
+                new SilentResolver(),
+                new ChangedAddress());
     }
 
     /** The fault of this number, such as F2; also of those that are run by name alone. */

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 public enum Requirement {
     /** A network of its own for each node. */
     NETWORK("root and iproute2, for networks of the nodes' own"),
+    /** IPv6 in those networks. */
+    IPV6("root, iproute2 and a kernel with IPv6"),
     /** File systems that are mounted and unmounted. */
     MOUNT("root that may mount, for disks that fill up"),
     /** File systems in files, that lose what was not written when the power is cut. */
@@ -56,6 +58,7 @@ public enum Requirement {
     private boolean isThere() {
         return switch (this) {
             case NETWORK -> NodeNetwork.isAvailable();
+            case IPV6 -> NodeNetwork.hasIpv6();
             case MOUNT -> SmallDisks.isAvailable();
             case LOOP_DEVICE -> has("mkfs.ext4") && has("perl") && LossyDisks.isAvailable();
             case STRACE -> has("strace") && SystemCallInjection.isAvailable();

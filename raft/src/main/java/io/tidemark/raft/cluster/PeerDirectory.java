@@ -125,6 +125,20 @@ public final class PeerDirectory {
         return others;
     }
 
+    /** Returns the other members that last reported a lower applied index than this node has now. */
+    public List<StalledFollowers.Lagging> lagging() {
+        long own = appliedIndex.getAsLong();
+        List<StalledFollowers.Lagging> lagging = new ArrayList<>();
+        for (PeerId peer : members.peers()) {
+            Heard last = heard.get(peer);
+            long applied = last == null ? 0 : last.state().appliedIndex();
+            if (applied < own && !peer.equals(members.self())) {
+                lagging.add(new StalledFollowers.Lagging(members.name(peer), applied));
+            }
+        }
+        return lagging;
+    }
+
     private StoreFigures.Peer figures(String name, Heard last) {
         PeerStateReply state = last.state();
         StoreFigures.Peer peer = new StoreFigures.Peer(

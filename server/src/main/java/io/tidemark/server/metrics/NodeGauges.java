@@ -93,6 +93,10 @@ final class NodeGauges {
                 "Number of active warnings on this node; 'tidemark cluster status' lists them",
                 moment -> moment.status().troubles().size());
         gauge(
+                "stalled.followers",
+                "Members that are behind and make no progress; 0 unless the node is the leader",
+                moment -> moment.figures().stalledFollowers());
+        gauge(
                 "applied.index",
                 "Index of the last applied log entry",
                 moment -> moment.figures().appliedIndex());

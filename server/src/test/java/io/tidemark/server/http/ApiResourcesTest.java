@@ -222,7 +222,8 @@ class ApiResourcesTest {
                 StoreFigures.NONE.snapshots(),
                 List.of(
                         new Peer("n2", "LEADER", 4, 100, -3, Duration.ofSeconds(1), List.of(), 2),
-                        new Peer("n3", "FOLLOWER", 3, 50, 47, Duration.ofSeconds(9), List.of("cut off"), 2))));
+                        new Peer("n3", "FOLLOWER", 3, 50, 47, Duration.ofSeconds(9), List.of("cut off"), 2)),
+                0));
 
         JsonNode cluster = client.json("/api/v1/cluster");
 
@@ -258,7 +259,8 @@ class ApiResourcesTest {
                 0,
                 0,
                 new Snapshots(890, 7, Duration.ofMillis(15), Duration.ofSeconds(8), 9, 10),
-                List.of()));
+                List.of(),
+                0));
 
         assertThat(client.get("/api/v1/snapshots").body())
                 .isEqualTo("{\"index\":890,\"bytes\":7,\"tookMillis\":15,\"ageMillis\":8000,\"failures\":9,"

@@ -115,7 +115,8 @@ class NodeMetricsTest {
                 5,
                 6,
                 new Snapshots(890, 7, Duration.ofMillis(1_500), Duration.ofSeconds(8), 9, 10),
-                List.of(peer("n2", -3), peer("n3", 40))));
+                List.of(peer("n2", -3), peer("n3", 40)),
+                1));
         metrics.watch(store, () -> true, () -> 11);
 
         assertThat(metrics.scrape().lines())
@@ -125,6 +126,7 @@ class NodeMetricsTest {
                         "tidemark_leader 1.0",
                         "tidemark_term 12.0",
                         "tidemark_troubles 1.0",
+                        "tidemark_stalled_followers 1.0",
                         "tidemark_applied_index 900.0",
                         "tidemark_positions 13.0",
                         "tidemark_table_filled_ratio 0.25",
