@@ -8,7 +8,7 @@ import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
-import io.tidemark.core.protocol.HostPort;
+import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.admin.ElectionTimerWatch;
 import io.tidemark.raft.admin.FormatCompatibility;
 import io.tidemark.raft.admin.LogStallWatch;
@@ -131,7 +131,7 @@ final class StoreAssembly {
         resources.add(DirectoryLock.acquire(directory));
         members = new Members(settings);
         PeerTls tls = PeerTls.of(settings, host.troubles());
-        HostPort listenAddress = new ListenAddress(settings).await(host.troubles());
+        BindAddress listenAddress = new ListenAddress(settings).await(host.troubles());
         rpc = resources.add(new RaftRpc(members.self().getEndpoint(), listenAddress, tls));
         nodeIdentity = resources.add(new NodeIdentity(
                 IdentitySettings.of(settings), directory, snapshotTables, rpc, host.troubles(), host.bootstrap()));

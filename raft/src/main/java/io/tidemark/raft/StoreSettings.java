@@ -1,7 +1,6 @@
 package io.tidemark.raft;
 
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.protocol.HostPort;
 import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.raft.history.HistorySettings;
 import java.nio.file.Path;
@@ -62,7 +61,7 @@ public record StoreSettings(
         Optional<TlsFiles> tls,
         HistorySettings history,
         boolean waitWhenEmpty,
-        HostPort raftListenAddress) {
+        BindAddress raftListenAddress) {
 
     public StoreSettings {
         members = List.copyOf(members);
@@ -117,12 +116,25 @@ public record StoreSettings(
     }
 
     /** Returns the address that {@code members} lists for this node. */
-    public static HostPort memberAddress(String nodeId, List<MemberAddress> members) {
+    public static BindAddress memberAddress(String nodeId, List<MemberAddress> members) {
         return members.stream()
                 .filter(member -> member.nodeId().equals(nodeId))
-                .map(member -> new HostPort(member.host(), member.port()))
+                .map(member -> new BindAddress(member.host(), member.port()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("nodeId=" + nodeId + " is not in members"));
+    }
+
+    /**
+     * A local address to listen on.
+     *
+     * @param host a name or an IP address, without brackets
+     */
+    public record BindAddress(String host, int port) {
+
+        @Override
+        public String toString() {
+            return (host.indexOf(':') < 0 ? host : '[' + host + ']') + ':' + port;
+        }
     }
 
     /**

@@ -17,12 +17,12 @@ final class Ipv6Members implements Fault {
     private final VariantDeck<Variant> variants = VariantDeck.hardestFirst(List.of(Variant.values()));
 
     private enum Variant {
-        /** The follower restarts with its data. */
+        /** The follower loses its data, and is removed, added and promoted. */
+        ADDED,
+        /** It restarts with its data. */
         RETURNS,
         /** It loses its data, and {@code member replace} brings it back. */
-        REPLACED,
-        /** It loses its data, and is removed, added and promoted. */
-        ADDED
+        REPLACED
     }
 
     @Override

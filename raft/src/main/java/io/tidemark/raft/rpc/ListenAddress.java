@@ -1,7 +1,7 @@
 package io.tidemark.raft.rpc;
 
-import io.tidemark.core.protocol.HostPort;
 import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.start.StartCancelledException;
 import io.tidemark.raft.start.Troubles;
@@ -31,7 +31,7 @@ public final class ListenAddress {
     private static final String REMEDY = "set raftListenAddress to an address of this host, or to 0.0.0.0";
 
     private final StoreSettings settings;
-    private final HostPort configured;
+    private final BindAddress configured;
     private final PeerNames.Resolver resolver;
 
     public ListenAddress(StoreSettings settings) {
@@ -48,13 +48,13 @@ public final class ListenAddress {
      * Returns the address, waiting for a name that does not point to this host yet. Raises a warning while it waits,
      * and if the other members cannot reach the address.
      */
-    public HostPort await(Troubles troubles) throws IOException, StartCancelledException {
+    public BindAddress await(Troubles troubles) throws IOException, StartCancelledException {
         InetAddress address = awaitLocal(troubles);
         troubles.withdraw(SUBJECT);
         if (address.isLoopbackAddress() && !PeerNames.isLiteral(configured.host())) {
             warnOfRemoteMembers(address, troubles);
         }
-        return new HostPort(address.getHostAddress(), configured.port());
+        return new BindAddress(address.getHostAddress(), configured.port());
     }
 
     private InetAddress awaitLocal(Troubles troubles) throws IOException, StartCancelledException {

@@ -9,7 +9,7 @@ import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.FileService;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.RpcFactoryHelper;
-import io.tidemark.core.protocol.HostPort;
+import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,7 +43,7 @@ public final class RaftRpc implements AutoCloseable {
     private static final int REPLY_THREADS = 2;
 
     private final Endpoint address;
-    private final HostPort listenAddress;
+    private final BindAddress listenAddress;
     private final PeerNames names;
     private final @Nullable PeerTls tls;
     private final MessageSerializer messages;
@@ -67,7 +67,7 @@ public final class RaftRpc implements AutoCloseable {
 
     /** A port that listens on the member's address. */
     public RaftRpc(Endpoint address, @Nullable PeerTls tls) {
-        this(address, new HostPort(address.getIp().replaceAll("[\\[\\]]", ""), address.getPort()), tls);
+        this(address, new BindAddress(address.getIp().replaceAll("[\\[\\]]", ""), address.getPort()), tls);
     }
 
     /**
@@ -75,11 +75,11 @@ public final class RaftRpc implements AutoCloseable {
      * @param listenAddress the local address to bind
      * @param tls how it is spoken, in both directions; null for none
      */
-    public RaftRpc(Endpoint address, HostPort listenAddress, @Nullable PeerTls tls) {
+    public RaftRpc(Endpoint address, BindAddress listenAddress, @Nullable PeerTls tls) {
         this(address, listenAddress, tls, InetAddress::getAllByName);
     }
 
-    RaftRpc(Endpoint address, HostPort listenAddress, @Nullable PeerTls tls, PeerNames.Resolver resolver) {
+    RaftRpc(Endpoint address, BindAddress listenAddress, @Nullable PeerTls tls, PeerNames.Resolver resolver) {
         BoltProperties.set();
         this.listenAddress = listenAddress;
         this.names = new PeerNames(resolver);

@@ -3,8 +3,8 @@ package io.tidemark.raft.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.core.protocol.HostPort;
 import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.TestSettings;
 import io.tidemark.raft.start.Troubles;
@@ -27,7 +27,7 @@ class ListenAddressTest {
 
     @Test
     void ownNameOnLoopbackRaisesAWarningIfAMemberIsElsewhere() throws Exception {
-        assertThat(await("n1.test", "127.0.1.1", ELSEWHERE)).isEqualTo(new HostPort("127.0.1.1", 10_912));
+        assertThat(await("n1.test", "127.0.1.1", ELSEWHERE)).isEqualTo(new BindAddress("127.0.1.1", 10_912));
         assertThat(troubles.lines())
                 .singleElement()
                 .asString()
@@ -57,7 +57,7 @@ class ListenAddressTest {
     }
 
     /** Finds n1's address with a resolver that returns these results in order; "" is an unknown name. */
-    private HostPort await(String ownHost, String... results) throws Exception {
+    private BindAddress await(String ownHost, String... results) throws Exception {
         Queue<String> left = new ArrayDeque<>(List.of(results));
         List<MemberAddress> members =
                 List.of(new MemberAddress("n1", ownHost, 10_912), new MemberAddress("n2", "n2.test", 10_912));

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.error.ConnectionFailureException;
 import com.alipay.sofa.jraft.util.Endpoint;
-import io.tidemark.core.protocol.HostPort;
 import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.failover.wire.CertificateAuthority;
+import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.thread.ResourceStack;
 import java.io.IOException;
@@ -118,7 +118,7 @@ class NamedPeersTest {
     }
 
     private void serve(String nodeId, String ip, @Nullable PeerTls tls) throws IOException {
-        RaftRpc server = resources.add(new RaftRpc(member, new HostPort(ip, member.getPort()), tls));
+        RaftRpc server = resources.add(new RaftRpc(member, new BindAddress(ip, member.getPort()), tls));
         server.serve(
                 HelloRequest.class,
                 HelloReply.class,
@@ -129,7 +129,8 @@ class NamedPeersTest {
 
     private RaftRpc client(@Nullable PeerTls tls) throws IOException {
         Endpoint own = Ports.free(1).get(0);
-        RaftRpc client = resources.add(new RaftRpc(own, new HostPort(own.getIp(), own.getPort()), tls, this::lookUp));
+        RaftRpc client =
+                resources.add(new RaftRpc(own, new BindAddress(own.getIp(), own.getPort()), tls, this::lookUp));
         client.start();
         return client;
     }

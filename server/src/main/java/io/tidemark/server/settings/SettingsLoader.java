@@ -3,6 +3,7 @@ package io.tidemark.server.settings;
 import io.tidemark.core.protocol.HostPort;
 import io.tidemark.core.spelling.NearestName;
 import io.tidemark.raft.StoreSettings;
+import io.tidemark.raft.StoreSettings.BindAddress;
 import io.tidemark.raft.history.HistorySettings;
 import io.tidemark.server.settings.SettingsFile.Entry;
 import java.nio.file.Path;
@@ -200,9 +201,9 @@ final class SettingsLoader {
                 shown());
     }
 
-    private HostPort raftListenAddress() {
-        HostPort member = StoreSettings.memberAddress(value(keys.nodeId), value(keys.members));
-        return new HostPort(
+    private BindAddress raftListenAddress() {
+        BindAddress member = StoreSettings.memberAddress(value(keys.nodeId), value(keys.members));
+        return new BindAddress(
                 isGiven(keys.raftListenAddress) ? value(keys.raftListenAddress) : member.host(),
                 isGiven(keys.raftListenPort) ? value(keys.raftListenPort) : member.port());
     }
