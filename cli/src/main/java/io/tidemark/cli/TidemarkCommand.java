@@ -19,6 +19,7 @@ import io.tidemark.cli.offline.RestoreCommand;
 import io.tidemark.cli.offset.OffsetsCommand;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.core.version.BuildVersion;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -49,31 +50,63 @@ final class TidemarkCommand {
         }
     }
 
-    /** Creates the command line, ready to execute one command. */
-    static CommandLine commandLine(Terminal terminal) {
+    /** The subcommands, in the order of the help. Each name is also in its command's annotation. */
+    private static final List<String> NAMES = List.of(
+            "groups",
+            "offsets",
+            "undo",
+            "bookmarks",
+            "brokers",
+            "cluster",
+            "member",
+            "leader",
+            "snapshot",
+            "backup",
+            "restore",
+            "recover",
+            "accounts",
+            "verify",
+            "dump-log",
+            "completion");
+
+    /**
+     * Creates the command line, ready to execute these arguments. If they name a subcommand, the others are left out,
+     * because reading the annotations of all commands takes longer than most commands do.
+     */
+    static CommandLine commandLine(Terminal terminal, String... arguments) {
+        boolean one = arguments.length > 0 && NAMES.contains(arguments[0]) && !arguments[0].equals("completion");
+        CommandLine root = new CommandLine(new TidemarkCommand());
+        for (String name : one ? List.of(arguments[0]) : NAMES) {
+            root.addSubcommand(subcommand(name, terminal));
+        }
         FailureReport failures = new FailureReport();
-        return new CommandLine(new TidemarkCommand())
-                .addSubcommand(GroupsCommand.line(terminal))
-                .addSubcommand(OffsetsCommand.line(terminal))
-                .addSubcommand(new UndoCommand(terminal))
-                .addSubcommand(BookmarksCommand.line(terminal))
-                .addSubcommand(BrokersCommand.line(terminal))
-                .addSubcommand(ClusterCommand.line(terminal))
-                .addSubcommand(MemberCommand.line(terminal))
-                .addSubcommand(LeaderCommand.line(terminal))
-                .addSubcommand(new SnapshotCommand(terminal))
-                .addSubcommand(new BackupCommand(terminal))
-                .addSubcommand(new RestoreCommand(terminal))
-                .addSubcommand(new RecoverCommand(terminal))
-                .addSubcommand(AccountsCommand.line(terminal))
-                .addSubcommand(new VerifyCommand(terminal))
-                .addSubcommand(new DumpLogCommand(terminal))
-                .addSubcommand(new CompletionCommand(terminal))
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        return root.setCaseInsensitiveEnumValuesAllowed(true)
                 .setOut(terminal.out())
                 .setErr(terminal.err())
                 .setDefaultValueProvider(new EnvironmentDefaults(terminal.environment()))
                 .setExecutionExceptionHandler(failures)
                 .setParameterExceptionHandler(failures);
+    }
+
+    private static Object subcommand(String name, Terminal terminal) {
+        return switch (name) {
+            case "groups" -> GroupsCommand.line(terminal);
+            case "offsets" -> OffsetsCommand.line(terminal);
+            case "undo" -> new UndoCommand(terminal);
+            case "bookmarks" -> BookmarksCommand.line(terminal);
+            case "brokers" -> BrokersCommand.line(terminal);
+            case "cluster" -> ClusterCommand.line(terminal);
+            case "member" -> MemberCommand.line(terminal);
+            case "leader" -> LeaderCommand.line(terminal);
+            case "snapshot" -> new SnapshotCommand(terminal);
+            case "backup" -> new BackupCommand(terminal);
+            case "restore" -> new RestoreCommand(terminal);
+            case "recover" -> new RecoverCommand(terminal);
+            case "accounts" -> AccountsCommand.line(terminal);
+            case "verify" -> new VerifyCommand(terminal);
+            case "dump-log" -> new DumpLogCommand(terminal);
+            case "completion" -> new CompletionCommand(terminal);
+            default -> throw new IllegalArgumentException("no subcommand " + name);
+        };
     }
 }

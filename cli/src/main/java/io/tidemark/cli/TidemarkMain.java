@@ -33,6 +33,6 @@ public final class TidemarkMain {
 
     /** Runs one command and returns its exit code. */
     public static int run(Terminal terminal, String... arguments) {
-        return TidemarkCommand.commandLine(terminal).execute(arguments);
+        return TidemarkCommand.commandLine(terminal, arguments).execute(arguments);
     }
 }

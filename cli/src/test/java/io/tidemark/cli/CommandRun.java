@@ -20,7 +20,7 @@ record CommandRun(int exitCode, String out, String err) {
         StringWriter err = new StringWriter();
         String[] words = line.isBlank() ? new String[0] : line.strip().split(" +", -1);
         Terminal terminal = new Terminal(new PrintWriter(out, true), new PrintWriter(err, true), false, environment);
-        int exitCode = TidemarkCommand.commandLine(terminal).execute(words);
+        int exitCode = TidemarkMain.run(terminal, words);
         return new CommandRun(exitCode, out.toString(), err.toString());
     }
 

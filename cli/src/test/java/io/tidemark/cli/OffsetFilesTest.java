@@ -224,6 +224,20 @@ class OffsetFilesTest {
     }
 
     @Test
+    void aLargeImportInAnyOrderIsCommittedWholeInGrowingBatches() throws IOException {
+        String[] lines = IntStream.range(0, 40_000)
+                .map(i -> i * 7_919 % 40_000)
+                .mapToObj(i -> ",orders,group-" + i % 50 + "," + i / 50 + "," + i)
+                .toArray(String[]::new);
+        CommandRun result = command("import " + csv(lines) + " --execute");
+
+        assertThat(result.err()).contains("Committed 40,000 positions");
+        assertThat(node.table()).hasSize(40_000);
+        assertThat(node.offset("", "orders", "group-49", 799)).isEqualTo(39_999);
+        assertThat(node.requests(RequestCode.COMMIT_OFFSETS)).isLessThan(40);
+    }
+
+    @Test
     void anImportNamesWhatAResetHoldsAndCommitsAllElse() throws IOException {
         command("reset --group billing --topic orders --queue 700,701 --to-offset 5 --execute");
         String[] lines = IntStream.range(0, 1_500)

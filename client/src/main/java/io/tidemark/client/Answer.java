@@ -22,6 +22,7 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.SnapshotPartHeader;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -189,9 +190,19 @@ final class Answer {
     GroupPage<GroupPosition> positions() throws TidemarkException {
         requireSuccess();
         GroupOffsetsBody body = GroupOffsetsBody.decode(command.body());
-        List<GroupPosition> positions = IntStream.range(0, body.positions().size())
-                .mapToObj(i -> groupPosition(body, i))
-                .toList();
+        PositionList list = body.positions();
+        List<GroupPosition> positions = new ArrayList<>(list.size());
+        for (int i = 0; i < list.size(); i++) {
+            if (i > 0 && list.rowOf(i) == list.rowOf(i - 1)) {
+                // The positions of a row share its key and times.
+                GroupPosition previous = positions.get(i - 1);
+                PositionKey key = new PositionKey(previous.key().row(), list.queueId(i));
+                positions.add(new GroupPosition(
+                        key, body.offset(i), body.held(i), previous.lastMove(), previous.lastCommit()));
+            } else {
+                positions.add(groupPosition(body, i));
+            }
+        }
         return new GroupPage<>(PageResponseHeader.from(command.extFields()), positions);
     }
 

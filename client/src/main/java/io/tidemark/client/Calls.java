@@ -122,9 +122,7 @@ final class Calls {
 
     Call<OffsetsAnswer> fetchAll(List<PositionKey> keys, ReadOptions how) throws InvalidRequestException {
         List<PositionKey> copy = List.copyOf(keys);
-        for (PositionKey key : copy) {
-            requireValid(key);
-        }
+        requireValid(copy, key -> key);
         Request request = Request.query(copy, how.consistency(), how.takeOver(), false);
         return read(copy.size(), how, until -> requests.ask(request, answer -> answer.offsets(copy.size()), until));
     }
@@ -216,10 +214,20 @@ final class Calls {
             throw new InvalidRequestException(
                     "positions: " + copy.size() + " entries, expected 1 to " + CommitOffsetsBody.POSITIONS_MAX);
         }
-        for (Position position : copy) {
-            requireValid(position.key());
-        }
+        requireValid(copy, Position::key);
         return copy;
+    }
+
+    /** Validates each run of equal rows once. */
+    private static <T> void requireValid(List<T> batch, Function<T, PositionKey> keyOf) throws InvalidRequestException {
+        String validRow = null;
+        for (T item : batch) {
+            PositionKey key = keyOf.apply(item);
+            if (!key.row().equals(validRow)) {
+                requireValid(key);
+                validRow = key.row();
+            }
+        }
     }
 
     private static void requireValid(PositionKey key) throws InvalidRequestException {

@@ -128,7 +128,10 @@ final class Request {
 
     static Request restore(List<Position> positions, List<PositionKey> removals) throws InvalidRequestException {
         CommitOffsetsBody.Builder batch = batch(positions);
-        removals.forEach(key -> add(batch, key, REMOVED));
+        for (PositionKey key : removals) {
+            String row = key.row();
+            batch.add(RowKey.broker(row), RowKey.topic(row), RowKey.group(row), key.queueId(), REMOVED);
+        }
         return withBody(
                 RequestCode.RESTORE_OFFSETS,
                 ExtFields.EMPTY,
@@ -138,15 +141,13 @@ final class Request {
 
     private static CommitOffsetsBody.Builder batch(List<Position> positions) {
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
+        RowNames names = RowNames.NONE;
         for (Position position : positions) {
-            add(batch, position.key(), position.offset());
+            names = names.next(position.key().row());
+            batch.add(
+                    names.broker(), names.topic(), names.group(), position.key().queueId(), position.offset());
         }
         return batch;
-    }
-
-    private static void add(CommitOffsetsBody.Builder batch, PositionKey key, long offset) {
-        String row = key.row();
-        batch.add(RowKey.broker(row), RowKey.topic(row), RowKey.group(row), key.queueId(), offset);
     }
 
     private static Request withBody(int code, ExtFields fields, Supplier<byte[]> body, boolean changes)
@@ -177,9 +178,10 @@ final class Request {
     static Request query(List<PositionKey> keys, Consistency consistency, boolean takeOver, boolean times)
             throws InvalidRequestException {
         QueryOffsetsBody.Builder batch = QueryOffsetsBody.builder();
+        RowNames names = RowNames.NONE;
         for (PositionKey key : keys) {
-            String row = key.row();
-            batch.add(RowKey.broker(row), RowKey.topic(row), RowKey.group(row), key.queueId());
+            names = names.next(key.row());
+            batch.add(names.broker(), names.topic(), names.group(), key.queueId());
         }
         ExtFields fields = takeOver ? ExtFields.of(FieldName.TAKE_OVER, "true") : consistency.toFields();
         return withBody(

@@ -124,6 +124,9 @@ final class CsvHeader {
             return Optional.of("the line has more cells than the header (" + cells.size() + ", expected " + width
                     + "); write numbers without thousands separators, and quote cells that contain the separator");
         }
+        if (cells.size() >= width) {
+            return Optional.empty();
+        }
         return places.entrySet().stream()
                 .filter(place -> place.getValue() >= cells.size())
                 .findFirst()

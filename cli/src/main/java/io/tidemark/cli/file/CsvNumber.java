@@ -17,7 +17,7 @@ final class CsvNumber {
 
     /** @throws NumberFormatException names the column, the value and the remedy */
     static long parse(CsvColumn column, String cell) {
-        if (cell.chars().allMatch(Character::isDigit)) {
+        if (isDigits(cell)) {
             return parse(column, cell, cell);
         }
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC); // turns no-break spaces into spaces
@@ -31,6 +31,15 @@ final class CsvNumber {
             return parse(column, cell, zeroFraction.group(1));
         }
         return parse(column, cell, grouped.matches() ? text.replace(grouped.group(1), "") : text);
+    }
+
+    private static boolean isDigits(String cell) {
+        for (int i = 0; i < cell.length(); i++) {
+            if (!Character.isDigit(cell.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static long parse(CsvColumn column, String cell, String digits) {

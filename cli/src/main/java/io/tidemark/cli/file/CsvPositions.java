@@ -5,6 +5,7 @@ import io.tidemark.core.file.TextFile;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.snapshot.RefusedEntries;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,11 +14,8 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +33,20 @@ final class CsvPositions {
 
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
-    /** An empty cell, or part of a rule or code fence in a Markdown or SQL table. */
-    private static final Pattern DECORATION = Pattern.compile("[-+=:`]*");
+    /** The characters of a rule or code fence in a Markdown or SQL table. */
+    private static final String DECORATION = "-+=:`";
 
     private final DefaultBroker defaultBroker;
     private final String broker;
     private final boolean selecting;
     private final HeapBudget budget;
-    private final Map<PositionKey, Position> positions = new HashMap<>();
+    private final PositionsByRow positions = new PositionsByRow();
     private final RefusedEntries refused = new RefusedEntries();
+
+    /** The last valid broker, topic and group, and their row. Consecutive lines mostly share them. */
+    private List<String> lastNames = List.of();
+
+    private String lastRow = "";
 
     private record Layout(CsvHeader header, char separator) {}
 
@@ -74,8 +77,7 @@ final class CsvPositions {
                     take(lines.line(), header, cells);
                 }
             }
-            return new PositionFile(
-                    FileFormat.csv, header.namesBrokers(), List.copyOf(positions.values()), refused, notes);
+            return new PositionFile(FileFormat.csv, header.namesBrokers(), positions.sorted(), refused, notes);
         }
     }
 
@@ -152,7 +154,7 @@ final class CsvPositions {
     }
 
     private void take(long line, CsvHeader header, List<String> cells) throws UnusableFileException {
-        if (cells.stream().allMatch(cell -> DECORATION.matcher(cell).matches()) || header.isRepeatedBy(cells)) {
+        if (isDecoration(cells) || header.isRepeatedBy(cells)) {
             return;
         }
         Optional<String> misalignment = header.misalignment(cells);
@@ -161,13 +163,12 @@ final class CsvPositions {
             return;
         }
         try {
-            PositionKey key = PositionKey.of(
-                    broker(header, cells),
-                    header.cell(cells, CsvColumn.topic),
-                    header.cell(cells, CsvColumn.group),
-                    queueId(header.cell(cells, CsvColumn.queueId)));
+            int queueId = queueId(header.cell(cells, CsvColumn.queueId));
+            String row = row(
+                    broker(header, cells), header.cell(cells, CsvColumn.topic), header.cell(cells, CsvColumn.group));
+            PositionKey key = new PositionKey(row, queueId);
             long offset = CsvNumber.parse(CsvColumn.offset, header.cell(cells, CsvColumn.offset));
-            if (positions.putIfAbsent(key, new Position(key, offset)) == null) {
+            if (positions.add(new Position(key, offset))) {
                 budget.addPosition(key.row());
             } else {
                 refused.refuse("line " + line, "duplicate of a position on an earlier line");
@@ -175,6 +176,26 @@ final class CsvPositions {
         } catch (InvalidPositionException | NumberFormatException e) {
             refused.refuse("line " + line, String.valueOf(e.getMessage()));
         }
+    }
+
+    private static boolean isDecoration(List<String> cells) {
+        for (String cell : cells) {
+            for (int i = 0; i < cell.length(); i++) {
+                if (DECORATION.indexOf(cell.charAt(i)) < 0) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private String row(String brokerName, String topic, String group) {
+        List<String> names = List.of(brokerName, topic, group);
+        if (!names.equals(lastNames)) {
+            lastRow = RowKey.of(brokerName, topic, group);
+            lastNames = names;
+        }
+        return lastRow;
     }
 
     /** Tidemark's tables print an empty cell as a dash. */

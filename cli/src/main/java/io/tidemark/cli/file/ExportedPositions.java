@@ -2,8 +2,6 @@ package io.tidemark.cli.file;
 
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
-import io.tidemark.cli.output.OutputFormat;
-import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
@@ -21,18 +19,21 @@ import io.tidemark.core.snapshot.RocketMqOffsetMerger;
 import io.tidemark.core.snapshot.RocketMqOffsetMerger.Precedence;
 import io.tidemark.core.snapshot.SnapshotFormatException;
 import io.tidemark.core.snapshot.SnapshotOrigin;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Positions read from a cluster for export. The file is written completely or not at all. */
 public final class ExportedPositions {
+
+    private static final int BUFFER_BYTES = 65_536;
 
     private final FrozenOffsets table;
     private final SnapshotOrigin origin;
@@ -113,26 +114,33 @@ public final class ExportedPositions {
         return new CommandFailedException(ExitCode.FAILED, name + ": " + problem + ". Nothing was written.", cause);
     }
 
-    /** Writes the positions ordered by topic, group, broker and queue. */
+    /** Writes the positions ordered by topic, group, broker and queue. A valid name never needs quotes. */
     private void writeCsv(Path path) throws IOException {
-        Map<String, OffsetRow> ordered = new TreeMap<>();
-        table.<RuntimeException>forEachRow(ordered::put);
-        try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(path, StandardCharsets.UTF_8))) {
-            try (RowPrinter rows = OutputFormat.csv.rows(out, CsvPositions.COLUMNS)) {
-                for (Map.Entry<String, OffsetRow> row : ordered.entrySet()) {
-                    writeCsv(row.getKey(), row.getValue(), rows);
-                }
+        List<Map.Entry<String, OffsetRow>> rows = new ArrayList<>();
+        table.<RuntimeException>forEachRow((row, offsets) -> rows.add(Map.entry(row, offsets)));
+        rows.sort(Map.Entry.comparingByKey());
+        OutputStream file = Files.newOutputStream(path);
+        try (OutputStream out = new BufferedOutputStream(file, BUFFER_BYTES)) {
+            out.write((String.join(",", CsvPositions.COLUMNS) + "\n").getBytes(StandardCharsets.UTF_8));
+            for (Map.Entry<String, OffsetRow> row : rows) {
+                out.write(csvLines(row.getKey(), row.getValue()).getBytes(StandardCharsets.UTF_8));
             }
-            if (out.checkError()) {
-                throw new IOException(path + " cannot be written: is the disk full?");
-            }
+        } catch (IOException e) {
+            throw new IOException(path + " cannot be written: is the disk full?", e);
         }
     }
 
-    private static void writeCsv(String row, OffsetRow offsets, RowPrinter rows) throws IOException {
+    private static String csvLines(String row, OffsetRow offsets) {
+        String names = RowKey.broker(row) + ',' + RowKey.topic(row) + ',' + RowKey.group(row) + ',';
+        StringBuilder lines = new StringBuilder();
         for (int i = 0; i < offsets.size(); i++) {
-            rows.row(RowKey.broker(row), RowKey.topic(row), RowKey.group(row), offsets.queueId(i), offsets.offset(i));
+            lines.append(names)
+                    .append(offsets.queueId(i))
+                    .append(',')
+                    .append(offsets.offset(i))
+                    .append('\n');
         }
+        return lines.toString();
     }
 
     private void writeRocketMq(Path path) throws IOException {

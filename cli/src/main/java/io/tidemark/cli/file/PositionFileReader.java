@@ -16,17 +16,10 @@ import io.tidemark.core.snapshot.RocketMqOffsets;
 import io.tidemark.core.snapshot.SnapshotFormatException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 
 /** Reads offset files of every {@linkplain FileFormat format}, which it detects from the content. */
 public final class PositionFileReader {
-
-    private static final Comparator<Position> ORDER = Comparator.comparing(
-                    (Position position) -> RowKey.broker(position.key().row()))
-            .thenComparing(position -> position.key().row())
-            .thenComparing(position -> position.key().queueId());
 
     private final DefaultBroker defaultBroker;
     private final long heapBytes;
@@ -64,25 +57,22 @@ public final class PositionFileReader {
         HeapBudget budget = new HeapBudget(heapBytes);
         try (InputFile input = InputFile.open(path, budget)) {
             if (!input.isJson()) {
-                return sorted(name, new CsvPositions(defaultBroker, broker, selecting, budget).read(input.path()));
+                return new CsvPositions(defaultBroker, broker, selecting, budget).read(input.path());
             }
             budget.addJson(input.path(), true);
             OffsetFile file = new OffsetFileLoader().load(input.path());
             if (file instanceof OffsetFile.RocketMq rocketMq) {
                 RocketMqOffsets offsets = rocketMq.offsets();
-                List<Position> positions = positions(offsets.table(), broker);
-                return sorted(
-                        name,
-                        new PositionFile(FileFormat.rocketmq, false, positions, offsets.refused(), offsets.notes()));
+                List<Position> positions = positions(name, offsets.table(), broker);
+                return new PositionFile(FileFormat.rocketmq, false, positions, offsets.refused(), offsets.notes());
             }
             if (!broker.isEmpty() && !selecting) {
                 throw new CommandFailedException(
                         ExitCode.USAGE,
                         name + " is a Tidemark file and names the broker of each position. Remove --broker.");
             }
-            List<Position> positions = positions(file.table(), "");
-            return sorted(
-                    name, new PositionFile(FileFormat.tidemark, true, positions, new RefusedEntries(), List.of()));
+            List<Position> positions = positions(name, file.table(), "");
+            return new PositionFile(FileFormat.tidemark, true, positions, new RefusedEntries(), List.of());
         } catch (SnapshotFormatException e) {
             throw unusable(name, e.problem(), e);
         } catch (NotTextException e) {
@@ -106,30 +96,27 @@ public final class PositionFileReader {
     }
 
     /** @param broker the broker to assign to rows that name none */
-    private List<Position> positions(OffsetTable table, String broker) {
-        List<Position> positions = new ArrayList<>();
-        table.freeze().<RuntimeException>forEachRow((row, offsets) -> {
-            String key = RowKey.of(inPositions(RowKey.broker(row), broker), RowKey.topic(row), RowKey.group(row));
+    private List<Position> positions(Path name, OffsetTable table, String broker) throws CommandFailedException {
+        PositionsByRow positions = new PositionsByRow();
+        table.freeze().<CommandFailedException>forEachRow((row, offsets) -> {
+            String named = RowKey.broker(row);
+            String stored = inPositions(named, broker);
+            String key = stored.equals(named) ? row : RowKey.of(stored, RowKey.topicAtGroup(row));
             for (int i = 0; i < offsets.size(); i++) {
-                positions.add(new Position(new PositionKey(key, offsets.queueId(i)), offsets.offset(i)));
+                Position position = new Position(new PositionKey(key, offsets.queueId(i)), offsets.offset(i));
+                if (!positions.add(position)) {
+                    throw appearsTwice(name, position.key());
+                }
             }
         });
-        return positions;
+        return positions.sorted();
     }
 
-    private PositionFile sorted(Path path, PositionFile file) throws CommandFailedException {
-        List<Position> positions = new ArrayList<>(file.positions());
-        positions.sort(ORDER);
-        for (int i = 1; i < positions.size(); i++) {
-            if (positions.get(i).key().equals(positions.get(i - 1).key())) {
-                throw new CommandFailedException(
-                        ExitCode.FAILED,
-                        path + " has offsets of its default broker and of " + defaultBroker.name()
-                                + ", which is the default broker here: "
-                                + positions.get(i).key()
-                                + " appears twice. The file was not used. Export one of them with --broker.");
-            }
-        }
-        return new PositionFile(file.format(), file.namesBrokers(), positions, file.refused(), file.notes());
+    private CommandFailedException appearsTwice(Path name, PositionKey key) {
+        return new CommandFailedException(
+                ExitCode.FAILED,
+                name + " has offsets of its default broker and of " + defaultBroker.name()
+                        + ", which is the default broker here: " + key
+                        + " appears twice. The file was not used. Export one of them with --broker.");
     }
 }

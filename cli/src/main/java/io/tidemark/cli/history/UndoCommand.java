@@ -8,6 +8,7 @@ import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.BatchedCommits;
+import io.tidemark.cli.plan.Batches;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
@@ -192,7 +193,8 @@ public final class UndoCommand implements Callable<Integer> {
         int done = 0;
         try (Progress progress = new Progress(terminal, "restoring", moves.size())) {
             while (done < moves.size()) {
-                List<PlannedMove> batch = UndoPlan.firstBatch(moves.subList(done, moves.size()));
+                // As many as fit one log entry, so that an undo is atomic if it can be.
+                List<PlannedMove> batch = Batches.next(moves, done, moves.size());
                 last = operation
                         .restore(
                                 revision,

@@ -11,15 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** The moves that return an operation's positions to their earlier offsets, and what has moved since the operation. */
 final class UndoPlan {
 
-    /** Leaves space for the author in a 1 MiB log entry, and keeps a batch below 65,536 positions. */
-    private static final int BATCH_BYTES_MAX = 1_000_000;
-
-    /** The most bytes that a position takes in a request or log entry. */
-    private static final int POSITION_BYTES_MAX = 16;
-
-    /** The most bytes that a row takes besides its key and its positions. */
-    private static final int ROW_BYTES_MAX = 24;
-
     /** The operation's net change of each position that it changed. */
     private final Map<PositionKey, PlannedMove> original = new TreeMap<>();
 
@@ -38,21 +29,6 @@ final class UndoPlan {
         return original.values().stream()
                 .map(change -> new PlannedMove(change.key(), change.to(), change.from()))
                 .toList();
-    }
-
-    /** Returns the first of the sorted moves, as many as fit one log entry, so that an undo is atomic if it can be. */
-    static List<PlannedMove> firstBatch(List<PlannedMove> moves) {
-        int bytes = 0;
-        String previousRow = "";
-        for (int i = 0; i < moves.size(); i++) {
-            String row = moves.get(i).key().row();
-            bytes += POSITION_BYTES_MAX + (row.equals(previousRow) ? 0 : ROW_BYTES_MAX + row.length());
-            if (bytes > BATCH_BYTES_MAX) {
-                return moves.subList(0, i);
-            }
-            previousRow = row;
-        }
-        return moves;
     }
 
     /** Returns the offset that the operation gave to a move's position, or null if it removed the position. */

@@ -6,6 +6,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,9 +43,14 @@ public final class AffectedBrokers {
 
     /** Reads the state of a plan's brokers. Call it before the change, so that a failed read has changed nothing. */
     public static AffectedBrokers read(TidemarkClient client, ChangePlan plan) throws TidemarkException {
-        Set<String> inPlan = plan.moves().stream()
-                .map(move -> RowKey.broker(move.key().row()))
-                .collect(Collectors.toSet());
+        Set<String> inPlan = new HashSet<>();
+        String previousRow = "";
+        for (PlannedMove move : plan.moves()) {
+            if (!move.key().row().equals(previousRow)) {
+                previousRow = move.key().row();
+                inPlan.add(RowKey.broker(previousRow));
+            }
+        }
         List<BrokerStatus> withPlugin = client.listBrokers().brokers().stream()
                 .filter(broker -> inPlan.contains(broker.defaultBroker() ? "" : broker.name()))
                 .toList();

@@ -11,10 +11,10 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 
 /**
  * Commits more positions than fit one log entry, in sequential atomic batches. A failure reports how many were
@@ -22,8 +22,11 @@ import java.util.stream.IntStream;
  */
 public final class BatchedCommits {
 
-    /** A batch always fits a 1 MiB log entry, because a position takes less than 1,000 bytes. */
-    private static final int BATCH_POSITIONS_MAX = 1_000;
+    /**
+     * Positions between two waits for the history. A node records history in the background, and leaves a gap that
+     * cannot be undone if it falls about 350,000 positions behind.
+     */
+    private static final int UNRECORDED_POSITIONS_MAX = 200_000;
 
     private final TidemarkClient client;
     private final Terminal terminal;
@@ -66,22 +69,29 @@ public final class BatchedCommits {
         long revision = 0;
         int committed = 0;
         int done = 0;
-        int batchPositions = BATCH_POSITIONS_MAX;
+        int recorded = 0;
+        int positionsMax = Batches.POSITIONS_MAX;
+        long startNanos = System.nanoTime();
         List<PositionKey> held = new ArrayList<>();
         try (Progress progress = new Progress(terminal, "committing", moves.size())) {
             while (done < moves.size()) {
-                List<PlannedMove> batch = moves.subList(done, Math.min(moves.size(), done + batchPositions));
+                if (committed - recorded >= UNRECORDED_POSITIONS_MAX) {
+                    undo.awaitRecorded(moves.get(done).key());
+                    recorded = committed;
+                }
+                int positions = Batches.importPositions(committed, Duration.ofNanos(System.nanoTime() - startNanos));
+                List<PlannedMove> batch = Batches.next(moves, done, Math.min(positions, positionsMax));
                 List<Position> wanted = asPlanned(batch);
                 try {
                     if (!wanted.isEmpty()) {
                         revision = reset ? operation.reset(wanted).revision() : operation.importPositions(wanted);
                     }
                     committed += wanted.size();
-                    batchPositions = Math.min(BATCH_POSITIONS_MAX, 2 * batchPositions);
+                    positionsMax = Math.min(Batches.POSITIONS_MAX, 2 * positionsMax);
                 } catch (HeldException e) {
                     // The response does not identify the held position, so halve the batch until it is isolated.
                     if (batch.size() > 1) {
-                        batchPositions = batch.size() / 2;
+                        positionsMax = batch.size() / 2;
                         continue;
                     }
                     held.add(batch.get(0).key());
@@ -116,11 +126,13 @@ public final class BatchedCommits {
     }
 
     private List<Position> asPlanned(List<PlannedMove> batch) throws TidemarkException {
-        List<Position> wanted = batch.stream().map(PlannedMove::wanted).toList();
         List<PlannedMove> present = new PresentOffsets(client, terminal).movesOfPart(batch);
-        return IntStream.range(0, batch.size())
-                .filter(i -> batch.get(i).isBackwards() || !present.get(i).isBackwards())
-                .mapToObj(wanted::get)
-                .toList();
+        List<Position> wanted = new ArrayList<>(batch.size());
+        for (int i = 0; i < batch.size(); i++) {
+            if (batch.get(i).isBackwards() || !present.get(i).isBackwards()) {
+                wanted.add(batch.get(i).wanted());
+            }
+        }
+        return wanted;
     }
 }

@@ -35,13 +35,9 @@ public record PositionChoice(
     /** Returns whether a position matches. */
     public boolean matches(PositionKey key) {
         String row = key.row();
-        return isAnyOr(group, RowKey.group(row))
-                && isAnyOr(topic, RowKey.topic(row))
-                && isAnyOr(broker, RowKey.broker(row))
+        return (group.isEmpty() || RowKey.isOfGroup(row, group.get()))
+                && (topic.isEmpty() || RowKey.isOfTopic(row, topic.get()))
+                && (broker.isEmpty() || RowKey.isOfBroker(row, broker.get()))
                 && (queues.isEmpty() || queues.contains(key.queueId()));
-    }
-
-    private static boolean isAnyOr(Optional<String> chosen, String name) {
-        return chosen.isEmpty() || chosen.get().equals(name);
     }
 }

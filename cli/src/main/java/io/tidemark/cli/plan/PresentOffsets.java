@@ -23,9 +23,6 @@ public final class PresentOffsets {
                     (GroupPosition position) -> position.key().row())
             .thenComparing(position -> position.key().queueId());
 
-    /** Maximum positions per read, small enough for a response within milliseconds. */
-    private static final int READ_POSITIONS_MAX = 4_096;
-
     private final TidemarkClient client;
     private final Terminal terminal;
 
@@ -44,8 +41,8 @@ public final class PresentOffsets {
     public List<PlannedMove> fromPresent(List<PlannedMove> wanted) throws TidemarkException {
         List<PlannedMove> moves = new ArrayList<>(wanted.size());
         try (Progress progress = new Progress(terminal, "reading", wanted.size())) {
-            for (int from = 0; from < wanted.size(); from += READ_POSITIONS_MAX) {
-                List<PlannedMove> part = wanted.subList(from, Math.min(wanted.size(), from + READ_POSITIONS_MAX));
+            while (moves.size() < wanted.size()) {
+                List<PlannedMove> part = Batches.next(wanted, moves.size(), Batches.POSITIONS_MAX);
                 moves.addAll(movesOfPart(part));
                 progress.advance(part.size());
             }

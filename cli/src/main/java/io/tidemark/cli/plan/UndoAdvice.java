@@ -6,17 +6,20 @@ import io.tidemark.client.HistoryQuery;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.time.Instant;
 
 /** Reports with a plan if the change cannot be undone, and otherwise prints the undo command after the change. */
 public final class UndoAdvice {
 
+    private final TidemarkClient client;
     private final Terminal terminal;
     private final Servers servers;
     private final boolean recorded;
 
-    private UndoAdvice(Terminal terminal, Servers servers, boolean recorded) {
+    private UndoAdvice(TidemarkClient client, Terminal terminal, Servers servers, boolean recorded) {
+        this.client = client;
         this.terminal = terminal;
         this.servers = servers;
         this.recorded = recorded;
@@ -25,22 +28,37 @@ public final class UndoAdvice {
     /** Checks whether the cluster keeps history. A failing history is reported, and never prevents the change. */
     public static UndoAdvice read(TidemarkClient client, Terminal terminal, Servers servers, ChangePlan plan) {
         if (plan.isEmpty()) {
-            return new UndoAdvice(terminal, servers, false);
+            return new UndoAdvice(client, terminal, servers, false);
         }
-        String row = plan.moves().get(0).key().row();
         try {
-            client.history()
-                    .events(HistoryQuery.ofGroup(RowKey.group(row))
-                            .ofTopic(RowKey.topic(row))
-                            .since(Instant.now())
-                            .limit(1));
+            readHistory(client, plan.moves().get(0).key());
         } catch (RefusedException e) {
             terminal.say("'tidemark undo' will not work for this change: " + e.getMessage());
-            return new UndoAdvice(terminal, servers, false);
+            return new UndoAdvice(client, terminal, servers, false);
         } catch (TidemarkException e) {
             terminal.say("'tidemark undo' may not work for this change: " + e.getMessage());
         }
-        return new UndoAdvice(terminal, servers, true);
+        return new UndoAdvice(client, terminal, servers, true);
+    }
+
+    /** Waits until the node has written the changes so far to its history. A failure is reported, as in {@link #read}. */
+    void awaitRecorded(PositionKey any) {
+        if (recorded) {
+            try {
+                readHistory(client, any);
+            } catch (TidemarkException e) {
+                terminal.say("'tidemark undo' may not work for this change: " + e.getMessage());
+            }
+        }
+    }
+
+    /** Sends the cheapest read of the history. Like every such read, it waits for the history's queued writes. */
+    private static void readHistory(TidemarkClient client, PositionKey key) throws TidemarkException {
+        client.history()
+                .events(HistoryQuery.ofGroup(RowKey.group(key.row()))
+                        .ofTopic(RowKey.topic(key.row()))
+                        .since(Instant.now())
+                        .limit(1));
     }
 
     /** Prints the command that undoes the operation to which a revision belongs. */

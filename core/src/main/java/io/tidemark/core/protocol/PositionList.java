@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The positions of a batch, in the sender's order. The encoding has a string table, a row table whose entries (broker,
@@ -140,6 +141,7 @@ public final class PositionList {
         private int[] rowStrings = new int[3];
         private int[] positions = new int[16];
         private int size;
+        private @Nullable Row last;
 
         int size() {
             return size;
@@ -151,15 +153,24 @@ public final class PositionList {
         }
 
         void add(String broker, String topic, String group, int queueId) {
-            Row row = new Row(broker, topic, group);
-            Integer known = rows.get(row);
-            int place = known == null ? addRow(row) : known;
+            int place = isLastRow(broker, topic, group) ? lastRow() : placeOf(new Row(broker, topic, group));
             if (2 * size == positions.length) {
                 positions = Arrays.copyOf(positions, 2 * positions.length);
             }
             positions[2 * size] = place;
             positions[2 * size + 1] = queueId;
             size++;
+        }
+
+        /** Spares most lookups, because a row's positions usually follow each other. */
+        private boolean isLastRow(String broker, String topic, String group) {
+            return last != null && group.equals(last.group) && topic.equals(last.topic) && broker.equals(last.broker);
+        }
+
+        private int placeOf(Row row) {
+            last = row;
+            Integer known = rows.get(row);
+            return known == null ? addRow(row) : known;
         }
 
         private int addRow(Row row) {
