@@ -15,9 +15,9 @@ interface Contestant {
     /** Where an acknowledged commit is. */
     String durability();
 
-    /** Whether its client can have so much under way. */
+    /** Whether it can run this workload. */
     default boolean takes(Work work) {
-        return true;
+        return work.kind() == Work.Kind.WARM;
     }
 
     /**

@@ -31,10 +31,10 @@ final class PeersChart {
         List<String> parts = new ArrayList<>();
         parts.add(format(
                 "<svg xmlns='http://www.w3.org/2000/svg' width='%d' height='%d' font-family='sans-serif' font-size='11'>",
-                WIDTH, Work.ALL.size() * panel));
+                WIDTH, Work.WARM.size() * panel));
         parts.add("<rect width='100%' height='100%' fill='white'/>");
-        for (int i = 0; i < Work.ALL.size(); i++) {
-            panel(Work.ALL.get(i), i * panel, parts);
+        for (int i = 0; i < Work.WARM.size(); i++) {
+            panel(Work.WARM.get(i), i * panel, parts);
         }
         parts.add("</svg>");
         return String.join(System.lineSeparator(), parts);

@@ -36,11 +36,11 @@ import picocli.CommandLine.Spec;
 final class PeersCommand implements Callable<Integer> {
 
     private static final int QUICK_ROUNDS = 1;
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
     private static final int QUICK_SECONDS = 4;
-    private static final int SECONDS = 12;
+    private static final int SECONDS = 8;
     private static final int QUICK_WARM_UP = 8;
-    private static final int WARM_UP = 20;
+    private static final int WARM_UP = 40;
 
     private final PrintWriter out;
 
@@ -53,19 +53,19 @@ final class PeersCommand implements Callable<Integer> {
     @Option(
             names = "--rounds",
             paramLabel = "N",
-            description = "How many times each system is started and measured (default: 3; quick: 1).")
+            description = "How many times each system is started and measured (default: 2; quick: 1).")
     private Optional<Integer> rounds = Optional.empty();
 
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Measurement time per workload, in seconds (default: 12; quick: 4).")
+            description = "Measurement time per workload, in seconds (default: 8; quick: 4).")
     private Optional<Integer> seconds = Optional.empty();
 
     @Option(
             names = "--warm-up",
             paramLabel = "N",
-            description = "Warm-up time after each start, in seconds (default: 20; quick: 8).")
+            description = "Warm-up time after each start, in seconds (default: 40; quick: 8).")
     private Optional<Integer> warmUp = Optional.empty();
 
     @Option(
@@ -80,7 +80,7 @@ final class PeersCommand implements Callable<Integer> {
             names = "--work",
             paramLabel = "WORK",
             split = ",",
-            description = "Run only these workloads, such as 1x64,8x1024 (default: all).")
+            description = "Run only these workloads, such as 1x64,cold8x64,plug-in8x1024 (default: all).")
     private List<String> workNames = List.of();
 
     @Option(
@@ -138,9 +138,9 @@ final class PeersCommand implements Callable<Integer> {
         Path tree = Machine.tree();
         List<Contestant> all = List.of(
                 new TidemarkContestant(tree, commit),
+                new RocketMqContestant(jars("rocketmq", "rocketmq-broker")),
                 new EchoContestant(),
                 new RawApplyContestant(),
-                new RocketMqContestant(jars("rocketmq", "rocketmq-broker")),
                 new RheaKvContestant(jars("rheakv", "jraft-rheakv-core"), sources("rheakv")),
                 new KafkaContestant(jars("kafka", "kafka_2.13"), sources("kafka")),
                 new EtcdContestant(jars("etcd", "jetcd-core"), sources("etcd")));

@@ -13,6 +13,11 @@ import java.util.List;
  */
 record PeersPlan(int rounds, Duration warmUp, Duration counted, List<Work> works) {
 
+    /** The cold workload counts seconds 6 to 14 of a load that starts as soon as a new cluster has a leader. */
+    static final Duration COLD_FROM = Duration.ofSeconds(6);
+
+    static final Duration COLD_COUNTED = Duration.ofSeconds(8);
+
     /** Before each work, so that its client is warm too. */
     private static final Duration WARM_UP_OF_WORK = Duration.ofSeconds(4);
 

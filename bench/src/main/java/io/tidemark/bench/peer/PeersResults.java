@@ -99,12 +99,15 @@ record PeersResults(String command, String commit, String machine, String ended,
                 "Servers and load share the machine. The columns are connections x commits in flight on each.",
                 ""));
         lines.add("| | an acknowledged commit is |" + cells(Work::title));
-        lines.add("| --- | --- |" + " ---: |".repeat(Work.ALL.size()));
+        lines.add("| --- | --- |" + " ---: |".repeat(Work.WARM.size()));
         for (Row row : rows) {
             lines.add("| %s | %s |".formatted(row.title(), row.durability())
                     + cells(work -> row.median(work).map(PeersResults::text).orElse("-")));
         }
-        rows.stream().filter(Row::isOurs).findFirst().ifPresent(ours -> ratios(ours, lines));
+        rows.stream().filter(Row::isOurs).findFirst().ifPresent(ours -> {
+            ratios(ours, lines);
+            lines.addAll(new PeersTargets(ours, rows).lines());
+        });
         rows.stream()
                 .filter(row -> !row.skipped().isEmpty())
                 .forEach(row -> lines.addAll(List.of("", "%s: %s".formatted(row.title(), row.skipped()))));
@@ -115,11 +118,11 @@ record PeersResults(String command, String commit, String machine, String ended,
     private void ratios(Row ours, List<String> lines) {
         lines.addAll(List.of(
                 "",
-                "How many times as many commits a second Tidemark does as another one in the same round: the median of the",
-                "rounds, the least and the most; and how many times as long its p50 is:",
+                "Tidemark's throughput divided by each system's in the same round: the median, lowest and highest ratio.",
+                "Then the same ratio for the p50 latency.",
                 "",
                 "| |" + cells(Work::title),
-                "| --- |" + " ---: |".repeat(Work.ALL.size())));
+                "| --- |" + " ---: |".repeat(Work.WARM.size())));
         rows.stream()
                 .filter(row -> !row.isOurs())
                 .forEach(row -> lines.add("| %s |".formatted(row.title()) + cells(work -> ratio(ours, row, work))));
@@ -155,14 +158,14 @@ record PeersResults(String command, String commit, String machine, String ended,
         return Objects.requireNonNull(row.rounds().get(round).speeds().get(work.title()));
     }
 
-    private static String text(Speed speed) {
+    static String text(Speed speed) {
         return String.format(
                 Locale.ROOT, "%,.0f (%.2f, %.1f)", speed.perSecond(), speed.p50Millis(), speed.p99Millis());
     }
 
     private static String cells(Function<Work, String> cell) {
         StringBuilder cells = new StringBuilder();
-        Work.ALL.forEach(work -> cells.append(' ').append(cell.apply(work)).append(" |"));
+        Work.WARM.forEach(work -> cells.append(' ').append(cell.apply(work)).append(" |"));
         return cells.toString();
     }
 }

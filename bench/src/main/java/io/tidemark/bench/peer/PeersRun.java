@@ -89,26 +89,37 @@ final class PeersRun {
             return;
         }
         try (Contestant.Running running = contestant.start(Files.createDirectories(own))) {
-            Speed unused = running.measure(heaviest(contestant), plan.warmUp(), Duration.ofSeconds(1));
-            for (Work work : works) {
-                Speed speed = running.measure(work, plan.warmUpOfWork(), plan.counted());
-                speeds.put(work.title(), speed);
-                out.printf(
-                        Locale.ROOT,
-                        "%-28s round %d  %-8s  %,9.0f/s  p50 %.2f ms  p99 %.2f ms%n",
-                        contestant.title(),
-                        round,
-                        work.title(),
-                        speed.perSecond(),
-                        speed.p50Millis(),
-                        speed.p99Millis());
+            if (works.contains(Work.COLD)) {
+                Speed speed = running.measure(Work.COLD, PeersPlan.COLD_FROM, PeersPlan.COLD_COUNTED);
+                record(contestant, round, Work.COLD, speed, speeds);
+            }
+            List<Work> warm =
+                    works.stream().filter(work -> !work.equals(Work.COLD)).toList();
+            if (!warm.isEmpty()) {
+                Speed unused = running.measure(heaviest(contestant), plan.warmUp(), Duration.ofSeconds(1));
+            }
+            for (Work work : warm) {
+                record(contestant, round, work, running.measure(work, plan.warmUpOfWork(), plan.counted()), speeds);
             }
         }
     }
 
+    private void record(Contestant contestant, int round, Work work, Speed speed, Map<String, Speed> speeds) {
+        speeds.put(work.title(), speed);
+        out.printf(
+                Locale.ROOT,
+                "%-28s round %d  %-16s  %,9.0f/s  p50 %.2f ms  p99 %.2f ms%n",
+                contestant.title(),
+                round,
+                work.title(),
+                speed.perSecond(),
+                speed.p50Millis(),
+                speed.p99Millis());
+    }
+
     /** What gets the JIT done with a contestant soonest, whether it is among the works asked for or not. */
     private static Work heaviest(Contestant contestant) {
-        return Work.ALL.stream()
+        return Work.WARM.stream()
                 .filter(contestant::takes)
                 .reduce((lighter, heavier) -> heavier)
                 .orElseThrow();

@@ -1,5 +1,6 @@
 package io.tidemark.bench.peer;
 
+import io.tidemark.bench.scale.BrokerWrites;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
@@ -32,6 +33,11 @@ final class TidemarkContestant implements Contestant {
     }
 
     @Override
+    public boolean takes(Work work) {
+        return true;
+    }
+
+    @Override
     public Running start(Path directory) {
         LocalCluster cluster = new LocalCluster(
                 directory, Collections.nCopies(NODES, "127.0.0.1"), new ScriptLauncher(tree, "512m", List.of()));
@@ -41,7 +47,9 @@ final class TidemarkContestant implements Contestant {
                 @Override
                 public Speed measure(Work work, Duration warmUp, Duration counted) throws Exception {
                     ClusterNode leader = cluster.awaitAllFollow();
-                    Speed speed = FramesLoad.measure(leader.address(), directory, work, warmUp, counted);
+                    Speed speed = work.kind() == Work.Kind.PLUGIN
+                            ? BrokerWrites.measure(cluster, work, warmUp, counted)
+                            : FramesLoad.measure(leader.address(), directory, work, warmUp, counted);
                     if (!cluster.awaitAllFollow().equals(leader)) {
                         throw new IllegalStateException("leadership moved during " + work.title());
                     }

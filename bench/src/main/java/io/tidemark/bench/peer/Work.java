@@ -1,21 +1,48 @@
 package io.tidemark.bench.peer;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
- * Commits of one position each, so many of them under way at a time.
+ * A workload with a fixed number of positions in flight.
  *
  * @param connections to the servers, where the contestant's client opens more than one
  * @param inFlight on each connection
  */
-public record Work(int connections, int inFlight) {
+public record Work(int connections, int inFlight, Kind kind) {
 
-    /** From one waiting client to as much as fits. */
-    static final List<Work> ALL =
+    /** How the positions are sent, and when. */
+    public enum Kind {
+        /** One position per commit, after the warm-up. */
+        WARM(""),
+        /** One position per commit, right after the start. */
+        COLD("cold "),
+        /** The broker plug-in's writes, one at a time on each connection, after the warm-up. */
+        PLUGIN("plug-in ");
+
+        private final String prefix;
+
+        Kind(String prefix) {
+            this.prefix = prefix;
+        }
+    }
+
+    /** The workloads on which systems are compared, from one waiting client to as much as fits. */
+    static final List<Work> WARM =
             List.of(new Work(1, 1), new Work(1, 64), new Work(1, 512), new Work(8, 64), new Work(8, 1024));
+
+    static final Work COLD = new Work(8, 64, Kind.COLD);
+    static final Work PLUGIN = new Work(8, 1024, Kind.PLUGIN);
+
+    static final List<Work> ALL =
+            Stream.concat(WARM.stream(), Stream.of(COLD, PLUGIN)).toList();
+
+    public Work(int connections, int inFlight) {
+        this(connections, inFlight, Kind.WARM);
+    }
 
     /** Its name in tables, such as 8 x 64. */
     String title() {
-        return connections + " x " + inFlight;
+        return kind.prefix + connections + " x " + inFlight;
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.bench.scale;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static java.util.stream.Collectors.joining;
 
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.failover.cluster.LocalCluster;
@@ -11,8 +10,6 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.Properties;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -42,11 +39,7 @@ final class ScaleRun implements AutoCloseable {
         this.plan = plan;
         this.cluster = cluster;
         this.out = out;
-        Properties conf = new Properties();
-        conf.setProperty(
-                "tidemarkServers",
-                cluster.nodes().stream().map(node -> node.address().toString()).collect(joining(",")));
-        PluginSettings settings = Objects.requireNonNull(PluginSettings.load(conf, new Properties()));
+        PluginSettings settings = SimulatedBroker.settingsFor(cluster);
         for (int index = 0; index < plan.brokers(); index++) {
             brokers.add(new SimulatedBroker(plan, settings, index));
         }

@@ -3,6 +3,7 @@ package io.tidemark.bench.scale;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static java.util.stream.Collectors.joining;
 
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.wire.RejectedException;
@@ -12,9 +13,12 @@ import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import io.tidemark.broker.wire.Write;
+import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -57,6 +61,15 @@ final class SimulatedBroker implements AutoCloseable {
         table = new BrokerTable(plan.positionsOf(index));
         writer = new TidemarkConnection(settings, name);
         watcher = new TidemarkConnection(settings, name);
+    }
+
+    /** Returns the plug-in's default settings for a cluster. */
+    static PluginSettings settingsFor(LocalCluster cluster) {
+        Properties conf = new Properties();
+        conf.setProperty(
+                "tidemarkServers",
+                cluster.nodes().stream().map(node -> node.address().toString()).collect(joining(",")));
+        return Objects.requireNonNull(PluginSettings.load(conf, new Properties()));
     }
 
     /** Claims the broker's name and imports its table. */
@@ -114,6 +127,11 @@ final class SimulatedBroker implements AutoCloseable {
             run.acknowledged(count, lastWrite, now);
             run.lagged(oldestMove, now);
         }
+    }
+
+    /** Moves this many positions, and writes them. */
+    void writeMoves(int count) throws IOException, InterruptedException {
+        write(table.move(count));
     }
 
     /** Reads all of the broker's rows on a new connection, as a new master does. Thread-safe. */

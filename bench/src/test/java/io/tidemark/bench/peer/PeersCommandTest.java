@@ -38,7 +38,7 @@ class PeersCommandTest {
                         "--only",
                         "Tidemark,Netty,stock JRaft",
                         "--work",
-                        "1x1,8x64",
+                        "1x1,8x64,plug-in8x1024",
                         "--rounds",
                         "1",
                         "--seconds",
@@ -55,6 +55,7 @@ class PeersCommandTest {
         assertThat(page)
                 .containsPattern("\\| Netty echo \\|[^|]+\\|" + MEASURED + " - \\| - \\|" + MEASURED + " - \\|");
         assertThat(page).containsPattern("\\| stock JRaft, Node.apply \\|[^|]+\\|" + MEASURED + "( - \\|){4}");
+        assertThat(page).containsPattern("\\| plug-in 8 x 1024 \\|[^|]+\\|" + MEASURED);
         assertThat(directory.resolve("peers.svg")).isNotEmptyFile();
     }
 

@@ -47,6 +47,21 @@ class PeersResultsTest {
     }
 
     @Test
+    void comparesAColdClusterWithTheWarmBrokerAndMarksMisses() throws IOException {
+        PeersResults.Round ours =
+                new PeersResults.Round(Map.of("cold 8 x 64", new Speed(110, 1, 2), "8 x 64", new Speed(200, 1, 2)));
+        PeersResults.Round theirs = new PeersResults.Round(Map.of("8 x 64", new Speed(100, 1, 2)));
+        PeersResults both = PeersResults.endingNow("scripts/peers", "abc", "2 processors")
+                .with(new PeersResults.Row("Tidemark x", "somewhere", "", List.of(ours)))
+                .with(new PeersResults.Row("RocketMQ broker", "somewhere", "", List.of(theirs)));
+
+        assertThat(Files.readAllLines(both.write(directory)))
+                .contains("| cold 8 x 64 | at least 1.0 x RocketMQ | 1.10 |")
+                .contains("| 8 x 64 | at least 2.5 x RocketMQ | **2.00** |")
+                .contains("| 1 x 64 | at least 8.0 x etcd | - |");
+    }
+
+    @Test
     void keepsEachRoundForOthersToJudge() throws IOException {
         var unused = results.write(directory);
 
@@ -62,7 +77,7 @@ class PeersResultsTest {
         var unused = results.write(directory);
 
         assertThat(Files.readString(directory.resolve("peers.svg")).split(">Theirs<", -1))
-                .hasSize(Work.ALL.size() + 1);
+                .hasSize(Work.WARM.size() + 1);
     }
 
     @Test
@@ -80,7 +95,7 @@ class PeersResultsTest {
                 skipped,
                 Arrays.stream(perSecond)
                         .mapToObj(some ->
-                                new PeersResults.Round(Map.of(Work.ALL.get(0).title(), new Speed(some, 1, 2))))
+                                new PeersResults.Round(Map.of(Work.WARM.get(0).title(), new Speed(some, 1, 2))))
                         .toList());
     }
 }
