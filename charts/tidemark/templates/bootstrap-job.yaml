@@ -1,0 +1,40 @@
+{{- /*
+The nodes never bootstrap by themselves, so lost volumes cannot turn into an empty cluster. This is not a post-install
+hook: with --wait, Helm runs hooks after the pods are ready, and the pods wait for this Job. It has no TTL, because a
+GitOps tool would create a deleted Job again.
+*/ -}}
+{{- if and .Values.bootstrap.enabled .Release.IsInstall (not .Values.maintenance) }}
+{{- $secrets := include "tidemark.clientSecrets" . }}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ include "tidemark.fullname" . }}-bootstrap
+  namespace: {{ quote .Release.Namespace }}
+  labels: {{- include "tidemark.labels" . | nindent 4 }}
+spec:
+  backoffLimit: 3
+  template:
+    metadata:
+      labels:
+        {{- include "tidemark.instanceLabels" . | nindent 8 }}
+        app.kubernetes.io/component: bootstrap
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with .Values.podAnnotations }}
+      annotations: {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      {{- include "tidemark.pod" . | nindent 6 }}
+      restartPolicy: Never
+      containers:
+        - name: bootstrap
+          {{- include "tidemark.container" . | nindent 10 }}
+          command: [tidemark, cluster, form, --execute, --timeout, {{ .Values.bootstrap.timeoutSeconds | int | quote }}]
+          env: {{- include "tidemark.clientEnvironment" . | nindent 12 }}
+          resources:
+            requests: {cpu: 100m, memory: 256Mi}
+            limits: {memory: 256Mi}
+          volumeMounts: {{- include "tidemark.volumeMounts" $secrets | nindent 12 }}
+      volumes: {{- include "tidemark.volumes" $secrets | nindent 8 }}
+{{- end }}

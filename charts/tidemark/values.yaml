@@ -1,0 +1,102 @@
+# See docs/operating/kubernetes.md.
+
+image:
+  # No image is published. Build the Dockerfile and push the image to your registry.
+  repository: tidemark
+  # The default is the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # Names of Secrets.
+  pullSecrets: []
+
+# The number of nodes. Changing it later does not change the cluster's members.
+replicas: 3
+
+# The name of the StatefulSet. It is part of each node's name and address, so it cannot change after installation.
+fullnameOverride: ""
+clusterDomain: cluster.local
+
+bootstrap:
+  # Whether "helm install" runs a Job that bootstraps the cluster. "helm upgrade" never does. Turn it off before a
+  # restore, and after the first sync of a tool that uses "helm template".
+  enabled: true
+  # For each of the Job's attempts.
+  timeoutSeconds: 600
+
+# Keeps the pods and their volumes but runs no node, for "tidemark restore" and "tidemark recover".
+maintenance: false
+
+# Any other key of conf/tidemark.conf, such as "brokerName: broker-a". Pass a password through extraEnv instead.
+settings: {}
+
+# text or json, on standard output.
+logFormat: text
+# A size such as 2g, or a share of the memory limit. The default is the image's share.
+heap: ""
+javaOptions: ""
+# Further variables of the nodes, as in a pod's "env".
+extraEnv: []
+
+resources:
+  requests:
+    cpu: "1"
+    memory: 2Gi
+  # No CPU limit: a throttled leader misses heartbeats.
+  limits:
+    memory: 2Gi
+
+persistence:
+  size: 10Gi
+  # The default is the Kubernetes cluster's default class.
+  storageClass: ""
+
+# Each secretName turns on TLS for one port. The Secret has the keys tls.crt, tls.key (PKCS #8) and ca.crt.
+tls:
+  client:
+    secretName: ""
+    # Whether clients must present a certificate from ca.crt.
+    requireCertificate: false
+  raft:
+    secretName: ""
+  http:
+    secretName: ""
+
+accounts:
+  # A Secret with the keys accounts.conf and admin.secret, which is the secret key of the account below.
+  secretName: ""
+  # An account with ADMIN on *@*, for the bootstrap Job and for "tidemark" in the pods.
+  admin: ops
+  # Whether the web page, the API and /metrics require an account.
+  http: false
+
+serviceMonitor:
+  enabled: false
+  interval: 15s
+  labels: {}
+  # Needed with accounts.http: a Secret with the keys username and password.
+  basicAuthSecretName: ""
+
+podDisruptionBudget:
+  enabled: true
+
+antiAffinity:
+  # "required" never puts two nodes into one topology domain. Use "preferred" in a test cluster with few hosts.
+  mode: required
+  topologyKey: kubernetes.io/hostname
+
+# Set to null where the platform assigns user IDs.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+podLabels: {}
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+topologySpreadConstraints: []
+priorityClassName: ""

@@ -1,0 +1,109 @@
+package io.tidemark.dist.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.failover.cluster.EndedProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What Helm makes of the chart. */
+class ChartTest {
+
+    private static final String NODES = "StatefulSet";
+
+    @BeforeEach
+    void needsHelm() {
+        Tools.assumeInstalled("helm");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--set=replicas=3",
+                "--set=maintenance=true,replicas=1,podDisruptionBudget.enabled=false,podSecurityContext=null",
+                "--set=tls.raft.secretName=raft,serviceMonitor.enabled=true,antiAffinity.mode=preferred",
+                Release.SECURED + ",serviceMonitor.enabled=true,serviceMonitor.basicAuthSecretName=monitor",
+                "--set=image.pullSecrets={pull},podLabels.a=b,podAnnotations.c=d,nodeSelector.e=f,tolerations[0].key=g,"
+                        + "topologySpreadConstraints[0].maxSkew=1,priorityClassName=h,persistence.storageClass=i,"
+                        + "heap=2g,extraEnv[0].name=TZ,extraEnv[0].value=UTC,fullnameOverride=offsets"
+            })
+    void lintsAndMountsExactlyItsVolumes(String values) {
+        Tools.run("helm", "lint", "--strict", Release.CHART, values);
+
+        Release release = Release.render(values);
+
+        assertThat(release.environment(NODES, "pod")).containsEntry("TIDEMARK_NODE_ID", "pod");
+        assertThat(release.container(NODES).path("volumeMounts").findValuesAsText("name"))
+                .filteredOn(name -> !name.equals("data"))
+                .isEqualTo(release.pod(NODES).path("volumes").findValuesAsText("name"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replica=3                          | replica
+            replicas=0                         | replicas
+            logFormat=xml                      | logFormat
+            settings.waitWhenEmpty=false       | settings.waitWhenEmpty is derived
+            accounts.http=true                 | needs accounts.secretName
+            tls.client.requireCertificate=true | needs tls.client.secretName
+            accounts.http=true,accounts.secretName=a,serviceMonitor.enabled=true | needs serviceMonitor.basicAuthSecretName
+            """)
+    void rejectsInvalidValues(String values, String message) {
+        EndedProgram helm = EndedProgram.of(Release.command("--set=" + values));
+
+        assertThat(helm.code()).isNotZero();
+        assertThat(helm.said()).contains(message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--is-upgrade", "--set=bootstrap.enabled=false", "--set=maintenance=true"})
+    void onlyAPlainInstallationBootstraps(String option) {
+        assertThat(Release.render(option).all("Job")).isEmpty();
+    }
+
+    @Test
+    void nothingWaitsForReadinessBeforeTheClusterExists() {
+        Release release = Release.render();
+
+        assertThat(release.only(NODES).at("/spec/podManagementPolicy").asText()).isEqualTo("Parallel");
+        assertThat(release.all("Service"))
+                .filteredOn(service ->
+                        service.at("/metadata/name").equals(release.only(NODES).at("/spec/serviceName")))
+                .singleElement()
+                .matches(service -> service.at("/spec/publishNotReadyAddresses").asBoolean());
+        assertThat(release.only("Job").toString()).doesNotContain("helm.sh/hook", "ttlSecondsAfterFinished");
+    }
+
+    @Test
+    void settingsBecomeVariablesWithTheirNumbersIntact() {
+        Release release = Release.render(
+                "--set-json=settings={\"historyBytesMax\":8589934592,\"sync\":false,\"tls.server.mode\":\"permissive\"}",
+                "--set=tls.client.secretName=client");
+
+        assertThat(release.environment(NODES, "tidemark-0"))
+                .containsEntry("TIDEMARK_HISTORY_BYTES_MAX", "8589934592")
+                .containsEntry("TIDEMARK_SYNC", "false")
+                .containsEntry("TIDEMARK_TLS_SERVER_MODE", "permissive");
+    }
+
+    @Test
+    void theChartAndItsExampleUseThisVersionAndTheSameAddresses() throws IOException {
+        Release release = Release.render();
+        String image = release.container(NODES).path("image").asText();
+        JsonNode broker = Tools.manifests(Files.readString(Path.of(Release.CHART, "examples/broker.yaml")))
+                .get(0);
+
+        assertThat(System.getProperty("tidemark.package")).endsWith(image.replace(':', '-') + ".tar.gz");
+        assertThat(broker.at("/spec/initContainers/0/image").asText()).isEqualTo(image);
+        assertThat(broker.at("/spec/containers/0/env").findValuesAsText("value"))
+                .contains("-Dtidemark.servers="
+                        + release.environment(NODES, "pod").get("TIDEMARK_SERVERS"));
+    }
+}

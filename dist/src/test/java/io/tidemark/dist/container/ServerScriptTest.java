@@ -1,0 +1,52 @@
+package io.tidemark.dist.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.failover.cluster.EndedProgram;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The variables that the image's entry point reads itself. */
+class ServerScriptTest {
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource({"TIDEMARK_HEAP=25%, 1073741824", "TIDEMARK_HEAP=1g, 1073741824", "TIDEMARK_HEAP=, 536870912"})
+    void theHeapIsASizeOrAShareOfTheMemoryLimit(String variable, long bytes) {
+        EndedProgram server = server(variable, "TIDEMARK_JAVA_OPTS=-XX:MaxRAM=4g -XX:+PrintCommandLineFlags -version");
+
+        assertThat(server.said()).contains("-XX:MaxHeapSize=" + bytes + " ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TIDEMARK_HEAP=100%", "TIDEMARK_HEAP=2Gi", "TIDEMARK_LOGS=json"})
+    void anInvalidVariableIsNamedBeforeAnythingIsCreated(String variable) {
+        EndedProgram server = server(variable);
+
+        assertThat(server.code()).isEqualTo(2);
+        assertThat(server.said()).contains(variable + ", expected");
+        assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void aMissingSettingIsNamedAsItsVariable() {
+        EndedProgram server = server("TIDEMARK_LOGS=stdout");
+
+        assertThat(server.code()).isEqualTo(2);
+        assertThat(server.said()).contains("TIDEMARK_NODE_ID: nodeId is missing");
+    }
+
+    private EndedProgram server(String... variables) {
+        List<String> command = new ArrayList<>(List.of("env", "TIDEMARK_STORE_PATH_ROOT_DIR=" + directory));
+        command.addAll(List.of(variables));
+        command.add(Tools.PROJECT.resolve("scripts/server").toString());
+        return EndedProgram.of(command);
+    }
+}
