@@ -106,9 +106,6 @@
         <!-- Test JVMs per module. Modules whose tests start nodes or brokers use one. -->
         <forkCount>2</forkCount>
 
-        <!-- The class archive only speeds up node startup. Test classes create it, so it is skipped with them. -->
-        <start-archive.skip>${maven.test.skip}</start-archive.skip>
-        <exec-maven-plugin.version>3.5.1</exec-maven-plugin.version>
         <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
         <flatten-maven-plugin.version>1.7.0</flatten-maven-plugin.version>
         <license-maven-plugin.version>2.7.1</license-maven-plugin.version>
@@ -350,7 +347,6 @@
                                         <directory>${project.build.directory}</directory>
                                         <includes>
                                             <include>lib/**</include>
-                                            <include>start-archive/**</include>
                                             <include>${project.artifactId}-*.jar</include>
                                         </includes>
                                     </fileset>
@@ -390,11 +386,6 @@
                     <groupId>org.apache.maven.plugins</groupId>
                     <artifactId>maven-site-plugin</artifactId>
                     <version>${maven-site-plugin.version}</version>
-                </plugin>
-                <plugin>
-                    <groupId>org.codehaus.mojo</groupId>
-                    <artifactId>exec-maven-plugin</artifactId>
-                    <version>${exec-maven-plugin.version}</version>
                 </plugin>
                 <plugin>
                     <groupId>org.apache.maven.plugins</groupId>

@@ -277,33 +277,6 @@
                     </execution>
                 </executions>
             </plugin>
-            <plugin>
-                <groupId>org.codehaus.mojo</groupId>
-                <artifactId>exec-maven-plugin</artifactId>
-                <executions>
-                    <!-- Runs after the class path is assembled, because scripts/server starts three nodes from it. -->
-                    <execution>
-                        <id>start-archive</id>
-                        <phase>package</phase>
-                        <goals>
-                            <goal>exec</goal>
-                        </goals>
-                        <configuration>
-                            <skip>${start-archive.skip}</skip>
-                            <executable>${java.home}/bin/java</executable>
-                            <classpathScope>test</classpathScope>
-                            <arguments>
-                                <argument>-classpath</argument>
-                                <classpath/>
-                                <argument>-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider</argument>
-                                <argument>io.tidemark.server.cluster.StartArchive</argument>
-                                <argument>${project.basedir}/..</argument>
-                                <argument>target/start-archive</argument>
-                            </arguments>
-                        </configuration>
-                    </execution>
-                </executions>
-            </plugin>
         </plugins>
     </build>
 

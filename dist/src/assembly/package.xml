@@ -17,6 +17,7 @@
                 <include>cluster</include>
                 <include>healthcheck</include>
                 <include>server</include>
+                <include>start-cache</include>
                 <include>tidemark</include>
             </includes>
             <fileMode>0755</fileMode>
@@ -27,6 +28,8 @@
             <outputDirectory>bin</outputDirectory>
             <includes>
                 <include>lib/java.sh</include>
+                <include>lib/start-cache.sh</include>
+                <include>lib/*.classlist</include>
             </includes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>

@@ -33,7 +33,17 @@ class PortableScriptsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"quickstart", "package", "cluster", "server", "tidemark", "lib/java.sh", "lib/toolchain.sh"})
+            strings = {
+                "quickstart",
+                "package",
+                "cluster",
+                "server",
+                "tidemark",
+                "start-cache",
+                "lib/start-cache.sh",
+                "lib/java.sh",
+                "lib/toolchain.sh"
+            })
     void scriptUsesNothingThatMacOsLacks(String script) throws IOException {
         List<String> code = Files.readAllLines(Path.of("../scripts", script)).stream()
                 .filter(line -> !line.strip().startsWith("#"))

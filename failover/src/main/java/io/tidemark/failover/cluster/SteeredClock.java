@@ -44,6 +44,8 @@ public final class SteeredClock implements Closeable {
         jumpTo(Duration.ZERO);
         node.environment("LD_PRELOAD", library().orElseThrow().toString());
         node.environment("FAKETIME_TIMESTAMP_FILE", file.toAbsolutePath().toString());
+        // libfaketime also shifts the times of the jars, so each jump would make a start build another cache entry.
+        node.environment("TIDEMARK_CACHE_DIR", "off");
         node.environment("FAKETIME_CACHE_DURATION", Long.toString(LOOKS_AFTER.toSeconds()));
         node.environment("DONT_FAKE_MONOTONIC", "1");
         // A mend for old C libraries; with it, waits of the JVM end early and begin anew all the time.

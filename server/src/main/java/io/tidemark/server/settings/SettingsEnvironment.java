@@ -27,6 +27,7 @@ record SettingsEnvironment(List<Entry> entries, List<Problem> problems, List<Str
 
     /** The variables of {@code scripts/server} and of the command line. */
     private static final Set<String> NOT_SETTINGS = Set.of(
+            "TIDEMARK_CACHE_DIR",
             "TIDEMARK_DIR",
             "TIDEMARK_HEAP",
             "TIDEMARK_JAVA_OPTS",

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.ServerLauncher;
+import io.tidemark.raft.storage.RocksDbLibrary;
 import io.tidemark.server.Main;
 import java.io.File;
 import java.io.IOException;
@@ -18,15 +19,17 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 
 /**
- * Launches the JVMs of the tests' nodes. A test JVM that creates many clusters starts their nodes from a {@link
- * StartArchive}. An archive needs a class path of jars only, so class directories are packed into jars first.
+ * Launches the JVMs of the tests' nodes. A test JVM that creates many clusters starts their nodes from files like
+ * those of {@code scripts/start-cache}. A class archive needs a class path of jars only, so class directories are packed into jars first.
  */
 final class NodeJvm implements ServerLauncher {
 
     private static final Path DIRECTORY = Path.of(
                     "target", "node-jvm", System.getProperty("tidemark.test.fork", "fork-1"))
             .toAbsolutePath();
-    private static final Path ARCHIVE = DIRECTORY.resolve("start-archive");
+    private static final Path ARCHIVE = DIRECTORY.resolve("classes.jsa");
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final String TEST_CLASSES = "test-classes";
 
     /** Creating the archive takes longer than it saves in a run with so few clusters. */
@@ -43,7 +46,7 @@ final class NodeJvm implements ServerLauncher {
     @Override
     public List<String> command(Path logs, Path temporary, List<String> jvmOptions) {
         List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JAVA,
                 "-Xmx256m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
@@ -69,10 +72,11 @@ final class NodeJvm implements ServerLauncher {
                 classPath = jars();
             }
             if (clusters++ == CLUSTERS_WITHOUT_ARCHIVE) {
-                StartArchive.make(ARCHIVE, LAUNCHER);
+                RocksDbLibrary.main(new String[] {DIRECTORY.toString()});
+                dumpArchive();
             }
             return LAUNCHER;
-        } catch (Exception e) {
+        } catch (IOException | InterruptedException e) {
             throw new AssertionError("cannot prepare the jars and class archive of the nodes in " + DIRECTORY, e);
         }
     }
@@ -80,8 +84,28 @@ final class NodeJvm implements ServerLauncher {
     /** The class path, and what there is to start fast. */
     static synchronized List<String> options() {
         List<String> options = new ArrayList<>(List.of("-cp", classPath));
-        options.addAll(StartArchive.options(ARCHIVE));
+        if (Files.exists(ARCHIVE)) {
+            options.addAll(List.of("-XX:SharedArchiveFile=" + ARCHIVE, "-Djava.library.path=" + DIRECTORY));
+        }
         return options;
+    }
+
+    private static void dumpArchive() throws IOException, InterruptedException {
+        Path log = DIRECTORY.resolve("dump.log");
+        Process dump = new ProcessBuilder(
+                        JAVA,
+                        "-Xmx256m",
+                        "-Xshare:dump",
+                        "-XX:SharedClassListFile=../scripts/lib/server.classlist",
+                        "-XX:SharedArchiveFile=" + ARCHIVE,
+                        "-cp",
+                        classPath)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        if (dump.waitFor() != 0) {
+            throw new IOException("the JVM could not create the class archive; see " + log);
+        }
     }
 
     private static String jars() {

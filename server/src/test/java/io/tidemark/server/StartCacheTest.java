@@ -1,0 +1,136 @@
+package io.tidemark.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the real scripts in a package whose command line is one small class. */
+class StartCacheTest {
+
+    private static final String MAIN = "io/tidemark/cli/TidemarkMain";
+
+    @TempDir
+    Path directory;
+
+    private Path bin;
+    private Path jar;
+    private Path cache;
+
+    @BeforeEach
+    void createPackage() throws IOException {
+        bin = directory.resolve("package/bin");
+        jar = Files.createDirectories(directory.resolve("package/lib")).resolve("cli.jar");
+        cache = directory.resolve("a cache");
+        Files.createDirectories(bin.resolve("lib"));
+        for (String script : List.of("tidemark", "start-cache", "lib/java.sh", "lib/start-cache.sh")) {
+            Files.copy(Path.of("../scripts", script), bin.resolve(script));
+        }
+        Files.write(
+                bin.resolve("lib/cli.classlist"), List.of("# A comment", "java/lang/Object", "no/longer/There", MAIN));
+        Path source = Files.writeString(directory.resolve("TidemarkMain.java"), """
+                package io.tidemark.cli;
+                public class TidemarkMain {
+                    public static void main(String[] arguments) {
+                        System.out.print("ran");
+                    }
+                }
+                """);
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-d", directory.toString(), source.toString()))
+                .isZero();
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new JarEntry(MAIN + ".class"));
+            Files.copy(directory.resolve(MAIN + ".class"), out);
+        }
+    }
+
+    @Test
+    void theFirstStartAndTheFirstAfterAnUpgradeBuildAnArchiveForTheNext() throws Exception {
+        for (int version = 1; version <= 2; version++) {
+            // A package's files have a fixed time, which may be older than the cache.
+            Files.setLastModifiedTime(jar, FileTime.fromMillis(version * 1_000_000L));
+            int entries = version;
+
+            assertThat(startsFromArchive()).isFalse();
+            await().atMost(Duration.ofMinutes(5))
+                    .ignoreExceptions()
+                    .until(() -> entries().size() == entries
+                            && entries().stream().allMatch(entry -> Files.exists(entry.resolve("classes.jsa"))));
+            assertThat(startsFromArchive()).isTrue();
+        }
+    }
+
+    @Test
+    void anArchiveThatOthersCanReplaceOrThatIsCorruptIsIgnoredInSilence() throws Exception {
+        assertThat(run("start-cache", "cli").waitFor()).isZero();
+        Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxrwxr-x"));
+        assertThat(startsFromArchive()).isFalse();
+        Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwx------"));
+        assertThat(startsFromArchive()).isTrue();
+
+        Path archive = entries().get(0).resolve("classes.jsa");
+        Files.setPosixFilePermissions(archive, PosixFilePermissions.fromString("rw-------"));
+        try (FileChannel file = FileChannel.open(archive, StandardOpenOption.WRITE)) {
+            file.write(ByteBuffer.allocate(100_000), 100_000);
+            assertThat(startsFromArchive()).isFalse();
+            file.truncate(50_000);
+            assertThat(startsFromArchive()).isFalse();
+            file.truncate(0);
+            assertThat(startsFromArchive()).isFalse();
+        }
+    }
+
+    @Test
+    void aCacheThatCannotBeWrittenIsReportedOnlyOnRequest() throws Exception {
+        cache = jar.resolve("cache");
+
+        assertThat(startsFromArchive()).isFalse();
+        Process build = run("start-cache", "cli");
+        assertThat(output(build)).contains("cannot write " + cache, "TIDEMARK_CACHE_DIR");
+        assertThat(build.waitFor()).isOne();
+    }
+
+    /** Also asserts that the program ran, and that the JVM and the scripts printed nothing. */
+    private boolean startsFromArchive() throws IOException, InterruptedException {
+        Process process = run("tidemark", "groups");
+        assertThat(output(process)).matches("Picked up JAVA_TOOL_OPTIONS: .*\nran");
+        assertThat(process.waitFor()).isZero();
+        return Files.readString(directory.resolve("loaded")).contains("TidemarkMain source: shared objects file");
+    }
+
+    private Process run(String script, String argument) throws IOException {
+        ProcessBuilder builder =
+                new ProcessBuilder(bin.resolve(script).toString(), argument).directory(directory.toFile());
+        builder.environment().put("TIDEMARK_CACHE_DIR", cache.toString());
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-Xlog:class+load:file=loaded::filecount=0");
+        return builder.redirectErrorStream(true).start();
+    }
+
+    private static String output(Process process) throws IOException {
+        return new String(process.getInputStream().readAllBytes(), UTF_8);
+    }
+
+    private List<Path> entries() throws IOException {
+        try (Stream<Path> entries = Files.list(cache)) {
+            return entries.toList();
+        }
+    }
+}
