@@ -91,4 +91,16 @@ class FoundingCommandsTest {
                 .isEqualTo(new CommandRun(
                         ExitCode.FAILED, "", "tidemark: damaged: it is cut off. Nothing was changed.\n"));
     }
+
+    @Test
+    void theNewestLogOfAMajorityNeedsNoAgreementToALoss() {
+        String recover = "recover --config used --execute --other-logs ";
+        assertThat(run(recover + "n2=3:4711").err()).contains("no acknowledged commit is lost", "Bootstrapped");
+        assertThat(run(recover + "n2=2:9000,n3=3:1").err()).contains("Bootstrapped");
+
+        assertThat(run(recover + "n2=3:1,n3=3:4712").err()).contains("Nothing was changed", "Recover n3 instead");
+        assertThat(run(recover + "n2=4:1" + AGREED).err()).contains("Nothing was changed", "Recover n2 instead");
+        assertThat(run(recover + "n1=3:4711").err()).contains("Nothing was changed", "at least 1 other voter");
+        assertThat(run(recover + "3:4711").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
 }

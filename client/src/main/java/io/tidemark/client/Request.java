@@ -246,6 +246,10 @@ final class Request {
         return change(RequestCode.ADD_MEMBER, fields);
     }
 
+    static Request updateMember(String node, ServerAddress raft) {
+        return change(RequestCode.UPDATE_MEMBER, new AddMemberRequestHeader(node, raft.host(), raft.port()).toFields());
+    }
+
     static Request promoteMember(String node) {
         return change(RequestCode.PROMOTE_MEMBER, new MemberRequestHeader(node).toFields());
     }

@@ -155,6 +155,17 @@ public final class TidemarkConnection implements AutoCloseable {
     }
 
     /**
+     * Runs the next step of changing a member's Raft address. Repeat the call until the result is done.
+     *
+     * @param raft the new address, at which the node must be running
+     * @throws RefusedException if the node is not a member, or a node still runs at its old address
+     * @throws UnavailableException when this node is not the leader
+     */
+    public StepAnswer updateMember(String node, ServerAddress raft) throws TidemarkException {
+        return step(Request.updateMember(node, raft));
+    }
+
+    /**
      * Runs the next step of promoting a learner to voter. Repeat the call until the result is done.
      *
      * @param node its name or Raft address

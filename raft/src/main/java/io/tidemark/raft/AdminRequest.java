@@ -14,6 +14,9 @@ public sealed interface AdminRequest {
     /** Adds a running node as a learner. */
     record AddMember(MemberAddress member) implements AdminRequest {}
 
+    /** Changes the address of a voter or learner that already runs at the new address. */
+    record UpdateMember(MemberAddress member) implements AdminRequest {}
+
     /** Promotes a learner to voter once it has caught up. */
     record PromoteMember(String nodeId) implements AdminRequest {}
 

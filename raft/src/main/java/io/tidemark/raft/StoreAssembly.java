@@ -26,6 +26,7 @@ import io.tidemark.raft.cluster.StalledFollowers;
 import io.tidemark.raft.forward.CommitForwarder;
 import io.tidemark.raft.forward.ForwardedCommitReceiver;
 import io.tidemark.raft.history.store.NodeHistory;
+import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.EstablishedIdentity;
 import io.tidemark.raft.identity.IdentitySettings;
 import io.tidemark.raft.identity.NodeIdentity;
@@ -113,6 +114,7 @@ final class StoreAssembly {
     private final SnapshotTables snapshotTables = new SnapshotTables();
     private final RaftRpc rpc;
     private final NodeIdentity nodeIdentity;
+    private final AddressRecord addressRecord;
     private final String groupId;
 
     /** Locks the data directory, opens the Raft port and establishes the node's identity, which can block. */
@@ -138,6 +140,7 @@ final class StoreAssembly {
         rpc.admit(new AdmittedNodes(members, leadership, nodeIdentity::membersTold, System::nanoTime));
         rpc.start();
         identity = nodeIdentity.establish();
+        addressRecord = new AddressRecord(directory);
         groupId = "tidemark-" + identity.clusterId();
 
         table = OffsetTable.empty(identity.initialFormatLevel());
@@ -264,6 +267,7 @@ final class StoreAssembly {
                         leadership,
                         peers::ask,
                         () -> nodeIdentity.standing(identity, members.addresses()),
+                        addressRecord,
                         host.troubles()))
                 .start();
         resources
@@ -287,7 +291,11 @@ final class StoreAssembly {
                 PeerStateReply.class,
                 executor("tidemark-peer-state"),
                 (request, reply) -> reply.accept(state.peerState(
-                        groupId, electionTimer.lacksTimer(), table.summary().formatLevel())));
+                                groupId,
+                                electionTimer.lacksTimer(),
+                                table.summary().formatLevel())
+                        .withLastAddress(
+                                addressRecord.last().map(Object::toString).orElse(""))));
     }
 
     private NodeOptions nodeOptions() {

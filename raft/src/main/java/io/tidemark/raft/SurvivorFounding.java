@@ -3,6 +3,7 @@ package io.tidemark.raft;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.founding.Founding;
 import io.tidemark.core.founding.FoundingPlan.Standing;
+import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.RollCall.Present;
 import io.tidemark.raft.recovery.SingleNodeBootstrap;
 import io.tidemark.raft.recovery.StoppedNode;
@@ -13,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Bootstraps a cluster from a surviving node's data after a majority is permanently lost, for {@code tidemark recover}.
+ * Bootstraps a cluster from a surviving node's data after a majority is permanently lost or has changed its
+ * addresses, for {@code tidemark recover}.
  */
 public final class SurvivorFounding {
 
@@ -36,12 +38,14 @@ public final class SurvivorFounding {
                     + ": the node was never added to it, or lost its data. Nothing was changed. Recover a"
                     + " node that was a voter, or restore a backup.");
         }
-        List<Endpoint> others = offsets.voters().stream()
-                .filter(voter -> !voter.equals(node.address()))
-                .toList();
-        boolean votes = others.size() < offsets.voters().size();
+        boolean votes = offsets.voters().contains(node.address());
+        Endpoint own = votes
+                ? node.address()
+                : new AddressRecord(node.directory()).last().orElse(node.address());
+        List<Endpoint> others =
+                offsets.voters().stream().filter(voter -> !voter.equals(own)).toList();
         return new SingleNodeBootstrap(
-                "recover",
+                SingleNodeBootstrap.RECOVER,
                 node,
                 offsets,
                 cluster,

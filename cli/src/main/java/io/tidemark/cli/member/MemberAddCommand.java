@@ -2,15 +2,12 @@ package io.tidemark.cli.member;
 
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.client.ServerAddress;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.TypeConversionException;
 
 /** {@code tidemark member add}. */
 @Command(
@@ -31,9 +28,9 @@ final class MemberAddCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAME=HOST:PORT",
-            converter = NewMember.Converter.class,
+            converter = MemberArgument.Converter.class,
             description = "The node's name and Raft address, as in its own settings.")
-    private NewMember member = NewMember.NONE;
+    private MemberArgument member = MemberArgument.NONE;
 
     MemberAddCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -45,27 +42,5 @@ final class MemberAddCommand implements Callable<Integer> {
                 terminal,
                 plan -> plan.join(member.name(), member.raft().toString()),
                 connection -> connection.addMember(member.name(), member.raft()));
-    }
-
-    /** A node that is to be added. */
-    record NewMember(String name, ServerAddress raft) {
-
-        static final NewMember NONE = new NewMember("", new ServerAddress("none", 1));
-
-        static final class Converter implements ITypeConverter<NewMember> {
-
-            @Override
-            public NewMember convert(String text) {
-                int equals = text.indexOf('=');
-                if (equals < 1) {
-                    throw new TypeConversionException("'" + text + "' is not a valid member, expected NAME=HOST:PORT");
-                }
-                try {
-                    return new NewMember(text.substring(0, equals), ServerAddress.parse(text.substring(equals + 1)));
-                } catch (IllegalArgumentException e) {
-                    throw new TypeConversionException(e.getMessage());
-                }
-            }
-        }
     }
 }

@@ -16,6 +16,7 @@ public final class MemberCommand {
                 .addSubcommand(new MemberListCommand(terminal))
                 .addSubcommand(new MemberAddCommand(terminal))
                 .addSubcommand(new MemberPromoteCommand(terminal))
+                .addSubcommand(new MemberUpdateCommand(terminal))
                 .addSubcommand(new MemberRemoveCommand(terminal))
                 .addSubcommand(new MemberReplaceCommand(terminal));
     }

@@ -68,6 +68,23 @@ final class MemberPlan {
         }
     }
 
+    /** Replaces a member's address, and keeps its role. */
+    void move(String name, String raft) {
+        Optional<Row> old = rows.stream()
+                .filter(row -> row.isCalled(name) && !raft.equals(row.raft))
+                .findFirst();
+        if (old.isEmpty()) {
+            change(name, UnaryOperator.identity());
+            return;
+        }
+        String role = LEARNER.equals(old.get().memberAs) ? LEARNER : VOTER;
+        rows.set(rows.indexOf(old.get()), old.get().becoming(null));
+        if (rows.stream().noneMatch(row -> row.isCalled(raft))) {
+            rows.add(new Row(name, raft, null, null));
+        }
+        change(raft, row -> row.becoming(role));
+    }
+
     /** Makes a node a voter. The leader keeps its role. */
     void vote(String node) {
         change(node, row -> LEADER.equals(row.memberAs) ? row : row.becoming(VOTER));

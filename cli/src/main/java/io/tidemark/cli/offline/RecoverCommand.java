@@ -7,6 +7,8 @@ import io.tidemark.core.founding.FoundingPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,11 +18,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Recovers from one surviving node after a majority is permanently lost.",
+            "Recovers from one surviving node after a majority is permanently lost or has changed its addresses.",
             "Stop the node first. It bootstraps a new cluster from all its data, as the only voter; add"
                     + " other nodes as usual. Acknowledged commits that never reached this node are lost, so "
                     + "--lose-acknowledged-commits is required as well as --execute. If a majority can still be "
-                    + "brought back, do that instead."
+                    + "brought back, do that instead. If only the addresses changed, use --other-logs, which loses nothing."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark recover --config /etc/tidemark/n1.conf --lose-acknowledged-commits --execute")
@@ -36,6 +38,15 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(names = AGREEMENT, description = "Accept that acknowledged commits may be lost permanently.")
     private boolean agreed;
 
+    @Option(
+            names = "--other-logs",
+            split = ",",
+            paramLabel = "NAME=TERM:INDEX",
+            converter = LastEntry.Converter.class,
+            description =
+                    "The last log entries of other stopped voters, as this command prints them there. If this node has the newest log of a majority, no acknowledged commit is lost.")
+    private List<LastEntry> otherLogs = List.of();
+
     public RecoverCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -50,12 +61,37 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private String missing(FoundingPlan plan) {
+        LastEntry own = new LastEntry(plan.node(), plan.term(), plan.index());
+        terminal.say("The last log entry is " + own + ".");
+        Optional<LastEntry> newer =
+                otherLogs.stream().filter(other -> other.isAfter(own)).findFirst();
+        if (newer.isPresent()) {
+            return newer.get() + " is newer than " + own + ". Recover "
+                    + newer.get().node() + " instead.";
+        }
+        // Every acknowledged commit is on a majority of the voters, so the newest log of any majority has it.
+        long compared = 1
+                + otherLogs.stream()
+                        .map(LastEntry::node)
+                        .filter(node -> !node.equals(plan.node()))
+                        .distinct()
+                        .count();
+        int majority = (plan.otherVoters().size() + 1) / 2 + 1;
+        if (compared >= majority) {
+            terminal.say(plan.node()
+                    + " has the newest log of a majority of the voters, so no acknowledged commit is lost.");
+            return "";
+        }
         Instant newest = Instant.ofEpochMilli(plan.timeMillis());
         long minutes = Math.max(0, Duration.between(newest, Instant.now()).toMinutes());
         terminal.say("The other voters were " + String.join(", ", plan.otherVoters())
                 + ", and none of them responds. " + plan.node() + " has everything up to index " + plan.index()
                 + " of term " + plan.term() + "; its newest commit is from " + newest + ", "
                 + ChangePlan.count(minutes, "minute") + " ago. Acknowledged commits after that will be lost.");
-        return agreed ? "" : "recovery loses acknowledged commits. To accept that, add " + AGREEMENT + ".";
+        return agreed
+                ? ""
+                : "recovery loses acknowledged commits. To accept that, add " + AGREEMENT
+                        + ". If only the addresses changed, name at least "
+                        + ChangePlan.count(majority - 1, "other voter") + " in --other-logs instead.";
     }
 }

@@ -3,7 +3,7 @@ package io.tidemark.core.protocol;
 import java.util.regex.Pattern;
 
 /**
- * The fields of {@link RequestCode#ADD_MEMBER}.
+ * The fields of {@link RequestCode#ADD_MEMBER} and {@link RequestCode#UPDATE_MEMBER}.
  *
  * @param node the new node's name, as configured on that node
  * @param host the new node's Raft host, as configured on that node; an IPv6 address has no brackets

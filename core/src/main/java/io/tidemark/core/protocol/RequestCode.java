@@ -192,5 +192,8 @@ public final class RequestCode {
     /** Bootstraps a cluster of empty, waiting nodes; no fields, response {@link MemberResponseHeader}. */
     public static final int FORM_CLUSTER = 11_044;
 
+    /** Changes a member's Raft address; header {@link AddMemberRequestHeader}, response {@link MemberResponseHeader}. */
+    public static final int UPDATE_MEMBER = 11_045;
+
     private RequestCode() {}
 }

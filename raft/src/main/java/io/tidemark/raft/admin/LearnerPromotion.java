@@ -32,15 +32,24 @@ final class LearnerPromotion {
         this.handOver = handOver;
     }
 
-    /** Promotes a learner if its reported state shows that it has caught up. */
-    AdminResult makeVoter(String nodeId, PeerId peer, PeerStateReply state) throws InterruptedException {
+    /** Returns why a learner cannot become a voter yet; empty if its reported state shows that it has caught up. */
+    Optional<AdminResult> catchingUp(String nodeId, PeerStateReply state) {
         LearnerProgress progress =
                 new LearnerProgress(state.appliedIndex(), members.configurationIndex(), group.committedIndex());
-        if (!progress.isCaughtUp()) {
-            // A learner that was started beside a single voter applies its log only when another entry arrives.
-            group.moveLogOn();
-            return AdminResult.askAgain(
-                    "node=" + nodeId + " is a learner and is catching up, " + progress.behind() + " entries behind");
+        if (progress.isCaughtUp()) {
+            return Optional.empty();
+        }
+        // A learner that was started beside a single voter applies its log only when another entry arrives.
+        group.moveLogOn();
+        return Optional.of(AdminResult.askAgain(
+                "node=" + nodeId + " is a learner and is catching up, " + progress.behind() + " entries behind"));
+    }
+
+    /** Promotes a learner if it has caught up. */
+    AdminResult makeVoter(String nodeId, PeerId peer, PeerStateReply state) throws InterruptedException {
+        Optional<AdminResult> behind = catchingUp(nodeId, state);
+        if (behind.isPresent()) {
+            return behind.get();
         }
         // Use two changes, because JRaft stops the replicator of a learner that becomes a voter in one change.
         Status removed = group.removeLearner(peer);

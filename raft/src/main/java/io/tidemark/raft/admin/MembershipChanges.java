@@ -5,9 +5,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.cluster.Members;
 import io.tidemark.raft.rpc.PeerStateReply;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -15,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * Adds, promotes, removes and replaces members on the leader. Each call takes one step from the current configuration,
+ * Adds, promotes, removes, replaces and moves members on the leader. Each call takes one step from the current configuration,
  * so a request can be repeated after any failure, on any leader. Called only by the administration thread.
  *
  * <p>Every node joins as a learner, and voters change one at a time. During a change, JRaft's ReadIndex counts only the
@@ -34,6 +32,8 @@ final class MembershipChanges {
 
     private final FormatCompatibility formats;
     private final LongSupplier term;
+    private final RemainingQuorum quorum;
+    private final MemberMove move;
 
     /**
      * The term in which this node last began to promote or replace a member. Both take the member out of the
@@ -61,6 +61,8 @@ final class MembershipChanges {
         this.handOver = handOver;
         this.formats = formats;
         this.term = term;
+        this.quorum = new RemainingQuorum(members, group);
+        this.move = new MemberMove(members, group, askPeer, promotion, formats, term);
     }
 
     /**
@@ -74,10 +76,15 @@ final class MembershipChanges {
         String nodeId = member.nodeId();
         PeerId peer = new PeerId(member.endpoint(), 0);
         Optional<PeerStateReply> state = askPeer.apply(peer); // also records the node's name
+        Optional<AdminResult> moved = state.flatMap(reply -> move.rejectionAsNewMember(nodeId, peer, reply));
+        if (moved.isPresent()) {
+            return moved.get();
+        }
         Optional<PeerId> namesake = members.inForce(nodeId);
         if (namesake.isPresent() && !namesake.get().equals(peer)) {
             return AdminResult.refused("the name node=" + nodeId + " is taken by the member at "
-                    + namesake.get().getEndpoint());
+                    + namesake.get().getEndpoint() + "; if that member's address changed, run: "
+                    + MemberMove.command(nodeId, peer));
         }
         if (members.isMember(peer)) {
             String name = members.name(peer);
@@ -106,6 +113,11 @@ final class MembershipChanges {
                 : AdminResult.unknown("adding node=" + nodeId + " as a learner: " + added.getErrorMsg());
     }
 
+    /** Changes the address of a member. */
+    AdminResult update(MemberAddress member) throws InterruptedException {
+        return isUnderWay() ? UNDER_WAY : move.step(member.nodeId(), new PeerId(member.endpoint(), 0));
+    }
+
     /** Promotes a learner to voter once it has caught up. */
     AdminResult promote(String nodeId) throws InterruptedException {
         return step(nodeId, (name, peer) -> advance(name, peer, this::awaitAnswer));
@@ -125,6 +137,10 @@ final class MembershipChanges {
             return incompatible.get();
         }
         if (members.inForce().getLearners().contains(peer)) {
+            Optional<AdminResult> moved = move.rejectionAsNewMember(state.get().nodeId(), peer, state.get());
+            if (moved.isPresent()) {
+                return moved.get();
+            }
             inTransit.put(peer, term.getAsLong());
             return promotion.makeVoter(nodeId, peer, state.get());
         }
@@ -160,13 +176,14 @@ final class MembershipChanges {
 
     private AdminResult remove(String nodeId, PeerId peer) throws InterruptedException {
         inTransit.remove(peer);
+        move.cancel(members.name(peer));
         if (!members.isMember(peer)) {
             return AdminResult.done("node=" + nodeId + " is not a member");
         }
         if (members.inForce().getLearners().contains(peer)) {
             return gone(nodeId, group.removeLearner(peer));
         }
-        Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
+        Optional<String> quorumLost = quorum.lostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
             return AdminResult.refused(quorumLost.get());
         }
@@ -206,7 +223,7 @@ final class MembershipChanges {
             return AdminResult.askAgain(
                     "node=" + nodeId + " is a voter and responded to a recent heartbeat; if it is down, try again");
         }
-        Optional<String> quorumLost = quorumLostWithout(nodeId, peer);
+        Optional<String> quorumLost = quorum.lostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
             return AdminResult.refused(quorumLost.get());
         }
@@ -250,20 +267,5 @@ final class MembershipChanges {
     /** Whether a membership change is in progress. */
     boolean isUnderWay() {
         return group.isChanging() || members.committed(group.committedIndex()).isEmpty();
-    }
-
-    /** Returns why this voter cannot be removed; empty if a quorum of the remaining voters responds. */
-    private Optional<String> quorumLostWithout(String nodeId, PeerId peer) {
-        List<PeerId> rest = new ArrayList<>(members.inForce().getPeers());
-        rest.remove(peer);
-        if (rest.isEmpty()) {
-            return Optional.of("node=" + nodeId + " is the only voter");
-        }
-        List<PeerId> answering = new ArrayList<>(group.answeringVoters());
-        answering.retainAll(rest);
-        return answering.size() > rest.size() / 2
-                ? Optional.empty()
-                : Optional.of("without node=" + nodeId + " only " + answering.size() + " of " + rest.size()
-                        + " voters respond, which is not a quorum; start the others first");
     }
 }

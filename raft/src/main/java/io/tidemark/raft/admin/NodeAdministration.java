@@ -9,6 +9,7 @@ import io.tidemark.raft.AdminRequest.PromoteMember;
 import io.tidemark.raft.AdminRequest.RemoveMember;
 import io.tidemark.raft.AdminRequest.ReplaceMember;
 import io.tidemark.raft.AdminRequest.TransferLeadership;
+import io.tidemark.raft.AdminRequest.UpdateMember;
 import io.tidemark.raft.AdminRequest.UpgradeCluster;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.StoreFailure;
@@ -138,6 +139,8 @@ public final class NodeAdministration implements AutoCloseable {
     private AdminResult carryOut(AdminRequest request) throws InterruptedException {
         if (request instanceof AddMember add) {
             return membership.add(add.member());
+        } else if (request instanceof UpdateMember update) {
+            return membership.update(update.member());
         } else if (request instanceof PromoteMember promote) {
             return membership.promote(promote.nodeId());
         } else if (request instanceof RemoveMember remove) {

@@ -1,6 +1,7 @@
 /**
  * Changes to the members, the leader and the format level. The leader runs them one at a time on the administration
- * thread. {@code MembershipChanges} adds, promotes, removes and replaces members. May use {@code write} and {@code
+ * thread. {@code MembershipChanges} adds, promotes, removes and replaces members, and {@code MemberMove}
+ * changes their addresses. May use {@code write} and {@code
  * cluster}.
  *
  * Internal: types are public only for the other packages of this module.

@@ -1,6 +1,8 @@
 package io.tidemark.raft.cluster;
 
 import com.alipay.sofa.jraft.entity.PeerId;
+import com.alipay.sofa.jraft.util.Endpoint;
+import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.Standing;
 import io.tidemark.raft.rpc.PeerStateReply;
 import io.tidemark.raft.start.Troubles;
@@ -20,6 +22,7 @@ import org.slf4j.LoggerFactory;
  * Checks once a second, on its own thread, that every member's name is known and that this node is still a member. A
  * leader stops replicating to a node that it removes, usually before that node learns of the removal. So a node that
  * has had no leader for a while asks the cluster, and raises a warning if it was removed. A learner always asks.
+ * The warning distinguishes a removal from a change of this node's address.
  */
 public final class MembershipWatch implements AutoCloseable {
 
@@ -36,6 +39,7 @@ public final class MembershipWatch implements AutoCloseable {
     private final Leadership leadership;
     private final Function<PeerId, Optional<PeerStateReply>> askPeer;
     private final Enquiry enquiry;
+    private final AddressRecord addressRecord;
     private final Troubles troubles;
     private final ScheduledExecutorService executor;
 
@@ -63,7 +67,9 @@ public final class MembershipWatch implements AutoCloseable {
             Leadership leadership,
             Function<PeerId, Optional<PeerStateReply>> askPeer,
             Enquiry enquiry,
+            AddressRecord addressRecord,
             Troubles troubles) {
+        this.addressRecord = addressRecord;
         this.members = members;
         this.leadership = leadership;
         this.askPeer = askPeer;
@@ -87,6 +93,10 @@ public final class MembershipWatch implements AutoCloseable {
     /** Runs one check. */
     void check() {
         fetchNames();
+        // While a move is unfinished, the leader still needs the former address.
+        if (members.isVoter() || (members.isLearner() && formerAddress().isEmpty())) {
+            addressRecord.update(members.self().getEndpoint());
+        }
         // JRaft never reports a lost leader on a node that started as a learner, even after the node is removed.
         if (leadership.view().hasLeader() && members.isVoter()) {
             checksWithoutLeader = 0;
@@ -111,18 +121,56 @@ public final class MembershipWatch implements AutoCloseable {
     }
 
     private void checkStanding(Optional<Standing> reported) {
-        String self = members.name(members.self()) + "=" + Members.address(members.self());
         if (reported.isPresent()) {
-            setWarning(
-                    reported.get() == Standing.NO_MEMBER
-                            ? "the leader reports that this node is not a member of its cluster: add it"
-                                    + " (tidemark member add "
-                                    + self + " --execute), or stop it if it was removed"
-                            : "");
+            setWarning(reported.get() == Standing.NO_MEMBER ? unknownToLeader() : "");
         } else if (!members.inForce().isEmpty() && !members.isMember(members.self())) {
-            setWarning("this node was removed from its cluster according to its latest configuration, and no leader"
-                    + " responds");
+            setWarning(outsideOwnConfiguration());
         }
+    }
+
+    private String unknownToLeader() {
+        if (formerAddress().isPresent()) {
+            return addressChange() + ", and the leader does not know the new address. Run: " + command("update");
+        }
+        return "the leader reports that this node is not a member of its cluster: add it (" + command("add")
+                + "), or stop it if it was removed"
+                + (keptItsAddress() || members.inForce().isEmpty()
+                        ? ""
+                        : ". If only its address changed, run: " + command("update"));
+    }
+
+    private String outsideOwnConfiguration() {
+        if (keptItsAddress()) {
+            return "this node was removed from its cluster according to its latest configuration, and no leader responds";
+        }
+        String cause = formerAddress().isPresent()
+                ? addressChange()
+                : "this node's address " + Members.address(members.self()) + " is not in its latest configuration "
+                        + members.addresses() + ", so either its address changed or it was removed";
+        return cause
+                + ". Its data is intact, but no leader responds. If a majority of the voters kept their addresses, start them and run: "
+                + command("update") + ". Otherwise follow docs/operating/change-addresses.md";
+    }
+
+    private boolean keptItsAddress() {
+        return addressRecord.last().equals(Optional.of(members.self().getEndpoint()));
+    }
+
+    /** Returns this node's previous address, if the configuration still lists it. */
+    private Optional<Endpoint> formerAddress() {
+        return addressRecord
+                .last()
+                .filter(last -> !keptItsAddress() && members.addresses().contains(last));
+    }
+
+    private String addressChange() {
+        return "this node's address changed from " + addressRecord.last().orElseThrow() + " to "
+                + Members.address(members.self());
+    }
+
+    private String command(String verb) {
+        return "tidemark member " + verb + " " + members.name(members.self()) + "=" + Members.address(members.self())
+                + " --execute";
     }
 
     private void setWarning(String line) {

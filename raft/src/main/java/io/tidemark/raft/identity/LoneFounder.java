@@ -7,6 +7,7 @@ import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.start.WrongNodeException;
+import io.tidemark.raft.storage.ContinuedStorage;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.LastTable;
 import io.tidemark.raft.storage.NewStorage;
@@ -75,6 +76,47 @@ public final class LoneFounder {
      */
     public String found(LastTable offsets, String origin, String command, String reason)
             throws StoreStartException, IOException {
+        return found(
+                offsets,
+                origin,
+                command,
+                reason,
+                offsets.table().summary().formatLevel(),
+                (next, owner) -> NewStorage.create(
+                        next,
+                        owner,
+                        offsets.table().freeze(),
+                        Math.max(1, offsets.index()),
+                        Math.max(1, offsets.term()),
+                        settings.address()));
+    }
+
+    /** Like {@link #found}, for offsets that were read from this directory. Keeps the log entries after the snapshot. */
+    public String foundFromOwnLog(LastTable offsets, String origin, String command, String reason)
+            throws StoreStartException, IOException {
+        return found(
+                offsets,
+                origin,
+                command,
+                reason,
+                initialFormatLevel(),
+                (next, owner) -> ContinuedStorage.create(directory, offsets, next, owner, settings.address()));
+    }
+
+    /** Writes the new cluster's Raft storage. */
+    @FunctionalInterface
+    private interface StorageWriter {
+        void write(DataDirectory next, SnapshotOrigin owner) throws StoreStartException, IOException;
+    }
+
+    private String found(
+            LastTable offsets,
+            String origin,
+            String command,
+            String reason,
+            int initialFormatLevel,
+            StorageWriter storage)
+            throws StoreStartException, IOException {
         String clusterId = UUID.randomUUID().toString();
         String incarnation = UUID.randomUUID().toString();
         TreeMap<String, Founder> founders = new TreeMap<>();
@@ -85,16 +127,10 @@ public final class LoneFounder {
         directory.dropSuccessor();
         try {
             DataDirectory next = directory.successor();
-            NewStorage.create(
-                    next,
-                    new SnapshotOrigin(clusterId, settings.nodeId()),
-                    offsets.table().freeze(),
-                    index,
-                    Math.max(1, offsets.term()),
-                    settings.address());
+            storage.write(next, new SnapshotOrigin(clusterId, settings.nodeId()));
             TableSummary expected = offsets.table().summary();
             TableSummary found =
-                    LastTable.read(next, FormatLevel.OLDEST).table().summary();
+                    LastTable.read(next, initialFormatLevel).table().summary();
             if (!found.equals(expected)) {
                 throw new IOException("the disk returned different data than was written: wrote " + expected + " to "
                         + next.root() + ", read " + found + ". Nothing was changed.");
@@ -104,7 +140,7 @@ public final class LoneFounder {
             new FoundingFile(next).write(founding);
             new IdentityFile(next)
                     .write(new StoredIdentity(
-                            clusterId, settings.nodeId(), incarnation, founders, replaced, expected.formatLevel()));
+                            clusterId, settings.nodeId(), incarnation, founders, replaced, initialFormatLevel));
         } catch (Throwable e) {
             dropUnfinished(e);
             throw e;

@@ -16,6 +16,9 @@ import java.util.List;
 /** A prepared bootstrap of a single-node cluster on a stopped node, from existing offsets. */
 public final class SingleNodeBootstrap implements Founding {
 
+    /** The command whose offsets come from the node's own snapshot and log. */
+    public static final String RECOVER = "recover";
+
     private final StoppedNode node;
     private final LastTable offsets;
     private final FoundingPlan plan;
@@ -92,7 +95,9 @@ public final class SingleNodeBootstrap implements Founding {
     @Override
     public String carryOut(String reason) throws IOException {
         try {
-            return node.founder().found(offsets, plan.clusterId(), command, reason);
+            return command.equals(RECOVER)
+                    ? node.founder().foundFromOwnLog(offsets, plan.clusterId(), command, reason)
+                    : node.founder().found(offsets, plan.clusterId(), command, reason);
         } catch (StoreStartException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -27,6 +27,9 @@ public final class PeerStateReply {
     /** The first release does not send this field. */
     private int formatLevel = FormatLevel.OLDEST;
 
+    /** The first release does not send this field. */
+    private String lastAddress = "";
+
     /** For {@link MessageSerializer}. */
     PeerStateReply() {}
 
@@ -68,6 +71,17 @@ public final class PeerStateReply {
         this.troubles = troubles;
         this.formatLevelMax = formatLevelMax;
         this.formatLevel = formatLevel;
+    }
+
+    /** Sets {@link #lastAddress}, and returns this response. */
+    public PeerStateReply withLastAddress(String address) {
+        lastAddress = address;
+        return this;
+    }
+
+    /** Returns the Raft address at which the node was last a member, or "" if it does not know. */
+    public String lastAddress() {
+        return lastAddress;
     }
 
     public String groupId() {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
  *   lock                       held while a process uses the directory
  *   incarnation                this directory's random id; deleted once the identity contains it
  *   identity                   its cluster and node; a first start writes this file last
+ *   address                    the Raft address at which it was last a member, if the identity does not have it
  *   founding                   the record of a restore or recovery; deleted once it is reported
  *   successor/                 staged storage that will replace this one, see {@link #successor}
  *   config/consumerOffset.json the published snapshot, and .bak, the previous one
@@ -63,6 +64,10 @@ public record DataDirectory(Path root, Path logPath) {
 
     public Path identityFile() {
         return root.resolve("identity");
+    }
+
+    public Path addressFile() {
+        return root.resolve("address");
     }
 
     public Path foundingFile() {

@@ -380,6 +380,86 @@ class MembershipChangesTest {
         requireRefused(changes.replace("n3"), "only 1 of 2 voters respond");
     }
 
+    // ---- update ----
+
+    private void moves(int from, int to) {
+        group.isDown(from);
+        group.runs(to, "n" + from, Long.MAX_VALUE / 2, false);
+    }
+
+    @Test
+    void aVotersOldAddressLeavesBeforeItsNewAddressVotes() throws InterruptedException {
+        moves(3, 4);
+        requireAskAgain(changes.update(member("n3", 4)), "catching up");
+        requireAskAgain(leader().update(member("n3", 4)), "is a voter at 127.0.0.1:4");
+        requireDone(changes.update(member("n3", 4)), "takes part");
+        requireDone(changes.update(member("n3", 4)), "takes part");
+        assertThat(group.changes).containsExactly("+learner n4", "-learner n4", "-voter n3", "+voter n4");
+    }
+
+    @Test
+    void aMovedLearnerStaysALearner() throws InterruptedException {
+        group.runs(4);
+        changes.add(member("n4", 4));
+        moves(4, 5);
+        requireAskAgain(changes.update(member("n4", 5)), "catching up");
+        requireDone(changes.update(member("n4", 5)), "learner at 127.0.0.1:5");
+        assertThat(group.learners()).isEqualTo("n5");
+        assertThat(group.voters()).isEqualTo("n1 n2 n3");
+    }
+
+    @Test
+    void aMovedNodeIsNeitherAddedNorPromotedBesideItsOldAddress() throws InterruptedException {
+        moves(3, 4);
+        requireRefused(changes.add(member("n3", 4)), "member update n3=127.0.0.1:4");
+        changes.update(member("n3", 4));
+        requireRefused(changes.promote("127.0.0.1:4"), "member update n3=127.0.0.1:4");
+        assertThat(group.changes).containsExactly("+learner n4");
+    }
+
+    @Test
+    void aMoveNeedsTheRightNodeAtTheNewAddressAndNoneAtTheOld() throws InterruptedException {
+        requireAskAgain(changes.update(member("n3", 4)), "no node of this cluster responds at 127.0.0.1:4");
+        requireRefused(changes.update(member("n3", 2)), "n2=127.0.0.1:2");
+        requireRefused(changes.update(member("n3", 1)), "taken");
+        group.runs(4, "n3", 0, false);
+        requireRefused(changes.update(member("n3", 4)), "still runs at 127.0.0.1:3");
+        group.runs(5);
+        requireRefused(changes.update(member("n5", 5)), "no member is known as node=n5");
+        assertThat(group.changes).isEmpty();
+    }
+
+    @Test
+    void aMoveResumesAfterEachFailedChange() throws InterruptedException {
+        moves(3, 4);
+        changes.update(member("n3", 4));
+        group.failsAfter(1);
+        assertThat(changes.update(member("n3", 4)).ending()).isEqualTo(Ending.UNKNOWN);
+        requireAskAgain(changes.update(member("n3", 4)), "catching up");
+        group.failsAfter(2);
+        assertThat(changes.update(member("n3", 4)).ending()).isEqualTo(Ending.UNKNOWN);
+
+        requireRefused(leader().update(member("n3", 4)), "member add n3=127.0.0.1:4");
+        requireAskAgain(changes.update(member("n3", 4)), "is a voter");
+        assertThat(group.voters()).isEqualTo("n1 n2 n4");
+    }
+
+    @Test
+    void aLeaderThatKnowsNoNameForTheOldAddressUsesTheNodesRecord() throws InterruptedException {
+        group.addVoter(FakeGroup.peer(4));
+        group.runs(5, "n4", Long.MAX_VALUE / 2, false);
+        assertThat(group.ask(FakeGroup.peer(5))
+                        .orElseThrow()
+                        .withLastAddress("127.0.0.1:4")
+                        .nodeId())
+                .isEqualTo("n4");
+
+        requireRefused(changes.add(member("n4", 5)), "member update");
+        changes.update(member("n4", 5));
+        changes.update(member("n4", 5));
+        assertThat(group.voters()).isEqualTo("n1 n2 n3 n5");
+    }
+
     // ---- all ----
 
     @Test

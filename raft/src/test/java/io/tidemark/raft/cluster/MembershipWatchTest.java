@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import io.tidemark.raft.admin.FakeGroup;
+import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.Standing;
 import io.tidemark.raft.start.Troubles;
+import io.tidemark.raft.storage.DataDirectory;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class MembershipWatchTest {
 
@@ -21,15 +25,24 @@ class MembershipWatchTest {
 
     private Optional<Standing> leadersWord = Optional.empty();
 
-    private final MembershipWatch watch = new MembershipWatch(
-            group.members,
-            leadership,
-            peer -> {
-                asked.add(peer);
-                return group.ask(peer);
-            },
-            () -> leadersWord,
-            troubles);
+    private final DataDirectory directory;
+    private final AddressRecord address;
+    private final MembershipWatch watch;
+
+    MembershipWatchTest(@TempDir Path root) {
+        directory = DataDirectory.at(root);
+        address = new AddressRecord(directory);
+        watch = new MembershipWatch(
+                group.members,
+                leadership,
+                peer -> {
+                    asked.add(peer);
+                    return group.ask(peer);
+                },
+                () -> leadersWord,
+                address,
+                troubles);
+    }
 
     @AfterEach
     void close() {
@@ -107,8 +120,50 @@ class MembershipWatchTest {
 
     @Test
     void aNodeThatHeardOfItsRemovalSaysSoAlsoWhenNoLeaderAnswers() {
+        look(1);
         group.removeVoter(group.members.self());
         look(3);
-        assertThat(troubles.lines()).singleElement().asString().contains("removed");
+        assertThat(troubles.lines()).singleElement().asString().startsWith("this node was removed");
+    }
+
+    @Test
+    void aNodeAtANewAddressReportsTheChangeUntilItsMoveIsComplete() {
+        address.update(FakeGroup.peer(9).getEndpoint());
+        group.removeVoter(group.members.self());
+        group.addVoter(FakeGroup.peer(9));
+        String change = "address changed from 127.0.0.1:9 to 127.0.0.1:1";
+        look(3);
+        assertThat(troubles.lines())
+                .singleElement()
+                .asString()
+                .contains(change, "change-addresses.md")
+                .doesNotContain("removed");
+
+        leadersWord = Optional.of(Standing.NO_MEMBER);
+        look(1);
+        assertThat(troubles.lines())
+                .singleElement()
+                .asString()
+                .contains(change, "member update n1=127.0.0.1:1")
+                .doesNotContain("removed");
+
+        group.addLearner(group.members.self());
+        look(1);
+        assertThat(new AddressRecord(directory).last())
+                .contains(FakeGroup.peer(9).getEndpoint());
+        group.removeVoter(FakeGroup.peer(9));
+        look(1);
+        assertThat(new AddressRecord(directory).last())
+                .contains(group.members.self().getEndpoint());
+    }
+
+    @Test
+    void aNodeWithoutARecordOfItsAddressNamesBothCauses() {
+        group.removeVoter(group.members.self());
+        look(3);
+        assertThat(troubles.lines())
+                .singleElement()
+                .asString()
+                .contains("either its address changed or it was removed");
     }
 }

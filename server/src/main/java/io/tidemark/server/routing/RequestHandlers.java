@@ -202,6 +202,7 @@ public final class RequestHandlers {
                 entry(RequestCode.REPLACE_MEMBER, AdminRequestHandler.replaceMember(store)),
                 entry(RequestCode.TRANSFER_LEADERSHIP, AdminRequestHandler.transferLeadership(store)),
                 entry(RequestCode.ADD_MEMBER, AdminRequestHandler.addMember(store)),
+                entry(RequestCode.UPDATE_MEMBER, AdminRequestHandler.updateMember(store)),
                 entry(RequestCode.PROMOTE_MEMBER, AdminRequestHandler.promoteMember(store)),
                 entry(RequestCode.REMOVE_MEMBER, AdminRequestHandler.removeMember(store)));
     }

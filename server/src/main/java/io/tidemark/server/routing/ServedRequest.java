@@ -72,6 +72,7 @@ public enum ServedRequest {
     EXPORT_ROCKSDB_CONFIG_TO_JSON(RequestCode.EXPORT_ROCKSDB_CONFIG_TO_JSON, ADMIN, ServedRequest::everything),
     WRITE_SNAPSHOT(RequestCode.WRITE_SNAPSHOT, ADMIN, ServedRequest::everything),
     ADD_MEMBER(RequestCode.ADD_MEMBER, ADMIN, ServedRequest::everything),
+    UPDATE_MEMBER(RequestCode.UPDATE_MEMBER, ADMIN, ServedRequest::everything),
     PROMOTE_MEMBER(RequestCode.PROMOTE_MEMBER, ADMIN, ServedRequest::everything),
     REMOVE_MEMBER(RequestCode.REMOVE_MEMBER, ADMIN, ServedRequest::everything),
     REPLACE_MEMBER(RequestCode.REPLACE_MEMBER, ADMIN, ServedRequest::everything),

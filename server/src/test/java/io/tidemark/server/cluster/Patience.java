@@ -1,5 +1,8 @@
 package io.tidemark.server.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.tidemark.client.BusyException;
 import io.tidemark.client.OutcomeUnknownException;
 import io.tidemark.client.TidemarkException;
@@ -46,5 +49,11 @@ final class Patience {
     /** Lets a client that was turned away not ask all the time. */
     static void pause() {
         LockSupport.parkNanos(PAUSE_NANOS);
+    }
+
+    /** Waits until a node reports a warning that contains this text. */
+    static void awaitWarning(ClusterNode node, String text) {
+        await().atMost(ClusterNode.PATIENCE)
+                .untilAsserted(() -> assertThat(node.awaitStatus().trouble()).anyMatch(line -> line.contains(text)));
     }
 }

@@ -3,8 +3,8 @@ package io.tidemark.server.cluster;
 import static io.tidemark.server.cluster.Commands.addresses;
 import static io.tidemark.server.cluster.Commands.run;
 import static io.tidemark.server.cluster.Commands.settings;
+import static io.tidemark.server.cluster.Patience.awaitWarning;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.core.offset.Position;
@@ -99,10 +99,5 @@ class WaitingNodesTest {
         try (TidemarkClient client = cluster.client()) {
             assertThat(client.fetch(KEY).offset()).contains(7L);
         }
-    }
-
-    private static void awaitWarning(ClusterNode node, String text) {
-        await().atMost(ClusterNode.PATIENCE)
-                .untilAsserted(() -> assertThat(node.awaitStatus().trouble()).anyMatch(line -> line.contains(text)));
     }
 }

@@ -13,6 +13,7 @@ import io.tidemark.raft.AdminRequest.PromoteMember;
 import io.tidemark.raft.AdminRequest.RemoveMember;
 import io.tidemark.raft.AdminRequest.ReplaceMember;
 import io.tidemark.raft.AdminRequest.TransferLeadership;
+import io.tidemark.raft.AdminRequest.UpdateMember;
 import io.tidemark.raft.AdminRequest.UpgradeCluster;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
@@ -35,10 +36,17 @@ public final class AdminRequestHandler implements RequestHandler {
 
     /** Serves {@code member add}. */
     public static AdminRequestHandler addMember(OffsetStore store) {
-        return new AdminRequestHandler(store, fields -> {
-            AddMemberRequestHeader header = AddMemberRequestHeader.from(fields);
-            return new AddMember(new MemberAddress(header.node(), header.host(), header.port()));
-        });
+        return new AdminRequestHandler(store, fields -> new AddMember(member(fields)));
+    }
+
+    /** Serves one step of {@code member update}. */
+    public static AdminRequestHandler updateMember(OffsetStore store) {
+        return new AdminRequestHandler(store, fields -> new UpdateMember(member(fields)));
+    }
+
+    private static MemberAddress member(ExtFields fields) {
+        AddMemberRequestHeader header = AddMemberRequestHeader.from(fields);
+        return new MemberAddress(header.node(), header.host(), header.port());
     }
 
     /** Serves one step of {@code member promote}. */

@@ -1,0 +1,33 @@
+package io.tidemark.cli.offline;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** The term and index of a node's last log entry, given as NAME=TERM:INDEX. */
+record LastEntry(String node, long term, long index) {
+
+    private static final Pattern FORM = Pattern.compile("([^=]+)=(\\d{1,18}):(\\d{1,18})");
+
+    /** Whether this log is more up to date than the other, as Raft compares logs in an election. */
+    boolean isAfter(LastEntry other) {
+        return term != other.term ? term > other.term : index > other.index;
+    }
+
+    @Override
+    public String toString() {
+        return node + "=" + term + ":" + index;
+    }
+
+    static final class Converter implements ITypeConverter<LastEntry> {
+        @Override
+        public LastEntry convert(String text) {
+            Matcher parts = FORM.matcher(text);
+            if (!parts.matches()) {
+                throw new TypeConversionException("'" + text + "' is not a valid log entry, expected NAME=TERM:INDEX");
+            }
+            return new LastEntry(parts.group(1), Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
+        }
+    }
+}
