@@ -90,7 +90,8 @@ public final class StoppedNode implements AutoCloseable {
         nodes.addAll(voters);
         nodes.remove(address());
         try (RaftRpc rpc = new RaftRpc(address(), settings.raftListenAddress(), PeerTls.of(settings, new Troubles()))) {
-            rpc.start();
+            // Does not listen: nodes that are waiting for this one would connect to the command instead.
+            rpc.startClient();
             return RollCall.call(identity, rpc, nodes);
         }
     }

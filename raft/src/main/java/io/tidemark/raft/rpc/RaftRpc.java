@@ -113,10 +113,15 @@ public final class RaftRpc implements AutoCloseable {
         members = present;
     }
 
-    /** Starts listening. Register all handlers first. */
-    public synchronized void start() throws IOException {
+    /** Allows calls to other nodes, without listening. */
+    public synchronized void startClient() {
         client.init(new RpcOptions());
         clientStarted = true;
+    }
+
+    /** Allows calls, and starts listening. Register all handlers first. */
+    public synchronized void start() throws IOException {
+        startClient();
         PromptResponses.install();
         // This class looks up the local host's name when it is loaded, which would otherwise happen under the lock of
         // the
