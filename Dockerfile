@@ -20,6 +20,9 @@ RUN groupadd --gid 10001 tidemark \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/tidemark --no-create-home tidemark \
     && install -d -o tidemark -g tidemark -m 770 /var/lib/tidemark
 ENV PATH=/opt/tidemark/bin:$PATH
+# Built here by root, so that it serves every user and a read-only root file system.
+ENV TIDEMARK_CACHE_DIR=/var/cache/tidemark
+RUN start-cache
 ENV TIDEMARK_DIR=/var/lib/tidemark
 ENV TIDEMARK_STORE_PATH_ROOT_DIR=/var/lib/tidemark/data
 ENV TIDEMARK_LISTEN_ADDRESS=0.0.0.0

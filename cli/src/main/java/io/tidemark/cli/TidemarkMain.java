@@ -3,6 +3,8 @@ package io.tidemark.cli;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.PipeOutput;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.protocol.NodeStatusBody;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintWriter;
@@ -18,6 +20,7 @@ public final class TidemarkMain {
 
     /** Runs one command and exits the process with its exit code. */
     public static void main(String[] arguments) {
+        prepareJsonInBackground();
         PipeOutput pipe = new PipeOutput(new FileOutputStream(FileDescriptor.out));
         PrintWriter out = new PrintWriter(pipe, true, StandardCharsets.UTF_8);
         PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
@@ -29,6 +32,13 @@ public final class TidemarkMain {
             exitCode = ExitCode.FAILED;
         }
         System.exit(exitCode);
+    }
+
+    /** Setting up Jackson is a large part of a short command. Another CPU can do it while the arguments are parsed. */
+    private static void prepareJsonInBackground() {
+        Thread thread = new Thread(() -> JsonBody.prepare(NodeStatusBody.class), "tidemark-prepare");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     /** Runs one command and returns its exit code. */

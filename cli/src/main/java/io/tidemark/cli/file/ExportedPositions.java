@@ -25,8 +25,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -116,13 +114,10 @@ public final class ExportedPositions {
 
     /** Writes the positions ordered by topic, group, broker and queue. A valid name never needs quotes. */
     private void writeCsv(Path path) throws IOException {
-        List<Map.Entry<String, OffsetRow>> rows = new ArrayList<>();
-        table.<RuntimeException>forEachRow((row, offsets) -> rows.add(Map.entry(row, offsets)));
-        rows.sort(Map.Entry.comparingByKey());
         OutputStream file = Files.newOutputStream(path);
         try (OutputStream out = new BufferedOutputStream(file, BUFFER_BYTES)) {
             out.write((String.join(",", CsvPositions.COLUMNS) + "\n").getBytes(StandardCharsets.UTF_8));
-            for (Map.Entry<String, OffsetRow> row : rows) {
+            for (Map.Entry<String, OffsetRow> row : SortedRows.of(table)) {
                 out.write(csvLines(row.getKey(), row.getValue()).getBytes(StandardCharsets.UTF_8));
             }
         } catch (IOException e) {

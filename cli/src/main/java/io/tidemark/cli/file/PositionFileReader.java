@@ -4,6 +4,7 @@ import io.tidemark.cli.connect.DefaultBroker;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.file.NotTextException;
+import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -17,6 +18,7 @@ import io.tidemark.core.snapshot.SnapshotFormatException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Reads offset files of every {@linkplain FileFormat format}, which it detects from the content. */
 public final class PositionFileReader {
@@ -98,7 +100,10 @@ public final class PositionFileReader {
     /** @param broker the broker to assign to rows that name none */
     private List<Position> positions(Path name, OffsetTable table, String broker) throws CommandFailedException {
         PositionsByRow positions = new PositionsByRow();
-        table.freeze().<CommandFailedException>forEachRow((row, offsets) -> {
+        // Positions that are created in order lie in order in memory, which speeds up every later pass over them.
+        for (Map.Entry<String, OffsetRow> entry : SortedRows.of(table.freeze())) {
+            String row = entry.getKey();
+            OffsetRow offsets = entry.getValue();
             String named = RowKey.broker(row);
             String stored = inPositions(named, broker);
             String key = stored.equals(named) ? row : RowKey.of(stored, RowKey.topicAtGroup(row));
@@ -108,7 +113,7 @@ public final class PositionFileReader {
                     throw appearsTwice(name, position.key());
                 }
             }
-        });
+        }
         return positions.sorted();
     }
 

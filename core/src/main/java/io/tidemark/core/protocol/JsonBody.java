@@ -2,6 +2,7 @@ package io.tidemark.core.protocol;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 
@@ -13,6 +14,11 @@ public final class JsonBody {
             .build();
 
     private JsonBody() {}
+
+    /** Sets up the decoder of a kind of body, which the first {@link #decode} would otherwise do. Thread-safe. */
+    public static void prepare(Class<?> kind) {
+        ObjectReader unused = JSON.readerFor(kind);
+    }
 
     public static byte[] encode(Object body) {
         try {
