@@ -11,7 +11,9 @@ spec:
   replicas: {{ .Values.replicas }}
   # A node is ready only with a majority, so pods must not wait for each other. Updates still go one pod at a time.
   podManagementPolicy: Parallel
-  minReadySeconds: 5
+  # Each restart changes a pod's IP address, and Java caches addresses for 30 s. A faster rollout could leave clients
+  # with no valid address.
+  minReadySeconds: 30
   selector:
     matchLabels: {{- include "tidemark.nodeLabels" . | nindent 6 }}
   template:

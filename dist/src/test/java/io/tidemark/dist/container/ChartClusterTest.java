@@ -70,7 +70,6 @@ class ChartClusterTest {
 
         loseOneVolumeAndReplace();
         verify(load, "replacement");
-        System.out.println(load.output());
         load.kill();
 
         Path backup = backUp();
@@ -155,9 +154,16 @@ class ChartClusterTest {
         maintenance.kill();
 
         release = running;
-        engine.publish(create("tidemark-0"));
+        for (String pod : PODS) {
+            engine.publish(create(pod));
+        }
         pod("tidemark-0").awaitHealthy(probe("readiness"));
-        assertThat(pod("tidemark-0").tidemark("offsets get --group load --output csv"))
+        for (String pod : List.of("tidemark-1", "tidemark-2")) {
+            pod("tidemark-0").tidemark("member add %s=%s:10912 --execute".formatted(pod, release.hostOf(pod)));
+            pod("tidemark-0").tidemark("member promote %s --execute".formatted(pod));
+            pod(pod).awaitHealthy(probe("readiness"));
+        }
+        assertThat(pod("tidemark-2").tidemark("offsets get --group load --output csv"))
                 .contains(",topic20,load,0,20,");
     }
 
@@ -233,7 +239,7 @@ class ChartClusterTest {
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
-                        "-Dsun.net.inetaddr.ttl=1",
+                        "-Dsun.net.inetaddr.ttl=1", // instead of waiting for minReadySeconds
                         "-cp",
                         "/opt/load:/opt/tidemark/lib/*",
                         CheckedLoad.class.getName()));

@@ -2,6 +2,7 @@ package io.tidemark.dist.container;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.version.BuildVersion;
 import io.tidemark.failover.cluster.EndedProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The variables that the image's entry point reads itself. */
 class ServerScriptTest {
+
+    private static final String SERVER = Tools.PROJECT.resolve("scripts/server").toString();
 
     @TempDir
     Path directory;
@@ -43,10 +46,18 @@ class ServerScriptTest {
         assertThat(server.said()).contains("TIDEMARK_NODE_ID: nodeId is missing");
     }
 
+    @Test
+    void printsItsVersionWithoutCreatingAnything() {
+        EndedProgram server = EndedProgram.of(List.of("env", "TIDEMARK_DIR=" + directory, SERVER, "--version"));
+
+        assertThat(server).isEqualTo(new EndedProgram(0, "tidemark " + BuildVersion.CURRENT));
+        assertThat(directory).isEmptyDirectory();
+    }
+
     private EndedProgram server(String... variables) {
         List<String> command = new ArrayList<>(List.of("env", "TIDEMARK_STORE_PATH_ROOT_DIR=" + directory));
         command.addAll(List.of(variables));
-        command.add(Tools.PROJECT.resolve("scripts/server").toString());
+        command.add(SERVER);
         return EndedProgram.of(command);
     }
 }
