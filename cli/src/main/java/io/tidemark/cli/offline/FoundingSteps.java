@@ -56,6 +56,11 @@ final class FoundingSteps {
     /** Prints the plan, bootstraps the cluster if requested, and returns the exit code. */
     int take(Terminal terminal, Preparation preparation, Condition condition, Completion completion)
             throws IOException, CommandFailedException {
+        if (config.isEmpty() && !terminal.environment().containsKey("TIDEMARK_NODE_ID")) {
+            throw new CommandFailedException(
+                    ExitCode.USAGE,
+                    "--config is missing, and TIDEMARK_NODE_ID is not set. Name the node's settings file.");
+        }
         ClusterFounder founder = NodeClasses.find(ClusterFounder.class, "the bootstrap code");
         try (Founding founding = preparation.prepare(founder, config, plans.execute())) {
             FoundingPlan plan = founding.plan();

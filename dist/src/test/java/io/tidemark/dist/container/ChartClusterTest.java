@@ -36,10 +36,11 @@ class ChartClusterTest {
     private Engine engine;
 
     @BeforeEach
-    void prepare() throws IOException {
+    void prepare() throws Exception {
         Tools.assumeInstalled("helm");
         release = render();
         engine = new Engine(directory);
+        engine.buildStartCache();
         createTlsSecret("client");
         createTlsSecret("raft");
         Path accounts = Files.createDirectory(directory.resolve("accounts"));

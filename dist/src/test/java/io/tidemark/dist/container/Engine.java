@@ -7,6 +7,7 @@ import io.tidemark.failover.cluster.NodeNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +56,20 @@ final class Engine implements AutoCloseable {
      * @param mounts directories of this machine, by their path in the container
      */
     Container start(String host, Map<String, String> environment, Map<String, Path> mounts, List<String> command)
+            throws IOException {
+        return start(image, host, environment, mounts, command);
+    }
+
+    /** Does what the Dockerfile's "RUN start-cache" does. */
+    void buildStartCache() throws IOException, InterruptedException {
+        Path cache = Files.createDirectory(directory.resolve("cache"));
+        start(image.asRoot(), "build", Map.of(), Map.of("/var/cache", cache), List.of("start-cache"))
+                .awaitSuccess();
+        Files.move(cache, image.root().resolve("var/cache"), StandardCopyOption.REPLACE_EXISTING);
+    }
+
+    private Container start(
+            Image image, String host, Map<String, String> environment, Map<String, Path> mounts, List<String> command)
             throws IOException {
         int number = containers.size() + 1;
         String address = "10.214.0." + number;

@@ -46,6 +46,11 @@ record Image(
                 command(only(dockerfile, "HEALTHCHECK")));
     }
 
+    /** Returns this image with the user of the Dockerfile's RUN instructions. */
+    Image asRoot() {
+        return new Image(root, environment, "0:0", entryPoint, healthCheck);
+    }
+
     private static List<String> arguments(List<String> dockerfile, String instruction) {
         return dockerfile.stream()
                 .filter(line -> line.startsWith(instruction + " "))
