@@ -9,6 +9,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Raises a warning on the leader for followers and learners that are behind and apply nothing, whatever the cause. A lag
@@ -16,7 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StalledFollowers implements AutoCloseable {
 
-    /** Checks, one per second, after which a follower is stalled. Counted, so that a pause of the leader is not. */
+    private static final Logger LOG = LoggerFactory.getLogger(StalledFollowers.class);
+
+    /** Checks, one per second, after which a follower is stalled. A clock would blame followers for a paused leader. */
     static final int CHECKS_MAX = 30;
 
     private static final String SUBJECT = "stalled-followers";
@@ -27,7 +31,7 @@ public final class StalledFollowers implements AutoCloseable {
     /** The number of consecutive checks that found each follower at its index. */
     private Map<Lagging, Integer> checksSeen = Map.of();
 
-    private volatile int count;
+    private volatile List<String> reported = List.of();
     private @Nullable Future<?> checks;
 
     /** A member whose last reported applied index is below the leader's; 0 if it has not reported any. */
@@ -45,7 +49,7 @@ public final class StalledFollowers implements AutoCloseable {
 
     /** Returns the number of stalled followers. Thread-safe. */
     public int count() {
-        return count;
+        return reported.size();
     }
 
     void check() {
@@ -57,15 +61,21 @@ public final class StalledFollowers implements AutoCloseable {
                 .map(follower -> follower.getKey().nodeId())
                 .sorted()
                 .toList();
-        count = stalled.size();
+        if (!stalled.equals(reported)) {
+            report(stalled);
+        }
+    }
+
+    private void report(List<String> stalled) {
+        reported = stalled;
         if (stalled.isEmpty()) {
             troubles.withdraw(SUBJECT);
-        } else {
-            troubles.report(
-                    SUBJECT,
-                    "followers " + stalled + " are behind and have made no progress for over " + CHECKS_MAX
-                            + " s: check that they are running and reachable, and read their logs");
+            return;
         }
+        String line = "followers " + stalled + " are behind and have made no progress for over " + CHECKS_MAX
+                + " s: check that they are running and reachable, and read their logs";
+        LOG.warn("{}", line);
+        troubles.report(SUBJECT, line);
     }
 
     @Override

@@ -123,9 +123,8 @@ public final class RaftRpc implements AutoCloseable {
     public synchronized void start() throws IOException {
         startClient();
         PromptResponses.install();
-        // This class looks up the local host's name when it is loaded, which would otherwise happen under the lock of
-        // the
-        // first replicator that sends a snapshot.
+        // This class looks up the local host's name when it is loaded, which would otherwise happen under the
+        // lock of the first replicator that sends a snapshot.
         Threads.create("raft-names", FileService::getInstance).start();
         boolean listening;
         try {

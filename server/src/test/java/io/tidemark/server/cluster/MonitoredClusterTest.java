@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.client.ServerAddress;
+import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A cluster as those see it who watch over it: by HTTP, and with a real Prometheus and a browser where there are both. */
 @Tag("slow")
 class MonitoredClusterTest {
+
+    private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -79,24 +82,41 @@ class MonitoredClusterTest {
         ClusterNode leader = cluster.awaitAllFollow();
         cluster.nodes().forEach(node -> awaitReady(node, true));
         try (TidemarkConnection connection = leader.connect()) {
-            connection.commit(new Position(PositionKey.of("", "orders", "billing", 0), 42));
+            connection.commit(new Position(KEY, 42));
         }
         assertThat(http(leader).get("/metrics").body())
-                .contains("\ntidemark_commits_total 1.0\n", "\ntidemark_leader 1.0\n", "\ntidemark_positions 1.0\n");
+                .contains("\ntidemark_commits_total 1.0\n", "\ntidemark_leader 1.0\n", "\ntidemark_positions 1.0\n")
+                .contains("\ntidemark_stalled_followers 0.0\n");
 
         ClusterNode killed = cluster.others(leader).get(0);
-        ClusterNode last = cluster.others(leader).get(1);
         killed.kill();
-        for (ClusterNode witness : List.of(leader, last)) {
+        for (ClusterNode witness : cluster.others(killed)) {
             awaitMember(witness, killed, "\"reachable\":false");
             assertThat(http(witness).get("/health/ready").statusCode()).isEqualTo(200);
         }
 
-        leader.kill();
+        requireStallIsReported(cluster, killed);
+
+        cluster.awaitLeader().kill();
+        ClusterNode last = cluster.runningNodes().get(0);
         awaitReady(last, false);
         assertThat(http(last).get("/health/live").statusCode()).isEqualTo(200);
         assertThat(http(last).json("/api/v1/groups?consistency=stale").get("groups"))
                 .hasSize(1);
+    }
+
+    /** Leaves a member that is down one commit behind, which is far below any lag threshold. */
+    private void requireStallIsReported(LocalCluster cluster, ClusterNode down) throws Exception {
+        try (TidemarkClient client = cluster.client()) {
+            long unused = Patience.untilAnswered(() -> client.commit(new Position(KEY, 43)));
+        }
+        String warning = "followers [" + down + "] are behind and have made no progress";
+        await(down + " is reported as stalled").atMost(ClusterNode.PATIENCE).untilAsserted(() -> {
+            ClusterNode leader = cluster.awaitLeader();
+            assertThat(http(leader).get("/metrics").body()).contains("\ntidemark_stalled_followers 1.0\n");
+            assertThat(leader.awaitStatus().trouble()).anyMatch(line -> line.contains(warning));
+            assertThat(leader.output()).contains(warning);
+        });
     }
 
     @Test
