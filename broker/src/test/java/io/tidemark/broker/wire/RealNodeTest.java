@@ -3,9 +3,11 @@ package io.tidemark.broker.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
 import io.tidemark.failover.wire.CertificateAuthority;
@@ -14,20 +16,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class RealNodeTest {
     @TempDir
     Path directory;
 
-    @Test
-    void sendsEveryRequestWithMutualTlsAndAnAccount() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {MockNode.HOST, "::1"})
+    void sendsEveryRequestWithMutualTlsAndAnAccount(String host) throws IOException {
+        assumeTrue(FreePorts.isLocal(host), "this machine lacks the address " + host);
         CertificateAuthority authority = CertificateAuthority.found(directory.resolve("ca"));
         IdentityFiles own = authority.issue("broker").own();
         Path secret = Files.writeString(directory.resolve("secret"), "not-the-secret-key\n");
-        try (LocalCluster cluster = startNode(authority);
+        try (LocalCluster cluster = startNode(host, authority);
                 Tidemark tidemark = MockNode.connect(
                         cluster.nodes().get(0).address().toString(),
                         "tidemarkTlsTrust=" + authority.certificate(),
@@ -68,13 +73,13 @@ class RealNodeTest {
                 && List.of("UNAVAILABLE", "REFUSED").contains(rejected.errorKind());
     }
 
-    private LocalCluster startNode(CertificateAuthority authority) throws IOException {
-        IdentityFiles own = authority.issue("node", "IP:" + MockNode.HOST).own();
+    private LocalCluster startNode(String host, CertificateAuthority authority) throws IOException {
+        IdentityFiles own = authority.issue("node", "IP:" + host).own();
         Path accounts = Files.writeString(
                 directory.resolve("accounts.conf"), "brokers.secretKey=secret-key-of-the-brokers\nbrokers.*@*=ADMIN\n");
         LocalCluster cluster = new LocalCluster(
                 directory.resolve("cluster"),
-                List.of(MockNode.HOST),
+                List.of(host),
                 new ScriptLauncher(Path.of(".."), "256m", List.of("-XX:TieredStopAtLevel=1")));
         cluster.set("accountsPath", accounts.toString());
         cluster.set("tls.server.mode", "enforcing");

@@ -47,13 +47,17 @@ public final class FreePorts {
         }
     }
 
+    /** Returns whether this machine has the IP address. Some containers lack even {@code ::1}. */
+    public static boolean isLocal(String host) throws IOException {
+        return NetworkInterface.getByInetAddress(InetAddress.getByName(host)) != null;
+    }
+
     /** Whether nobody listens there. */
     public static boolean isFree(String host, int port) throws IOException {
-        InetAddress address = InetAddress.getByName(host);
-        if (NetworkInterface.getByInetAddress(address) == null) {
+        if (!isLocal(host)) {
             return true; // in a network of the node's own, where nobody else is
         }
-        try (ServerSocket socket = new ServerSocket(port, 1, address)) {
+        try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(host))) {
             return socket.isBound();
         } catch (BindException e) {
             return false;

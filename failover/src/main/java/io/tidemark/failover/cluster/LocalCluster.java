@@ -105,7 +105,7 @@ public final class LocalCluster implements AutoCloseable {
                     name,
                     directory.resolve(name),
                     new ServerAddress(host, ports.next(host)),
-                    host + ":" + ports.next(host),
+                    new ServerAddress(host, ports.next(host)).toString(),
                     new ServerAddress(host, ports.next(host)),
                     launcher);
             settings.forEach(node::set);

@@ -28,7 +28,8 @@ final class Kinds {
     static final Kind<String> NODE_ID_KIND =
             new Kind<>("a name of 1 to 64 letters, digits, '.', '_' or '-'", Kinds::nodeId);
 
-    static final Kind<String> HOST_KIND = new Kind<>("a host name or an IP address", Kinds::host);
+    static final Kind<String> HOST_KIND =
+            new Kind<>("a host name or an IP address, without brackets or a port", Kinds::host);
 
     static final Kind<HostPort> HOST_PORT_KIND =
             new Kind<>("host:port with a reachable host (not 0.0.0.0) and a port of 1 to 65535", Kinds::hostPort);

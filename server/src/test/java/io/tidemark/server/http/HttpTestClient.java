@@ -2,6 +2,7 @@ package io.tidemark.server.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.client.ServerAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -31,7 +32,7 @@ public final class HttpTestClient {
 
     private HttpTestClient(String scheme, InetSocketAddress address, HttpClient client) {
         this.client = client;
-        this.root = scheme + "://" + address.getHostString() + ":" + address.getPort();
+        this.root = scheme + "://" + new ServerAddress(address.getHostString(), address.getPort());
     }
 
     public HttpResponse<String> get(String path) throws IOException, InterruptedException {
