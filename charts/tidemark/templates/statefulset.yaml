@@ -11,9 +11,6 @@ spec:
   replicas: {{ .Values.replicas }}
   # A node is ready only with a majority, so pods must not wait for each other. Updates still go one pod at a time.
   podManagementPolicy: Parallel
-  # Each restart changes a pod's IP address, and Java caches addresses for 30 s. A faster rollout could leave clients
-  # with no valid address.
-  minReadySeconds: 30
   selector:
     matchLabels: {{- include "tidemark.nodeLabels" . | nindent 6 }}
   template:
@@ -73,6 +70,9 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /health/ready, port: http, scheme: {{ $scheme }}}
+            # Each restart changes a pod's IP address, and Java caches addresses for 30 s. A faster rollout or drain could
+            # leave clients with no valid address. minReadySeconds delays neither, given podManagementPolicy: Parallel.
+            initialDelaySeconds: 30
             periodSeconds: 2
             timeoutSeconds: 2
           {{- end }}

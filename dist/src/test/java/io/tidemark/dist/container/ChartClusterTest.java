@@ -240,7 +240,7 @@ class ChartClusterTest {
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
-                        "-Dsun.net.inetaddr.ttl=1", // instead of waiting for minReadySeconds
+                        "-Dsun.net.inetaddr.ttl=1", // instead of the readiness probe's delay
                         "-cp",
                         "/opt/load:/opt/tidemark/lib/*",
                         CheckedLoad.class.getName()));

@@ -81,6 +81,14 @@ class ChartTest {
         assertThat(release.only("Job").toString()).doesNotContain("helm.sh/hook", "ttlSecondsAfterFinished");
     }
 
+    /** Kubernetes ignores minReadySeconds in the rollout of a StatefulSet whose pods start in parallel. */
+    @Test
+    void aRolloutOutlastsJavasAddressCache() {
+        JsonNode probe = Release.render().container(NODES).path("readinessProbe");
+
+        assertThat(probe.path("initialDelaySeconds").asInt()).isGreaterThanOrEqualTo(30);
+    }
+
     @Test
     void settingsBecomeVariablesWithTheirNumbersIntact() {
         Release release = Release.render(
