@@ -29,6 +29,17 @@ class ServerScriptTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"'', -XX:+UseG1GC", "-XX:+UseParallelGC, -XX:+UseParallelGC"})
+    void aSmallContainerUsesG1UnlessAnotherCollectorIsChosen(String option, String collector) {
+        EndedProgram server = server(
+                "TIDEMARK_HEAP=35%",
+                "TIDEMARK_JAVA_OPTS=" + option + " -XX:ActiveProcessorCount=1 -XX:+PrintCommandLineFlags -version");
+
+        assertThat(server.code()).isZero();
+        assertThat(server.said()).contains(collector);
+    }
+
+    @ParameterizedTest
     @CsvSource({"TIDEMARK_HEAP=100%", "TIDEMARK_HEAP=2Gi", "TIDEMARK_LOGS=json"})
     void anInvalidVariableIsNamedBeforeAnythingIsCreated(String variable) {
         EndedProgram server = server(variable);

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +64,39 @@ class ClusterScriptTest {
             assertThat(kill.waitFor()).isZero();
         } finally {
             process.destroyForcibly().waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void nodesInheritNoSettingsFromTheEnvironment(@TempDir Path javaHome) throws Exception {
+        Files.writeString(javaHome.resolve("release"), "JAVA_VERSION=17\n");
+        Path java = Files.createDirectory(javaHome.resolve("bin")).resolve("java");
+        Files.writeString(java, "#!/bin/sh\nenv | grep ^TIDEMARK_\nexit 1\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+
+        EndedProgram start = EndedProgram.of(List.of(
+                "env",
+                "JAVA_HOME=" + javaHome,
+                "TIDEMARK_CACHE_DIR=off",
+                "TIDEMARK_HEAP=64m",
+                "TIDEMARK_NODE_ID=other",
+                "TIDEMARK_LOGS=stdout",
+                "../scripts/cluster",
+                "start",
+                "--nodes=1",
+                "--base-port=" + (threeFreePorts() - 10),
+                "--dir=" + directory));
+
+        assertThat(start.said()).contains("TIDEMARK_HEAP=64m").doesNotContain("TIDEMARK_NODE_ID", "TIDEMARK_LOGS");
+    }
+
+    /** Returns the first of three consecutive free ports. */
+    private static int threeFreePorts() throws IOException {
+        while (true) {
+            int port = new FreePorts().next(LOOPBACK);
+            if (FreePorts.isFree(LOOPBACK, port + 1) && FreePorts.isFree(LOOPBACK, port + 2)) {
+                return port;
+            }
         }
     }
 
