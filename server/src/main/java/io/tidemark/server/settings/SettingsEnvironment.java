@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /**
  * The settings in a process's environment: {@code nodeId} is {@code TIDEMARK_NODE_ID}.
  *
- * <p>Other programs share the prefix, so an unknown variable is an error only if it resembles a known one. No message
+ * <p>Other programs share the prefix, so an unknown variable is an error only if it resembles a setting. No message
  * contains the value of an unknown variable, which may be a secret.
  *
  * @param entries the settings, each with its variable as the place
@@ -24,6 +24,9 @@ import java.util.regex.Pattern;
 record SettingsEnvironment(List<Entry> entries, List<Problem> problems, List<String> warnings) {
 
     private static final String PREFIX = "TIDEMARK_";
+
+    /** From this length on, not counting the prefix, a similar name is unlikely to be a coincidence. */
+    private static final int DISTINCTIVE_LENGTH = 10;
 
     /** The variables of {@code scripts/server} and of the command line. */
     private static final Set<String> NOT_SETTINGS = Set.of(
@@ -75,7 +78,7 @@ record SettingsEnvironment(List<Entry> entries, List<Problem> problems, List<Str
                 return;
             }
             String nearest = NearestName.of(name, known);
-            if (isTypo(name, nearest)) {
+            if (keys.containsKey(nearest) && isTypo(name, nearest)) {
                 problems.add(new Problem(
                         Problem.ENVIRONMENT, name + ": unknown variable; rename it to " + nearest + " or unset it"));
             } else {
@@ -85,9 +88,13 @@ record SettingsEnvironment(List<Entry> entries, List<Problem> problems, List<Str
         return new SettingsEnvironment(entries, problems, warnings);
     }
 
-    /** A much shorter name, such as a wrapper script's {@code TIDEMARK_NODE}, is not taken for a typo. */
+    /** Short names resemble each other by chance: a wrapper script's {@code TIDEMARK_NODE_IP} is not a typo. */
     private static boolean isTypo(String name, String nearest) {
-        return nearest.length() - name.length() <= 2
+        if (name.replace("_", "").equalsIgnoreCase(nearest.replace("_", ""))) {
+            return true;
+        }
+        return nearest.length() - PREFIX.length() >= DISTINCTIVE_LENGTH
+                && nearest.length() - name.length() <= 2
                 && NearestName.likely(name, List.of(nearest)).isPresent();
     }
 }

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Builds the settings from a file, the environment and overrides; single use. It validates every key before using any, so that all
- * problems are reported together, in file order.
+ * Builds the settings from a file, the environment and overrides; single use. It validates every key before using any,
+ * so that all problems are reported together, in file order.
  */
 final class SettingsLoader {
 
@@ -64,7 +64,12 @@ final class SettingsLoader {
     private void collect(SettingsEnvironment environment) {
         environment.warnings().forEach(LOG::warn);
         problems.addAll(environment.problems());
-        environment.entries().forEach(entry -> entries.put(entry.key(), entry));
+        for (Entry entry : environment.entries()) {
+            Entry inFile = entries.put(entry.key(), entry);
+            if (inFile != null && !inFile.value().equals(entry.value())) {
+                LOG.warn("{}: {} is overridden by {}", inFile.place(), entry.key(), entry.place());
+            }
+        }
     }
 
     private void collect(Map<String, String> overrides) {

@@ -67,8 +67,8 @@ class SettingsEnvironmentTest {
     @CsvSource({
         "TIDEMARK_ACCOUNT_PATH, TIDEMARK_ACCOUNTS_PATH",
         "TIDEMARK_TLS_SERVER_KEYPASSWORD, TIDEMARK_TLS_SERVER_KEY_PASSWORD",
-        "TIDEMARK_nodeId, TIDEMARK_NODE_ID",
-        "TIDEMARK_LOG, TIDEMARK_LOGS"
+        "TIDEMARK_TLS_RAFT_ENABLED, TIDEMARK_TLS_RAFT_ENABLE",
+        "TIDEMARK_nodeId, TIDEMARK_NODE_ID"
     })
     void aTypoIsAnErrorThatHidesTheValue(String typo, String meant) {
         environment.put(typo, "hunter2");
@@ -77,7 +77,19 @@ class SettingsEnvironmentTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"TIDEMARK_VERSION", "TIDEMARK_NODE", "TIDEMARK_PASSWORD"})
+    @CsvSource({
+        "TIDEMARK_VERSION",
+        "TIDEMARK_NODE",
+        "TIDEMARK_PASSWORD",
+        "TIDEMARK_BIN",
+        "TIDEMARK_PID",
+        "TIDEMARK_UID",
+        "TIDEMARK_LOG",
+        "TIDEMARK_SERVER",
+        "TIDEMARK_NODE_IP",
+        "TIDEMARK_HTTP_HOST",
+        "TIDEMARK_ACCESS_KEY_2"
+    })
     void anyOtherUnknownVariableIsAWarningThatHidesTheValue(String name) {
         SettingsEnvironment read = SettingsEnvironment.read(Map.of(name, "hunter2"), SETTINGS);
 
