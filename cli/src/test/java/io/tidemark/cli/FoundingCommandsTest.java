@@ -95,12 +95,22 @@ class FoundingCommandsTest {
     @Test
     void theNewestLogOfAMajorityNeedsNoAgreementToALoss() {
         String recover = "recover --config used --execute --other-logs ";
-        assertThat(run(recover + "n2=3:4711").err()).contains("no acknowledged commit is lost", "Bootstrapped");
-        assertThat(run(recover + "n2=2:9000,n3=3:1").err()).contains("Bootstrapped");
+        assertThat(run(recover + "n2@h2:1=3:4711").err()).contains("no acknowledged commit is lost", "Bootstrapped");
+        assertThat(run(recover + "n2@h2:1=2:9000,n3@h3:1=3:1").err()).contains("Bootstrapped");
 
-        assertThat(run(recover + "n2=3:1,n3=3:4712").err()).contains("Nothing was changed", "Recover n3 instead");
-        assertThat(run(recover + "n2=4:1" + AGREED).err()).contains("Nothing was changed", "Recover n2 instead");
-        assertThat(run(recover + "n1=3:4711").err()).contains("Nothing was changed", "at least 1 other voter");
+        assertThat(run(recover + "n2@h2:1=3:1,n3@h3:1=3:4712").err())
+                .contains("Nothing was changed", "Recover n3 instead");
+        assertThat(run(recover + "n2@h2:1=4:1" + AGREED).err()).contains("Nothing was changed", "Recover n2 instead");
+        assertThat(run(recover + "n1@h1:1=3:4711").err()).contains("Nothing was changed", "at least 1 other voter");
         assertThat(run(recover + "3:4711").exitCode()).isEqualTo(ExitCode.USAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"learner@h4:1=3:4711", "misspelled@h1:1=3:4711"})
+    void onlyAnotherVotersLogCountsTowardsTheMajority(String entry) {
+        CommandRun refused = run("recover --config used --execute --other-logs " + entry);
+
+        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(refused.err()).contains(entry + " does not count", "[h2:1, h3:1]", "Nothing was changed");
     }
 }

@@ -46,7 +46,8 @@ public final class ScriptedFounder implements ClusterFounder {
                 List.of("h2:1", "h3:1"),
                 standing,
                 opposed ? "n2 runs." : "",
-                finished);
+                finished,
+                "h1:1");
         return new Founding() {
             @Override
             public FoundingPlan plan() {

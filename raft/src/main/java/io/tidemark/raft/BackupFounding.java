@@ -66,6 +66,7 @@ public final class BackupFounding {
                 node,
                 new LastTable(backup.table(), summary.index(), summary.term(), List.of()),
                 origin,
+                node.address(),
                 List.of(),
                 standing(node, present, summary, origin),
                 objection);

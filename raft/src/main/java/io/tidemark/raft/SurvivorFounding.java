@@ -49,6 +49,7 @@ public final class SurvivorFounding {
                 node,
                 offsets,
                 cluster,
+                own,
                 others,
                 votes && others.isEmpty() ? Standing.FOUNDED : Standing.USED,
                 objection(cluster, votes, offsets.voters(), node.running(others)));

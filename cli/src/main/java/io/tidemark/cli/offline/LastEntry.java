@@ -5,10 +5,14 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** The term and index of a node's last log entry, given as NAME=TERM:INDEX. */
-record LastEntry(String node, long term, long index) {
+/**
+ * The term and index of a node's last log entry, given as NAME@HOST:PORT=TERM:INDEX.
+ *
+ * @param address the node's former Raft address, by which Raft's configuration lists a voter
+ */
+record LastEntry(String node, String address, long term, long index) {
 
-    private static final Pattern FORM = Pattern.compile("([^=]+)=(\\d{1,18}):(\\d{1,18})");
+    private static final Pattern FORM = Pattern.compile("([^@=]+)@([^=]+)=(\\d{1,18}):(\\d{1,18})");
 
     /** Whether this log is more up to date than the other, as Raft compares logs in an election. */
     boolean isAfter(LastEntry other) {
@@ -17,7 +21,7 @@ record LastEntry(String node, long term, long index) {
 
     @Override
     public String toString() {
-        return node + "=" + term + ":" + index;
+        return node + "@" + address + "=" + term + ":" + index;
     }
 
     static final class Converter implements ITypeConverter<LastEntry> {
@@ -25,9 +29,11 @@ record LastEntry(String node, long term, long index) {
         public LastEntry convert(String text) {
             Matcher parts = FORM.matcher(text);
             if (!parts.matches()) {
-                throw new TypeConversionException("'" + text + "' is not a valid log entry, expected NAME=TERM:INDEX");
+                throw new TypeConversionException(
+                        "'" + text + "' is not a valid log entry, expected NAME@HOST:PORT=TERM:INDEX");
             }
-            return new LastEntry(parts.group(1), Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));
+            return new LastEntry(
+                    parts.group(1), parts.group(2), Long.parseLong(parts.group(3)), Long.parseLong(parts.group(4)));
         }
     }
 }

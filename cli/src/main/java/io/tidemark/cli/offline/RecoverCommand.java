@@ -7,8 +7,10 @@ import io.tidemark.core.founding.FoundingPlan;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -41,7 +43,7 @@ public final class RecoverCommand implements Callable<Integer> {
     @Option(
             names = "--other-logs",
             split = ",",
-            paramLabel = "NAME=TERM:INDEX",
+            paramLabel = "NAME@HOST:PORT=TERM:INDEX",
             converter = LastEntry.Converter.class,
             description =
                     "The last log entries of other stopped voters, as this command prints them there. If this node has the newest log of a majority, no acknowledged commit is lost.")
@@ -61,7 +63,7 @@ public final class RecoverCommand implements Callable<Integer> {
     }
 
     private String missing(FoundingPlan plan) {
-        LastEntry own = new LastEntry(plan.node(), plan.term(), plan.index());
+        LastEntry own = new LastEntry(plan.node(), plan.address(), plan.term(), plan.index());
         terminal.say("The last log entry is " + own + ".");
         Optional<LastEntry> newer =
                 otherLogs.stream().filter(other -> other.isAfter(own)).findFirst();
@@ -70,12 +72,8 @@ public final class RecoverCommand implements Callable<Integer> {
                     + newer.get().node() + " instead.";
         }
         // Every acknowledged commit is on a majority of the voters, so the newest log of any majority has it.
-        long compared = 1
-                + otherLogs.stream()
-                        .map(LastEntry::node)
-                        .filter(node -> !node.equals(plan.node()))
-                        .distinct()
-                        .count();
+        // If this node is not a voter, it counts as an additional one, which is at least as strict.
+        int compared = 1 + otherVotersCompared(plan);
         int majority = (plan.otherVoters().size() + 1) / 2 + 1;
         if (compared >= majority) {
             terminal.say(plan.node()
@@ -93,5 +91,23 @@ public final class RecoverCommand implements Callable<Integer> {
                 : "recovery loses acknowledged commits. To accept that, add " + AGREEMENT
                         + ". If only the addresses changed, name at least "
                         + ChangePlan.count(majority - 1, "other voter") + " in --other-logs instead.";
+    }
+
+    /** Counts the voters in {@code --other-logs}. A learner or a removed node may lack commits that a majority has. */
+    private int otherVotersCompared(FoundingPlan plan) {
+        Set<String> voters = new HashSet<>();
+        for (LastEntry other : otherLogs) {
+            if (other.node().equals(plan.node())) {
+                continue;
+            }
+            if (plan.otherVoters().contains(other.address())) {
+                voters.add(other.address());
+            } else {
+                terminal.say(other + " does not count, because " + other.address() + " is not one of the other voters "
+                        + plan.otherVoters() + ". If " + other.node()
+                        + " was a voter, put its former address after the @.");
+            }
+        }
+        return voters.size();
     }
 }

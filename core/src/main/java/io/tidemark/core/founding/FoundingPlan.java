@@ -17,6 +17,7 @@ import java.util.List;
  * @param standing the current state of the directory
  * @param objection why the bootstrap cannot proceed and what to do, or ""
  * @param finished whether an interrupted earlier bootstrap was completed before this one was planned
+ * @param address the Raft address at which the node was last a member; its configured address if that is unknown
  */
 public record FoundingPlan(
         String node,
@@ -30,10 +31,41 @@ public record FoundingPlan(
         List<String> otherVoters,
         Standing standing,
         String objection,
-        boolean finished) {
+        boolean finished,
+        String address) {
 
     public FoundingPlan {
         otherVoters = List.copyOf(otherVoters);
+    }
+
+    /** Creates a plan whose {@link #address} is "". */
+    public FoundingPlan(
+            String node,
+            String directory,
+            String clusterId,
+            long index,
+            long term,
+            long timeMillis,
+            long positions,
+            String tableHash,
+            List<String> otherVoters,
+            Standing standing,
+            String objection,
+            boolean finished) {
+        this(
+                node,
+                directory,
+                clusterId,
+                index,
+                term,
+                timeMillis,
+                positions,
+                tableHash,
+                otherVoters,
+                standing,
+                objection,
+                finished,
+                "");
     }
 
     /** The state of a node's directory before a bootstrap. */

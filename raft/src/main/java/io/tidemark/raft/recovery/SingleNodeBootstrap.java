@@ -29,6 +29,7 @@ public final class SingleNodeBootstrap implements Founding {
      *
      * @param command the command's name, for the {@link io.tidemark.raft.identity.FoundingRecord}
      * @param clusterId the cluster that the offsets came from
+     * @param address the node's address in that cluster
      * @param otherVoters that cluster's other voters
      * @param objection why the bootstrap must not run and what to do, or ""
      */
@@ -37,6 +38,7 @@ public final class SingleNodeBootstrap implements Founding {
             StoppedNode node,
             LastTable offsets,
             String clusterId,
+            Endpoint address,
             List<Endpoint> otherVoters,
             Standing standing,
             String objection) {
@@ -56,7 +58,8 @@ public final class SingleNodeBootstrap implements Founding {
                 otherVoters.stream().map(Endpoint::toString).toList(),
                 standing,
                 objection,
-                node.finishedFounding());
+                node.finishedFounding(),
+                address.toString());
     }
 
     /** Inspects a stopped node and plans its bootstrap. */
