@@ -68,20 +68,21 @@ class ClusterScriptTest {
     }
 
     @Test
-    void nodesInheritNoSettingsFromTheEnvironment(@TempDir Path javaHome) throws Exception {
-        Files.writeString(javaHome.resolve("release"), "JAVA_VERSION=17\n");
-        Path java = Files.createDirectory(javaHome.resolve("bin")).resolve("java");
-        Files.writeString(java, "#!/bin/sh\nenv | grep ^TIDEMARK_\nexit 1\n");
-        assertThat(java.toFile().setExecutable(true)).isTrue();
+    void nodesInheritNoSettingsFromTheEnvironment(@TempDir Path installation) throws Exception {
+        // A package whose server only prints its environment. The real server's jar is built after the tests.
+        Files.createDirectory(installation.resolve("lib"));
+        Path bin = Files.createDirectory(installation.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("lib"), Path.of("../scripts/lib").toRealPath());
+        Path cluster = Files.copy(Path.of("../scripts/cluster"), bin.resolve("cluster"));
+        Path server = Files.writeString(bin.resolve("server"), "#!/bin/sh\nenv | grep ^TIDEMARK_\nexit 1\n");
+        assertThat(server.toFile().setExecutable(true)).isTrue();
 
         EndedProgram start = EndedProgram.of(List.of(
                 "env",
-                "JAVA_HOME=" + javaHome,
-                "TIDEMARK_CACHE_DIR=off",
                 "TIDEMARK_HEAP=64m",
                 "TIDEMARK_NODE_ID=other",
                 "TIDEMARK_LOGS=stdout",
-                "../scripts/cluster",
+                cluster.toString(),
                 "start",
                 "--nodes=1",
                 "--base-port=" + (threeFreePorts() - 10),
