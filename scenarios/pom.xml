@@ -26,6 +26,30 @@
             <groupId>io.tidemark</groupId>
             <artifactId>tidemark-failover</artifactId>
         </dependency>
+        <!-- Needed only to run real nodes and brokers from their build output; no code here compiles against them. -->
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-server</artifactId>
+            <version>${project.version}</version>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-broker</artifactId>
+            <scope>provided</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <dependency>
             <groupId>org.apache.rocketmq</groupId>
             <artifactId>rocketmq-client</artifactId>
