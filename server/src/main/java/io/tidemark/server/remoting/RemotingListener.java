@@ -167,6 +167,11 @@ public final class RemotingListener implements AutoCloseable {
         return bound.open();
     }
 
+    /** Returns the bytes of partial frames and unread responses that count toward {@code stalledBytesMax}. */
+    long stalledBytes() {
+        return stalled.bytes();
+    }
+
     /**
      * Logs the rate-limited warnings recorded since the last call. Call once per second, from a thread that may block
      * on the log disk.

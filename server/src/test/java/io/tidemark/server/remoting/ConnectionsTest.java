@@ -23,10 +23,13 @@ import java.lang.management.MemoryMXBean;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -155,17 +158,22 @@ class ConnectionsTest {
     }
 
     @Test
-    void whoStaysWithHalfAFrameMakesPlaceForWhoComes() throws Exception {
+    void theOldestPartialFrameIsDroppedForANewClient() throws Exception {
         byte[] half = ByteBuffer.allocate(400_000).putInt(16_000_000).putInt(4).array();
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
                 ServedStore served = new ServedStore(keeping(1_000_000))) {
-            RawClient first = served.connect();
-            first.send(half);
-            for (int i = 1; i < 8; i++) {
-                served.connect().send(half);
+            List<RawClient> clients = new ArrayList<>();
+            for (int i = 0; i < 8; i++) {
+                clients.add(served.connect());
+                clients.get(i).send(half);
+                if (i >= 2) {
+                    assertThat(clients.get(i - 2).awaitClosed()).isZero();
+                }
+                // A frame's age counts from when the server reads it, so it must be read before the next is sent.
+                long held = (long) Math.min(clients.size(), 2) * half.length;
+                await().until(() -> served.listener.stalledBytes() == held);
             }
 
-            assertThat(first.awaitClosed()).isZero();
             await().untilAsserted(
                             () -> assertThat(served.listener.connections()).isEqualTo(2));
             assertThat(served.written(log))
@@ -180,7 +188,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void whoDoesNotTakeAnswersMakesPlaceForWhoDoes() throws Exception {
+    void aClientThatDoesNotReadIsDisconnectedForOneThatDoes() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
                 ServedStore served = new ServedStore(keeping(150_000))) {
             // Far more answers than sockets hold; each client is read until the server keeps some 64 KiB of them.
@@ -189,7 +197,12 @@ class ConnectionsTest {
                 requests.writeBytes(RemotingFrameCodec.encode(served.request(NODE_STATUS, ExtFields.EMPTY)));
             }
             for (int i = 0; i < 4; i++) {
-                served.connect().send(requests.toByteArray());
+                RawClient client = served.connect();
+                try {
+                    client.send(requests.toByteArray());
+                } catch (SocketException disconnected) {
+                    break; // while it was still sending; the log must give the reason
+                }
             }
 
             await().untilAsserted(() -> assertThat(served.written(log)).isNotEmpty());
