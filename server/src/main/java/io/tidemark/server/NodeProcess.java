@@ -29,7 +29,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,9 +117,11 @@ final class NodeProcess {
         LOG.info("node={} is starting, version={}", settings.store().nodeId(), BuildVersion.CURRENT);
         Troubles troubles = new Troubles();
         AccessControl access = access(settings, troubles);
-        StartingStore store = new StartingStore(settings.store().nodeId(), troubles);
-        NodeHealth health = new NodeHealth(store);
         ScheduledExecutorService timer = Threads.scheduler("tidemark-timer");
+        StartingStore store = new StartingStore(settings.store().nodeId(), troubles, task -> {
+            Future<?> unused = timer.schedule(task, StartingStore.REJECTION_DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        });
+        NodeHealth health = new NodeHealth(store);
         try (LogFileWatch logFiles = new LogFileWatch(troubles);
                 LogWriter logWriter = new LogWriter();
                 Lag lag = new Lag(store, settings.groupMetricsMax());

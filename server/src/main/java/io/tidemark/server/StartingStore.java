@@ -33,22 +33,30 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Stands in for the store while the node loads its data or waits for the other initial members. It rejects every
- * request immediately, so that clients get an error instead of "not found" or a timeout. Once the real store is open,
- * it first receives only what cannot mislead a client: status, administration and stale reads. Thread-safe.
+ * request, so that clients get an error instead of "not found" or a timeout. Once the real store is open, it first
+ * receives only what cannot mislead a client: status, administration and stale reads. Thread-safe.
  */
 final class StartingStore implements OffsetStore {
+
+    /**
+     * Delay before a commit or a linearizable query is rejected. Clients that retry without a backoff would otherwise
+     * take the CPU time that the node needs to load its data.
+     */
+    static final Duration REJECTION_DELAY = Duration.ofMillis(100);
 
     private static final StoreFailure STARTING =
             new StoreFailure(FailureKind.UNAVAILABLE, "the node is starting; try again or use another node");
 
     private final String nodeId;
     private final Troubles troubles;
+    private final Executor delayed;
     private final BootstrapGate bootstrap = new BootstrapGate(System::nanoTime);
 
     private volatile OffsetStore current;
@@ -56,11 +64,15 @@ final class StartingStore implements OffsetStore {
     /** Serves commits, changes and linearizable reads. */
     private volatile OffsetStore trusted;
 
-    /** @param troubles the node's warnings, which say what it is waiting for */
-    StartingStore(String nodeId, Troubles troubles) {
+    /**
+     * @param troubles the node's warnings, which say what it is waiting for
+     * @param delayed runs a task after {@link #REJECTION_DELAY}
+     */
+    StartingStore(String nodeId, Troubles troubles, Executor delayed) {
+        this.delayed = delayed;
         this.nodeId = nodeId;
         this.troubles = troubles;
-        current = new Refusing(nodeId, troubles, () -> STARTING);
+        current = new Refusing(nodeId, troubles, delayed, () -> STARTING);
         trusted = current;
     }
 
@@ -70,7 +82,7 @@ final class StartingStore implements OffsetStore {
      * @param whyNotChecked the failure that those requests get
      */
     void opened(OffsetStore opened, Supplier<StoreFailure> whyNotChecked) {
-        trusted = new Refusing(nodeId, troubles, whyNotChecked);
+        trusted = new Refusing(nodeId, troubles, delayed, whyNotChecked);
         current = opened;
     }
 
@@ -198,11 +210,12 @@ final class StartingStore implements OffsetStore {
     }
 
     /** Rejects all requests; used until the store is open and checked. */
-    private record Refusing(String nodeId, Troubles troubles, Supplier<StoreFailure> why) implements OffsetStore {
+    private record Refusing(String nodeId, Troubles troubles, Executor delayed, Supplier<StoreFailure> why)
+            implements OffsetStore {
 
         @Override
         public void commit(OffsetCommit commit, CommitListener listener) {
-            listener.failed(why.get());
+            delayed.execute(() -> listener.failed(why.get()));
         }
 
         @Override
@@ -222,7 +235,11 @@ final class StartingStore implements OffsetStore {
 
         @Override
         public void query(OffsetQuery query, QueryListener listener) {
-            listener.failed(why.get());
+            if (query.consistency() == ReadConsistency.STALE) {
+                listener.failed(why.get());
+            } else {
+                delayed.execute(() -> listener.failed(why.get()));
+            }
         }
 
         @Override

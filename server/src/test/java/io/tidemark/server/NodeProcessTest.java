@@ -48,7 +48,7 @@ class NodeProcessTest {
     final CompletableFuture<Consumer<StoreFault>> opened = new CompletableFuture<>();
     final StoreFactory goodStore = (settings, host) -> {
         opened.complete(host.onFault());
-        return new OpenStore(new StartingStore("n1", host.troubles()), () -> events.add("store closed"));
+        return new OpenStore(new StartingStore("n1", host.troubles(), Runnable::run), () -> events.add("store closed"));
     };
 
     Path config;
@@ -157,7 +157,7 @@ class NodeProcessTest {
     void toldToStopItStopsAcceptingThenClosesTheStore() throws Exception {
         StoreFactory factory = (settings, host) -> {
             opened.complete(host.onFault());
-            return new OpenStore(new StartingStore("n1", host.troubles()), () -> {
+            return new OpenStore(new StartingStore("n1", host.troubles(), Runnable::run), () -> {
                 // Another test's process that is being started holds this one's sockets for a moment.
                 await("it accepts no more").until(() -> !accepts());
                 events.add("store closed");
@@ -238,7 +238,7 @@ class NodeProcessTest {
         CountDownLatch released = new CountDownLatch(1);
         StoreFactory hanging = (settings, host) -> {
             opened.complete(host.onFault());
-            return new OpenStore(new StartingStore("n1", host.troubles()), () -> {
+            return new OpenStore(new StartingStore("n1", host.troubles(), Runnable::run), () -> {
                 boolean interrupted = false;
                 while (released.getCount() > 0) {
                     try {

@@ -12,7 +12,7 @@ final class SignalledNode {
                 (settings, host) -> {
                     System.out.println("open");
                     return new OpenStore(
-                            new StartingStore(settings.nodeId(), host.troubles()),
+                            new StartingStore(settings.nodeId(), host.troubles(), Runnable::run),
                             () -> System.out.println("store closed"));
                 },
                 arguments);
