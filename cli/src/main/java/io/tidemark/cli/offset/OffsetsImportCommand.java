@@ -137,8 +137,9 @@ final class OffsetsImportCommand implements Callable<Integer> {
 
     private int carryOut(ChangePlan plan, AffectedBrokers brokers, UndoAdvice undo, TidemarkClient client)
             throws TidemarkException, CommandFailedException {
-        BatchedCommits.Result result =
-                new BatchedCommits(client, terminal, client.operation(reason.text()), undo, reset).commit(plan.moves());
+        BatchedCommits.Result result = new BatchedCommits(
+                        client, terminal, client.operation(reason.text()), undo, reset)
+                .commit(plan.moves(), brokers);
         if (result.committed() > 0) {
             terminal.say("Committed " + ChangePlan.count(result.committed(), "position")
                     + ", the last of them at revision " + result.revision() + ".");

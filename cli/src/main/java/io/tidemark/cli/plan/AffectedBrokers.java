@@ -57,6 +57,10 @@ public final class AffectedBrokers {
         return new AffectedBrokers(withPlugin, withPlugin.size() < inPlan.size());
     }
 
+    boolean anyWithPlugin() {
+        return !withPlugin.isEmpty();
+    }
+
     /** Returns whether a position's broker is attached. */
     boolean isAttached(PositionKey key) {
         return withPlugin.stream()

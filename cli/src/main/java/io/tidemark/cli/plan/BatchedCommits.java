@@ -65,7 +65,8 @@ public final class BatchedCommits {
      *
      * @throws CommandFailedException if a batch fails after others were committed
      */
-    public Result commit(List<PlannedMove> moves) throws TidemarkException, CommandFailedException {
+    public Result commit(List<PlannedMove> moves, AffectedBrokers brokers)
+            throws TidemarkException, CommandFailedException {
         long revision = 0;
         int committed = 0;
         int done = 0;
@@ -79,7 +80,8 @@ public final class BatchedCommits {
                     undo.awaitRecorded(moves.get(done).key());
                     recorded = committed;
                 }
-                int positions = Batches.importPositions(committed, Duration.ofNanos(System.nanoTime() - startNanos));
+                Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
+                int positions = Batches.importPositions(committed, elapsed, brokers.anyWithPlugin());
                 List<PlannedMove> batch = Batches.next(moves, done, Math.min(positions, positionsMax));
                 List<Position> wanted = asPlanned(batch);
                 try {
