@@ -46,7 +46,7 @@ find_cache_entry() { # ROOT MODULE JAVA-HOME
     find_cache_dir "$1"
     if [[ -n $cache_dir ]] &&
         checksum=$(stat_of '%n %s %Y' '%N %z %m' "$3/lib/modules" "${jars[@]}" 2>/dev/null | cksum); then
-        cache_entry=$cache_dir/$2-${checksum%% *}
+        cache_entry=$cache_dir/start-cache-$2-${checksum%% *}
     fi
 }
 

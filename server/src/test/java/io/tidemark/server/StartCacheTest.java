@@ -99,6 +99,24 @@ class StartCacheTest {
     }
 
     @Test
+    void aBuildLeavesOtherFilesInTheDirectoryAlone() throws Exception {
+        Files.createDirectory(
+                cache, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        List<Path> others = List.of(
+                Files.createFile(cache.resolve("cli-2026.log")),
+                Files.createDirectory(cache.resolve("cli-1")),
+                Files.createDirectory(cache.resolve("cli-2")),
+                Files.createDirectory(cache.resolve("cli-3")));
+        for (Path other : others) {
+            Files.setLastModifiedTime(other, FileTime.fromMillis(0));
+        }
+
+        assertThat(run("start-cache", "cli").waitFor()).isZero();
+
+        assertThat(entries()).containsAll(others).hasSize(others.size() + 1);
+    }
+
+    @Test
     void aCacheThatCannotBeWrittenIsReportedOnlyOnRequest() throws Exception {
         cache = jar.resolve("cache");
 
