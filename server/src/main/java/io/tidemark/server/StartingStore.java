@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 final class StartingStore implements OffsetStore {
 
     /**
-     * Delay before a commit or a linearizable query is rejected. Clients that retry without a backoff would otherwise
+     * Delay before a plain commit or a linearizable query is rejected. Clients that retry without a backoff would otherwise
      * take the CPU time that the node needs to load its data.
      */
     static final Duration REJECTION_DELAY = Duration.ofMillis(100);
