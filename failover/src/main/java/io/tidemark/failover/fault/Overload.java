@@ -25,6 +25,9 @@ final class Overload implements Fault {
             ResponseCode.SERVICE_NOT_AVAILABLE,
             ResponseCode.OUTCOME_UNKNOWN);
 
+    /** The time within which a node responds. In a shorter flood, a cold node may not acknowledge any batch. */
+    private static final Duration FLOOD_MIN = Duration.ofSeconds(3);
+
     private static final Duration NORMAL_WITHIN = Duration.ofSeconds(10);
     private static final int COMMITS = 200;
 
@@ -50,7 +53,7 @@ final class Overload implements Fault {
         round.injuring();
         Map<Integer, Long> answers;
         try (PipelinedCommits flood = new PipelinedCommits(nodes, CONNECTIONS)) {
-            long until = System.nanoTime() + round.hold().toNanos();
+            long until = System.nanoTime() + round.holdAtLeast(FLOOD_MIN).toNanos();
             long patience = System.nanoTime() + ClusterNode.PATIENCE.toNanos();
             while (System.nanoTime() < until
                     || (flood.answers(ResponseCode.SYSTEM_BUSY) == 0 && System.nanoTime() < patience)) {
