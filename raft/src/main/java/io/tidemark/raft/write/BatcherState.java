@@ -21,8 +21,8 @@ final class BatcherState {
     /*
      * Turns. At most one thread builds and proposes a batch at a time, and that thread "has the turn". Usually it is
      * the batcher's own thread. But if that thread is asleep, a submitting thread on the leader takes the turn and
-     * proposes a small batch inline. This saves a thread wake-up, which matters when one commit is in flight at a time
-     * (docs/internals/performance.md has the figure). Under load, the batcher's thread does nearly all the work.
+     * proposes a small batch inline. This saves a thread wake-up, which matters when one commit is in flight at a time.
+     * Under load, the batcher's thread does nearly all the work.
      *
      *               signal(): work is due               awaitTurn(): work is due
      *      NONE  ------------------------>  SIGNALLED  -------------------------->  TAKEN
