@@ -47,14 +47,15 @@ class BatchesTest {
 
     /** A limited client may send 10 s of commits at once, and must then wait until it has earned what it sent. */
     @ParameterizedTest
-    @ValueSource(ints = {1_000, 2_000, 3_000, 10_000})
-    void underARateLimitABatchWaitsAboutASecond(int perSecond) {
+    @ValueSource(ints = {500, 1_000, 2_000, 3_000, 10_000})
+    void underARateLimitABatchWaitsAboutASecondOrAsLongAsTheSmallest(int perSecond) {
+        double smallestBatchSeconds = 1_000.0 / perSecond;
         double seconds = 0;
         int committed = 0;
         while (committed < 1_000_000) {
             committed += Batches.importPositions(committed, Duration.ofSeconds((long) seconds), false);
             double wait = Math.max(0, (double) committed / perSecond - 10 - seconds);
-            assertThat(wait).isLessThan(1.2);
+            assertThat(wait).isLessThan(1.2 * Math.max(1, smallestBatchSeconds));
             seconds += wait;
         }
     }
