@@ -3,10 +3,17 @@ package io.tidemark.cli;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
+import io.tidemark.core.protocol.RequestCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,5 +97,58 @@ class AffectedBrokersTest {
         assertThat(messages("offsets import " + file + " --reset --execute"))
                 .contains("Attached: broker-a. A reset reaches", "Committed 1 position")
                 .doesNotContain("Restart");
+    }
+
+    @Test
+    void aLargeImportWaitsForAnAttachedBrokerToConfirmItsChanges(@TempDir Path directory) throws IOException {
+        SlowBroker broker = new SlowBroker();
+        node.serves(RequestCode.LIST_BROKERS, request -> broker.list());
+        node.onCommit(broker::countUnseen);
+
+        assertThat(messages("offsets import " + largeFile(directory) + " --execute"))
+                .contains("Committed 30,000 positions")
+                .doesNotContain("Too many");
+        assertThat(broker.mostUnseen).hasValueBetween(1, Claim.UNSEEN_CHANGES_MAX);
+    }
+
+    @Test
+    void aLargeImportWarnsThatADetachedBrokerMayKeepItsOwnOffsets(@TempDir Path directory) throws IOException {
+        node.lists(broker("broker-a", false));
+        String line = "offsets import " + largeFile(directory);
+
+        assertThat(messages(line + " --reset")).doesNotContain("Too many");
+        assertThat(messages(line + " --group g1")).doesNotContain("Too many");
+        assertThat(messages(line + " --execute"))
+                .contains("Too many changes for a detached broker: broker-a.", "Committed 30,000 positions");
+    }
+
+    private static Path largeFile(Path directory) throws IOException {
+        return Files.writeString(
+                directory.resolve("offsets.csv"),
+                IntStream.range(0, 30_000)
+                        .mapToObj(i -> "orders,g" + i / 100 + "," + i % 100 + ",7\n")
+                        .collect(Collectors.joining("", "topic,group,queueId,offset\n", "")));
+    }
+
+    /** An attached broker that confirms its changes only when the command polls again without a commit in between. */
+    private final class SlowBroker {
+        final AtomicInteger mostUnseen = new AtomicInteger();
+        private int confirmed = node.table().size();
+        private int listed = confirmed;
+
+        byte[] list() {
+            int positions = node.table().size();
+            if (positions == listed) {
+                confirmed = positions;
+            }
+            listed = positions;
+            Broker state =
+                    new Broker("broker-a", true, true, "10.0.0.7:10911", 1, false, 41, 0, 0, positions - confirmed);
+            return new BrokerListBody(true, List.of(state)).encode();
+        }
+
+        void countUnseen() {
+            mostUnseen.accumulateAndGet(node.table().size() - confirmed, Math::max);
+        }
     }
 }

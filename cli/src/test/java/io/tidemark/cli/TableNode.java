@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A leader on loopback with a table in memory, which takes the requests of the command line as a real one does. */
-final class TableNode implements AutoCloseable {
+public final class TableNode implements AutoCloseable {
 
     /** What it calls the default broker, whose positions name none. */
     static final String BROKER = "broker-a";
@@ -76,7 +76,7 @@ final class TableNode implements AutoCloseable {
     private int successesBefore;
     private @Nullable ErrorKind failure;
 
-    String address() {
+    public String address() {
         return node.address().toString();
     }
 
@@ -109,7 +109,7 @@ final class TableNode implements AutoCloseable {
                 .join();
     }
 
-    void lists(BrokerListBody.Broker... claimed) {
+    public void lists(BrokerListBody.Broker... claimed) {
         lists(new BrokerListBody(true, List.of(claimed)));
     }
 

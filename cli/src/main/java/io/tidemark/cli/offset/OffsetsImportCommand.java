@@ -95,7 +95,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+    public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         PositionFile file = new PositionFileReader(servers.defaultBroker()).read(path, broker);
         file.messages(path).forEach(terminal::say);
         if (file.refused().count() > 0) {
@@ -136,7 +136,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
     }
 
     private int carryOut(ChangePlan plan, AffectedBrokers brokers, UndoAdvice undo, TidemarkClient client)
-            throws TidemarkException, CommandFailedException {
+            throws TidemarkException, CommandFailedException, InterruptedException {
         BatchedCommits.Result result = new BatchedCommits(
                         client, terminal, client.operation(reason.text()), undo, reset)
                 .commit(plan.moves(), brokers);

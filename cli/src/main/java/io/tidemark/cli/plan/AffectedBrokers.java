@@ -4,11 +4,14 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The brokers whose positions a plan changes. Those that use the broker plug-in apply the change themselves. */
@@ -34,53 +37,73 @@ public final class AffectedBrokers {
     }
 
     private final List<BrokerStatus> withPlugin;
-    private final boolean anyWithoutPlugin;
 
-    private AffectedBrokers(List<BrokerStatus> withPlugin, boolean anyWithoutPlugin) {
+    /** The number of moves of each broker in the plan, by its name in position keys. */
+    private final Map<String, Integer> moves;
+
+    private AffectedBrokers(List<BrokerStatus> withPlugin, Map<String, Integer> moves) {
         this.withPlugin = withPlugin;
-        this.anyWithoutPlugin = anyWithoutPlugin;
+        this.moves = moves;
     }
 
     /** Reads the state of a plan's brokers. Call it before the change, so that a failed read has changed nothing. */
     public static AffectedBrokers read(TidemarkClient client, ChangePlan plan) throws TidemarkException {
-        Set<String> inPlan = new HashSet<>();
-        String previousRow = "";
+        Map<String, Integer> moves = new HashMap<>();
+        String row = "";
+        String broker = "";
         for (PlannedMove move : plan.moves()) {
-            if (!move.key().row().equals(previousRow)) {
-                previousRow = move.key().row();
-                inPlan.add(RowKey.broker(previousRow));
+            if (!move.key().row().equals(row)) {
+                row = move.key().row();
+                broker = RowKey.broker(row);
             }
+            moves.merge(broker, 1, Integer::sum);
         }
         List<BrokerStatus> withPlugin = client.listBrokers().brokers().stream()
-                .filter(broker -> inPlan.contains(broker.defaultBroker() ? "" : broker.name()))
+                .filter(status -> moves.containsKey(keyName(status)))
                 .toList();
-        return new AffectedBrokers(withPlugin, withPlugin.size() < inPlan.size());
+        return new AffectedBrokers(withPlugin, moves);
     }
 
-    boolean anyWithPlugin() {
-        return !withPlugin.isEmpty();
+    private static String keyName(BrokerStatus broker) {
+        return broker.defaultBroker() ? "" : broker.name();
+    }
+
+    Set<String> namesWithPlugin() {
+        return withPlugin.stream().map(BrokerStatus::name).collect(Collectors.toSet());
     }
 
     /** Returns whether a position's broker is attached. */
     boolean isAttached(PositionKey key) {
         return withPlugin.stream()
-                .anyMatch(broker ->
-                        broker.attached() && RowKey.isOfBroker(key.row(), broker.defaultBroker() ? "" : broker.name()));
+                .anyMatch(broker -> broker.attached() && RowKey.isOfBroker(key.row(), keyName(broker)));
     }
 
     /** Prints when and how the change reaches the brokers that use the plug-in, if there are any. */
     public void report(Terminal terminal, Change change) {
-        report(terminal, true, change.effect);
-        report(terminal, false, "A detached broker gets the change only when it attaches again.");
+        report(terminal, "Attached", BrokerStatus::attached, change.effect);
+        report(
+                terminal,
+                "Detached",
+                broker -> !broker.attached(),
+                "A detached broker gets the change only when it attaches again.");
+        if (change == Change.COMMIT) {
+            report(
+                    terminal,
+                    "Too many changes for a detached broker",
+                    broker -> !broker.attached() && overflows(broker),
+                    "It may keep its own offsets. Wait until it is attached, or use a reset.");
+        }
     }
 
-    private void report(Terminal terminal, boolean attached, String effect) {
-        List<String> names = withPlugin.stream()
-                .filter(broker -> broker.attached() == attached)
-                .map(BrokerStatus::name)
-                .toList();
+    private boolean overflows(BrokerStatus broker) {
+        return broker.unseenChanges() + moves.getOrDefault(keyName(broker), 0) > Claim.UNSEEN_CHANGES_MAX;
+    }
+
+    private void report(Terminal terminal, String label, Predicate<BrokerStatus> chosen, String effect) {
+        List<String> names =
+                withPlugin.stream().filter(chosen).map(BrokerStatus::name).toList();
         if (!names.isEmpty()) {
-            terminal.say((attached ? "Attached: " : "Detached: ")
+            terminal.say(label + ": "
                     + names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "))
                     + (names.size() > NAMED_MAX ? " and " + (names.size() - NAMED_MAX) + " more. " : ". ")
                     + effect);
@@ -89,7 +112,7 @@ public final class AffectedBrokers {
 
     /** Prints what remains to be done after a reset, on the brokers that do not use the plug-in. */
     public void reportHold(Terminal terminal) {
-        if (anyWithoutPlugin) {
+        if (withPlugin.size() < moves.size()) {
             terminal.say((withPlugin.isEmpty() ? "The" : "On brokers without the broker plug-in, the")
                     + " positions are held until a consumer reads them. Restart the consumers that are running.");
         }

@@ -4,6 +4,7 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.HeldException;
 import io.tidemark.client.Operation;
 import io.tidemark.client.OutcomeUnknownException;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Commits more positions than fit one log entry, in sequential atomic batches. A failure reports how many were
@@ -63,15 +66,17 @@ public final class BatchedCommits {
      * Commits the moves. Skips held positions, and positions that would now move backwards although the plan did not
      * show that. The second check runs right before each batch, because consumers may advance during earlier batches.
      *
-     * @throws CommandFailedException if a batch fails after others were committed
+     * @throws CommandFailedException if a batch fails after others were committed, or an attached broker does not
+     *     confirm the changes
      */
     public Result commit(List<PlannedMove> moves, AffectedBrokers brokers)
-            throws TidemarkException, CommandFailedException {
+            throws TidemarkException, CommandFailedException, InterruptedException {
         long revision = 0;
         int committed = 0;
         int done = 0;
         int recorded = 0;
         int positionsMax = Batches.POSITIONS_MAX;
+        Set<String> withPlugin = brokers.namesWithPlugin();
         long startNanos = System.nanoTime();
         List<PositionKey> held = new ArrayList<>();
         try (Progress progress = new Progress(terminal, "committing", moves.size())) {
@@ -81,8 +86,18 @@ public final class BatchedCommits {
                     recorded = committed;
                 }
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-                int positions = Batches.importPositions(committed, elapsed, brokers.anyWithPlugin());
-                List<PlannedMove> batch = Batches.next(moves, done, Math.min(positions, positionsMax));
+                int positions = Math.min(positionsMax, Batches.importPositions(committed, elapsed));
+                if (!withPlugin.isEmpty()) {
+                    positions = Math.min(positions, BrokerBacklog.BATCH_POSITIONS_MAX);
+                    Optional<BrokerStatus> behind = BrokerBacklog.awaitSpace(client, withPlugin, BrokerBacklog.TIMEOUT);
+                    if (behind.isPresent()) {
+                        if (committed > 0) {
+                            undo.print(revision);
+                        }
+                        throw unconfirmed(committed, moves.size(), behind.get());
+                    }
+                }
+                List<PlannedMove> batch = Batches.next(moves, done, positions);
                 List<Position> wanted = asPlanned(batch);
                 try {
                     if (!wanted.isEmpty()) {
@@ -125,6 +140,20 @@ public final class BatchedCommits {
                         unknown ? " (the outcome of the next batch is unknown)" : "",
                         cause.getMessage()),
                 cause);
+    }
+
+    private static CommandFailedException unconfirmed(int committed, int total, BrokerStatus broker) {
+        return new CommandFailedException(
+                ExitCode.FAILED,
+                String.format(
+                        Locale.ROOT,
+                        "%,d of %,d positions were committed, but broker %s still has %,d unconfirmed changes after %d s."
+                                + " Check its plug-in's log, then run the same command again to commit the rest.",
+                        committed,
+                        total,
+                        broker.name(),
+                        broker.unseenChanges(),
+                        BrokerBacklog.TIMEOUT.toSeconds()));
     }
 
     private List<Position> asPlanned(List<PlannedMove> batch) throws TidemarkException {

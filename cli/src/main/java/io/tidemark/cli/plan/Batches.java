@@ -9,7 +9,7 @@ public final class Batches {
     /** Positions per read, and per commit of an import at full speed. A node handles so many within milliseconds. */
     static final int POSITIONS_MAX = 16_000;
 
-    /** Positions per commit at the start of an import, and for brokers with the plug-in. */
+    /** Positions per commit at the start of an import. */
     private static final int IMPORT_POSITIONS_MIN = 1_000;
 
     /** A node's rate limit lets a client send this many seconds of commits at once. */
@@ -46,14 +46,8 @@ public final class Batches {
      * Returns the size of an import's next batch. Large batches save round trips and fsyncs. But under a rate limit, the
      * wait after a batch grows with its size, so a batch is one second's worth of the lowest limit that could have
      * admitted the earlier batches.
-     *
-     * @param forPlugin whether a broker with the plug-in must receive the changes. Large batches would overflow its
-     *     unseen changes, and it would then keep its own offsets for active rows
      */
-    static int importPositions(int committed, Duration elapsed, boolean forPlugin) {
-        if (forPlugin) {
-            return IMPORT_POSITIONS_MIN;
-        }
+    static int importPositions(int committed, Duration elapsed) {
         long perSecond = committed / (BURST_SECONDS + elapsed.toSeconds() + 1);
         return (int) Math.min(POSITIONS_MAX, Math.max(IMPORT_POSITIONS_MIN, perSecond));
     }

@@ -34,15 +34,8 @@ class BatchesTest {
 
     @Test
     void anImportsBatchesGrowWhileTheClusterKeepsUp() {
-        assertThat(Batches.importPositions(0, Duration.ZERO, false)).isEqualTo(1_000);
-        assertThat(Batches.importPositions(200_000, Duration.ofSeconds(1), false))
-                .isEqualTo(16_000);
-    }
-
-    @Test
-    void batchesForABrokerWithThePluginStaySmall() {
-        assertThat(Batches.importPositions(200_000, Duration.ofSeconds(1), true))
-                .isEqualTo(1_000);
+        assertThat(Batches.importPositions(0, Duration.ZERO)).isEqualTo(1_000);
+        assertThat(Batches.importPositions(200_000, Duration.ofSeconds(1))).isEqualTo(16_000);
     }
 
     /** A limited client may send 10 s of commits at once, and must then wait until it has earned what it sent. */
@@ -53,7 +46,7 @@ class BatchesTest {
         double seconds = 0;
         int committed = 0;
         while (committed < 1_000_000) {
-            committed += Batches.importPositions(committed, Duration.ofSeconds((long) seconds), false);
+            committed += Batches.importPositions(committed, Duration.ofSeconds((long) seconds));
             double wait = Math.max(0, (double) committed / perSecond - 10 - seconds);
             assertThat(wait).isLessThan(1.2 * Math.max(1, smallestBatchSeconds));
             seconds += wait;
