@@ -117,6 +117,20 @@ class StartCacheTest {
     }
 
     @Test
+    void aStaleLockIsRemovedFromACacheBehindASymbolicLink() throws Exception {
+        Path target = Files.createDirectory(
+                directory.resolve("target"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.createSymbolicLink(cache, target);
+        Path lock = Files.createDirectory(cache.resolve("start-cache-cli-1.lock"));
+        Files.setLastModifiedTime(lock, FileTime.fromMillis(0));
+
+        assertThat(run("start-cache", "cli").waitFor()).isZero();
+
+        assertThat(lock).doesNotExist();
+    }
+
+    @Test
     void aCacheThatCannotBeWrittenIsReportedOnlyOnRequest() throws Exception {
         cache = jar.resolve("cache");
 
