@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +123,16 @@ class AffectedBrokersTest {
                 .contains("Too many changes for a detached broker: broker-a.", "Committed 30,000 positions");
     }
 
+    @Test
+    void theWarningAlsoAppliesNearTheLimitOfAllClaims(@TempDir Path directory) throws IOException {
+        Stream<Broker> full = IntStream.range(0, 16)
+                .mapToObj(i -> new Broker("other" + i, false, false, "10.0.0.8:10911", 1, false, 41, 0, 0, 16_384));
+        node.lists(Stream.concat(Stream.of(broker("broker-a", false)), full).toArray(Broker[]::new));
+
+        assertThat(messages("offsets import " + largeFile(directory) + " --group g1"))
+                .contains("Too many changes for a detached broker: broker-a.");
+    }
+
     private static Path largeFile(Path directory) throws IOException {
         return Files.writeString(
                 directory.resolve("offsets.csv"),
@@ -133,11 +144,11 @@ class AffectedBrokersTest {
     /** An attached broker that confirms its changes only when the command polls again without a commit in between. */
     private final class SlowBroker {
         final AtomicInteger mostUnseen = new AtomicInteger();
-        private int confirmed = node.table().size();
+        private int confirmed = node.size();
         private int listed = confirmed;
 
         byte[] list() {
-            int positions = node.table().size();
+            int positions = node.size();
             if (positions == listed) {
                 confirmed = positions;
             }
@@ -148,7 +159,7 @@ class AffectedBrokersTest {
         }
 
         void countUnseen() {
-            mostUnseen.accumulateAndGet(node.table().size() - confirmed, Math::max);
+            mostUnseen.accumulateAndGet(node.size() - confirmed, Math::max);
         }
     }
 }

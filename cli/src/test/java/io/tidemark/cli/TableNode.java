@@ -90,6 +90,10 @@ public final class TableNode implements AutoCloseable {
         return Map.copyOf(offsets);
     }
 
+    synchronized int size() {
+        return offsets.size();
+    }
+
     synchronized @Nullable Long offset(String broker, String topic, String group, int queueId) {
         return offsets.get(PositionKey.of(broker, topic, group, queueId));
     }

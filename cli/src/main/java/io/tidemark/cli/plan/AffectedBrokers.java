@@ -41,9 +41,15 @@ public final class AffectedBrokers {
     /** The number of moves of each broker in the plan, by its name in position keys. */
     private final Map<String, Integer> moves;
 
-    private AffectedBrokers(List<BrokerStatus> withPlugin, Map<String, Integer> moves) {
-        this.withPlugin = withPlugin;
+    /** The unseen changes of all claims, including those of brokers outside the plan. */
+    private final long unseenChanges;
+
+    private AffectedBrokers(List<BrokerStatus> claimed, Map<String, Integer> moves) {
+        this.withPlugin = claimed.stream()
+                .filter(broker -> moves.containsKey(keyName(broker)))
+                .toList();
         this.moves = moves;
+        this.unseenChanges = BrokerBacklog.unseenChanges(claimed);
     }
 
     /** Reads the state of a plan's brokers. Call it before the change, so that a failed read has changed nothing. */
@@ -58,18 +64,18 @@ public final class AffectedBrokers {
             }
             moves.merge(broker, 1, Integer::sum);
         }
-        List<BrokerStatus> withPlugin = client.listBrokers().brokers().stream()
-                .filter(status -> moves.containsKey(keyName(status)))
-                .toList();
-        return new AffectedBrokers(withPlugin, moves);
+        return new AffectedBrokers(client.listBrokers().brokers(), moves);
     }
 
     private static String keyName(BrokerStatus broker) {
         return broker.defaultBroker() ? "" : broker.name();
     }
 
-    Set<String> namesWithPlugin() {
-        return withPlugin.stream().map(BrokerStatus::name).collect(Collectors.toSet());
+    Set<String> attachedNames() {
+        return withPlugin.stream()
+                .filter(BrokerStatus::attached)
+                .map(BrokerStatus::name)
+                .collect(Collectors.toSet());
     }
 
     /** Returns whether a position's broker is attached. */
@@ -87,16 +93,22 @@ public final class AffectedBrokers {
                 broker -> !broker.attached(),
                 "A detached broker gets the change only when it attaches again.");
         if (change == Change.COMMIT) {
+            long detachedMoves = withPlugin.stream()
+                    .filter(broker -> !broker.attached())
+                    .mapToLong(this::movesOf)
+                    .sum();
+            boolean totalOverflows = unseenChanges + detachedMoves > Claim.UNSEEN_CHANGES_TOTAL_MAX;
             report(
                     terminal,
                     "Too many changes for a detached broker",
-                    broker -> !broker.attached() && overflows(broker),
+                    broker -> !broker.attached()
+                            && (totalOverflows || broker.unseenChanges() + movesOf(broker) > Claim.UNSEEN_CHANGES_MAX),
                     "It may keep its own offsets. Wait until it is attached, or use a reset.");
         }
     }
 
-    private boolean overflows(BrokerStatus broker) {
-        return broker.unseenChanges() + moves.getOrDefault(keyName(broker), 0) > Claim.UNSEEN_CHANGES_MAX;
+    private long movesOf(BrokerStatus broker) {
+        return moves.getOrDefault(keyName(broker), 0);
     }
 
     private void report(Terminal terminal, String label, Predicate<BrokerStatus> chosen, String effect) {

@@ -75,8 +75,9 @@ public final class BatchedCommits {
         int committed = 0;
         int done = 0;
         int recorded = 0;
+        int awaited = -1;
         int positionsMax = Batches.POSITIONS_MAX;
-        Set<String> withPlugin = brokers.namesWithPlugin();
+        Set<String> attached = brokers.attachedNames();
         long startNanos = System.nanoTime();
         List<PositionKey> held = new ArrayList<>();
         try (Progress progress = new Progress(terminal, "committing", moves.size())) {
@@ -87,14 +88,11 @@ public final class BatchedCommits {
                 }
                 Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
                 int positions = Math.min(positionsMax, Batches.importPositions(committed, elapsed));
-                if (!withPlugin.isEmpty()) {
+                if (!attached.isEmpty()) {
                     positions = Math.min(positions, BrokerBacklog.BATCH_POSITIONS_MAX);
-                    Optional<BrokerStatus> behind = BrokerBacklog.awaitSpace(client, withPlugin, BrokerBacklog.TIMEOUT);
-                    if (behind.isPresent()) {
-                        if (committed > 0) {
-                            undo.print(revision);
-                        }
-                        throw unconfirmed(committed, moves.size(), behind.get());
+                    if (awaited < committed) {
+                        awaitBrokers(attached, committed, moves.size(), revision);
+                        awaited = committed;
                     }
                 }
                 List<PlannedMove> batch = Batches.next(moves, done, positions);
@@ -142,8 +140,17 @@ public final class BatchedCommits {
                 cause);
     }
 
-    private static CommandFailedException unconfirmed(int committed, int total, BrokerStatus broker) {
-        return new CommandFailedException(
+    private void awaitBrokers(Set<String> names, int committed, int total, long revision)
+            throws TidemarkException, CommandFailedException, InterruptedException {
+        Optional<BrokerStatus> behind = BrokerBacklog.awaitSpace(client, names, BrokerBacklog.TIMEOUT);
+        if (behind.isEmpty()) {
+            return;
+        }
+        if (committed > 0) {
+            undo.print(revision);
+        }
+        BrokerStatus broker = behind.get();
+        throw new CommandFailedException(
                 ExitCode.FAILED,
                 String.format(
                         Locale.ROOT,

@@ -12,15 +12,14 @@ import java.util.Set;
 
 /**
  * Paces an import to the attached brokers, which confirm changes about once a second. If a broker's unseen changes
- * overflow, it keeps its own offsets for active rows, and the imported ones are lost. An import therefore adds a batch
- * only while at most half of each limit is used, which also leaves space for other clients' changes.
+ * overflow, it keeps its own offsets for active rows, and the imported ones are lost. An import therefore pauses well
+ * before the limits, which leaves space for a batch and for other clients' changes.
  */
 final class BrokerBacklog {
 
     /** The most positions to commit between two calls of {@link #awaitSpace}. */
     static final int BATCH_POSITIONS_MAX = Claim.UNSEEN_CHANGES_MAX / 4;
 
-    /** Longer than the 10 s after which a dead broker counts as detached. */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -28,7 +27,7 @@ final class BrokerBacklog {
     private BrokerBacklog() {}
 
     /**
-     * Waits until the named brokers have space for another batch. Detached brokers are ignored.
+     * Waits until the named brokers have space for another batch, even if they have detached meanwhile.
      *
      * @return empty, or after the timeout, the broker with the most unseen changes
      */
@@ -36,21 +35,21 @@ final class BrokerBacklog {
             throws TidemarkException, InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
-            List<BrokerStatus> attached = client.listBrokers().brokers().stream()
-                    .filter(broker -> broker.attached() && names.contains(broker.name()))
-                    .toList();
-            if (haveSpace(attached)) {
-                return Optional.empty();
-            }
-            if (System.nanoTime() - deadline >= 0) {
-                return attached.stream().max(Comparator.comparingLong(BrokerStatus::unseenChanges));
+            List<BrokerStatus> all = client.listBrokers().brokers();
+            // Other brokers may never confirm their changes, so they only lower the threshold.
+            long threshold =
+                    unseenChanges(all) <= Claim.UNSEEN_CHANGES_TOTAL_MAX / 2 ? Claim.UNSEEN_CHANGES_MAX / 2 : 0;
+            Optional<BrokerStatus> behind = all.stream()
+                    .filter(broker -> names.contains(broker.name()) && broker.unseenChanges() > threshold)
+                    .max(Comparator.comparingLong(BrokerStatus::unseenChanges));
+            if (behind.isEmpty() || System.nanoTime() - deadline >= 0) {
+                return behind;
             }
             Thread.sleep(PAUSE.toMillis());
         }
     }
 
-    private static boolean haveSpace(List<BrokerStatus> brokers) {
-        return brokers.stream().allMatch(broker -> broker.unseenChanges() <= Claim.UNSEEN_CHANGES_MAX / 2)
-                && brokers.stream().mapToLong(BrokerStatus::unseenChanges).sum() <= Claim.UNSEEN_CHANGES_TOTAL_MAX / 2;
+    static long unseenChanges(List<BrokerStatus> brokers) {
+        return brokers.stream().mapToLong(BrokerStatus::unseenChanges).sum();
     }
 }
