@@ -24,6 +24,7 @@ public record StoreFailure(FailureKind kind, String remark) {
                         needed,
                         formatLevel);
             case FormatLevel.CLAIMS -> claimsUnsupported(formatLevel);
+            case FormatLevel.LINEAGE -> formatLevelTooLow("a broker's notice", needed, formatLevel);
             default ->
                 formatLevelTooLow(
                         "a request for history, undo, bookmarks, group claims or conditional commits",

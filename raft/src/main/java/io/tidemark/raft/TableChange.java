@@ -15,6 +15,7 @@ import io.tidemark.core.command.DeleteBookmark;
 import io.tidemark.core.command.DeleteOffsets;
 import io.tidemark.core.command.Fence;
 import io.tidemark.core.command.ForgetBroker;
+import io.tidemark.core.command.NoteBroker;
 import io.tidemark.core.command.RaiseFormatLevel;
 import io.tidemark.core.command.ReleaseGroupClaim;
 import io.tidemark.core.command.ReleaseOffsets;
@@ -27,6 +28,7 @@ import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.InvalidPositionException;
+import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowSelection;
@@ -146,6 +148,15 @@ public final class TableChange {
         return of(new ForgetBroker(0, broker));
     }
 
+    /**
+     * Replaces the notice in a broker's claim. Changes nothing if the broker has no claim.
+     *
+     * @throws IllegalArgumentException if the name, the kind or the text is invalid
+     */
+    public static TableChange note(String broker, String kind, String text) {
+        return of(new NoteBroker(broker, new Notice(kind, text, 0)));
+    }
+
     /** Writes a broker's positions on behalf of its master. Can fail with {@link FailureKind#FENCED}. */
     public static TableChange write(BrokerWrite write) {
         return of(new WriteBrokerOffsets(0, write));
@@ -166,8 +177,11 @@ public final class TableChange {
         return new TableChange(new Authored(author, command), weight);
     }
 
-    /** Returns this change as a cluster at a format level can store it: without its author if the level has none. */
+    /** Returns this change as a cluster at a format level can store it: without an author or a lineage if the level has none. */
     public TableChange atLevel(int formatLevel) {
+        if (formatLevel < FormatLevel.LINEAGE && command instanceof WriteBrokerOffsets write) {
+            return write(write.write().withoutLineage());
+        }
         return formatLevel < FormatLevel.HISTORY ? new TableChange(command.unwrapped(), weight) : this;
     }
 

@@ -31,7 +31,7 @@ public record Authored(Author author, Command command) implements Command, Decid
 
     @Override
     public int formatLevel() {
-        return FormatLevel.HISTORY;
+        return Math.max(FormatLevel.HISTORY, command.formatLevel());
     }
 
     @Override

@@ -9,7 +9,7 @@ import io.tidemark.core.offset.FormatLevel;
  * a delayed command is fenced too. A rejected command changes nothing.
  */
 public sealed interface BrokerCommand extends Command, Decided
-        permits ClaimBroker, ForgetBroker, WriteBrokerOffsets, AdvanceBrokerOffsets {
+        permits ClaimBroker, ForgetBroker, WriteBrokerOffsets, AdvanceBrokerOffsets, NoteBroker {
 
     /** Returns the broker's name in the table; "" for the default broker. */
     String broker();

@@ -3,6 +3,7 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,11 @@ public record WriteBrokerOffsets(long timeMillis, BrokerWrite write) implements 
     @Override
     public BrokerRows rows() {
         return write.rows();
+    }
+
+    @Override
+    public int formatLevel() {
+        return write.hasLineage() ? FormatLevel.LINEAGE : FormatLevel.CLAIMS;
     }
 
     @Override

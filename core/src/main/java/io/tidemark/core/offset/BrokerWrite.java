@@ -9,14 +9,22 @@ package io.tidemark.core.offset;
  * @param logPosition see {@link Claim.Progress#logPosition}
  * @param mark see {@link Claim.Progress#mark}; {@link #NO_MARK} if the write has none
  * @param skipped see {@link Claim.Progress#skipped}; ignored without a mark
+ * @param lineage see {@link Claim#lineage}; "" if the write has none
  */
 public record BrokerWrite(
-        long token, long sequence, long seen, long logPosition, long mark, long skipped, BrokerRows rows) {
+        long token,
+        long sequence,
+        long seen,
+        long logPosition,
+        long mark,
+        long skipped,
+        BrokerRows rows,
+        String lineage) {
 
     /** The {@link #mark} of a write that has none. */
     public static final long NO_MARK = -1;
 
-    /** @throws IllegalArgumentException if a number is negative; the message names it */
+    /** @throws IllegalArgumentException if a number is negative or the lineage is invalid; the message names it */
     public BrokerWrite {
         Claim.requireAtLeast("token", token, 0);
         Claim.requireAtLeast("sequence", sequence, 0);
@@ -26,9 +34,26 @@ public record BrokerWrite(
         if (mark != NO_MARK) {
             Claim.requireAtLeast("mark", mark, 0);
         }
+        if (!lineage.isEmpty()) {
+            Claim.requireLineage(lineage);
+        }
+    }
+
+    /** Creates a write without a lineage. */
+    public BrokerWrite(
+            long token, long sequence, long seen, long logPosition, long mark, long skipped, BrokerRows rows) {
+        this(token, sequence, seen, logPosition, mark, skipped, rows, "");
     }
 
     public boolean hasMark() {
         return mark != NO_MARK;
+    }
+
+    public boolean hasLineage() {
+        return !lineage.isEmpty();
+    }
+
+    public BrokerWrite withoutLineage() {
+        return new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows);
     }
 }

@@ -1,5 +1,7 @@
 package io.tidemark.core.offset;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The record of which process may write a broker's positions as that broker's master. See
  * {@code docs/reference/broker-protocol.md}.
@@ -11,6 +13,9 @@ package io.tidemark.core.offset;
  *     epoch
  * @param unseenChanges the number of positions and rows that other requests changed and the broker has not seen
  * @param overflow the revision at which the unseen changes overflowed; 0 if they did not, or if a write has seen it
+ * @param lineage the broker's description of the message log that the stored positions refer to; opaque to nodes, and ""
+ *     if there is none
+ * @param notice the broker's latest notice, or null if it has sent none
  */
 public record Claim(
         String broker,
@@ -20,7 +25,12 @@ public record Claim(
         long activeMillis,
         Progress progress,
         int unseenChanges,
-        long overflow) {
+        long overflow,
+        String lineage,
+        @Nullable Notice notice) {
+
+    /** Maximum length of {@link #lineage}, in characters. */
+    public static final int LINEAGE_LENGTH_MAX = 1_024;
 
     /** Maximum number of claims in a table. */
     public static final int COUNT_MAX = 10_000;
@@ -50,6 +60,34 @@ public record Claim(
             requireAtLeast("logPosition", logPosition, 0);
             requireAtLeast("skipped", skipped, 0);
         }
+    }
+
+    /** Creates a claim without a lineage or a notice. */
+    public Claim(
+            String broker,
+            long token,
+            Claimant claimant,
+            long sequence,
+            long activeMillis,
+            Progress progress,
+            int unseenChanges,
+            long overflow) {
+        this(broker, token, claimant, sequence, activeMillis, progress, unseenChanges, overflow, "", null);
+    }
+
+    /** Returns the lowest {@link FormatLevel} that can store this claim. */
+    int formatLevel() {
+        return lineage.isEmpty() && notice == null ? FormatLevel.CLAIMS : FormatLevel.LINEAGE;
+    }
+
+    /**
+     * Checks a lineage that is present, and returns it.
+     *
+     * @throws IllegalArgumentException unless it has 1 to 1,024 printable ASCII characters
+     */
+    public static String requireLineage(String lineage) {
+        TextRules.requirePrintableAscii("lineage", lineage, 1, LINEAGE_LENGTH_MAX);
+        return lineage;
     }
 
     /** Returns the time since the claim or its last write by the given clock, at least 0. */

@@ -16,8 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClaimDirectory implements ClaimView {
 
-    /** Estimated size of a claim, excluding its names and unseen changes. */
+    /** Estimated size of a claim, excluding its texts and unseen changes. */
     private static final int CLAIM_HEAP_BYTES = 448;
+
+    /** Estimated size of a notice, excluding its characters. */
+    private static final int NOTICE_HEAP_BYTES = 112;
 
     private static final Comparator<Slot> MOST_UNSEEN_FIRST =
             Comparator.<Slot>comparingInt(slot -> -slot.unseenCount).thenComparing(slot -> slot.claim.broker());
@@ -147,8 +150,7 @@ final class ClaimDirectory implements ClaimView {
      */
     void endChange() {
         for (Slot slot : recorded) {
-            Claim claim = slot.claim;
-            update(slot, claim.sequence(), claim.activeMillis(), claim.progress(), claim.overflow());
+            update(slot, slot.claim.overflow(), slot.claim.notice());
             while (slot.unseenCount > Claim.UNSEEN_CHANGES_MAX) {
                 overflow(slot);
             }
@@ -169,8 +171,7 @@ final class ClaimDirectory implements ClaimView {
     private void overflow(Slot slot) {
         UnseenChanges kept = slot.unseen.wholeRows();
         slot.unseen = kept.size() < slot.unseen.size() ? kept : new UnseenChanges();
-        Claim claim = slot.claim;
-        update(slot, claim.sequence(), claim.activeMillis(), claim.progress(), revision);
+        update(slot, revision, slot.claim.notice());
     }
 
     /** Passes on the name of each broker for which the last entry recorded a change. */
@@ -193,7 +194,9 @@ final class ClaimDirectory implements ClaimView {
                         timeMillis,
                         before.progress(),
                         before.unseenChanges(),
-                        before.overflow());
+                        before.overflow(),
+                        before.lineage(),
+                        before.notice());
         publish(slots.computeIfAbsent(broker, name -> new Slot(claim)), claim);
     }
 
@@ -202,7 +205,13 @@ final class ClaimDirectory implements ClaimView {
         Slot slot = new Slot(claim);
         changes.forEach(change -> slot.unseen.record(change.row(), change.queueId(), change.revision()));
         slots.put(claim.broker(), slot);
-        update(slot, claim.sequence(), claim.activeMillis(), claim.progress(), claim.overflow());
+        update(slot, claim.overflow(), claim.notice());
+    }
+
+    /** Replaces the notice of a broker's claim, which must exist. */
+    void note(String broker, Notice notice) {
+        Slot slot = Objects.requireNonNull(slots.get(broker), broker);
+        update(slot, slot.claim.overflow(), notice);
     }
 
     /** Removes a claim, and returns whether it existed. */
@@ -240,11 +249,27 @@ final class ClaimDirectory implements ClaimView {
         if (!seenIsInvalid) {
             slot.unseen = slot.unseen.above(write.seen());
         }
-        update(slot, write.sequence(), timeMillis, progress, behind ? claim.overflow() : 0);
+        // A write that is behind changes no row, so the stored lineage still describes the positions. A writer that
+        // sends no lineage does not maintain it, so its writes always clear it.
+        String lineage = behind && write.hasLineage() ? claim.lineage() : write.lineage();
+        publish(
+                slot,
+                new Claim(
+                        broker,
+                        claim.token(),
+                        claim.claimant(),
+                        write.sequence(),
+                        timeMillis,
+                        progress,
+                        slot.unseen.size(),
+                        behind ? claim.overflow() : 0,
+                        lineage,
+                        claim.notice()));
         return behind ? null : slot.unseen;
     }
 
-    private void update(Slot slot, long sequence, long activeMillis, Claim.Progress progress, long overflow) {
+    /** Publishes a slot's claim with these values and the current number of unseen changes. */
+    private void update(Slot slot, long overflow, @Nullable Notice notice) {
         Claim claim = slot.claim;
         publish(
                 slot,
@@ -252,11 +277,13 @@ final class ClaimDirectory implements ClaimView {
                         claim.broker(),
                         claim.token(),
                         claim.claimant(),
-                        sequence,
-                        activeMillis,
-                        progress,
+                        claim.sequence(),
+                        claim.activeMillis(),
+                        claim.progress(),
                         slot.unseen.size(),
-                        overflow));
+                        overflow,
+                        claim.lineage(),
+                        notice));
     }
 
     private void publish(Slot slot, Claim claim) {
@@ -266,10 +293,17 @@ final class ClaimDirectory implements ClaimView {
         slot.unseenCount = slot.unseen.size();
         slot.claim = claim;
         slot.hash = TableHash.claimHash(claim) + slot.unseen.hash();
+        Notice notice = claim.notice();
         slot.heapBytes = slot.unseen.heapBytes()
                 + CLAIM_HEAP_BYTES
                 + claim.broker().length()
-                + claim.claimant().owner().length();
+                + claim.claimant().owner().length()
+                + claim.lineage().length()
+                + (notice == null
+                        ? 0
+                        : NOTICE_HEAP_BYTES
+                                + notice.kind().length()
+                                + notice.text().length());
         hash += slot.hash;
         heapBytes += slot.heapBytes;
     }

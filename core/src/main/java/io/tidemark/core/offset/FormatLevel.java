@@ -22,8 +22,11 @@ public final class FormatLevel {
     /** The level that allows authors, undo, bookmarks, group claims and conditional commits, and stores moved times. */
     public static final int HISTORY = 4;
 
+    /** The level that allows a {@linkplain Claim#lineage lineage} and a {@link Notice} in a broker's claim. */
+    public static final int LINEAGE = 5;
+
     /** The highest level that this build reads and writes. */
-    public static final int NEWEST = HISTORY;
+    public static final int NEWEST = LINEAGE;
 
     private static final int OLDEST_TOPIC_LENGTH_MAX = 255;
     private static final int OLDEST_GROUP_LENGTH_MAX = 120;

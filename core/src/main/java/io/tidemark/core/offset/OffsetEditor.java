@@ -52,6 +52,9 @@ public interface OffsetEditor extends ClaimView {
     /** Removes a broker's claim and unseen changes, if it has any. */
     void removeClaim(String broker);
 
+    /** Replaces the notice of a broker's claim. Does nothing if the broker has no claim. */
+    void putNotice(String broker, Notice notice);
+
     /** Applies a write that the broker's claim permits. Positions and rows with an unseen change stay unchanged. */
     void write(BrokerWrite write, long timeMillis);
 

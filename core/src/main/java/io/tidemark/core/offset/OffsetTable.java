@@ -247,7 +247,7 @@ public final class OffsetTable {
         }
 
         /**
-         * Adds a claim, after all positions. Raises the table's format level to the one that claims need.
+         * Adds a claim, after all positions. Raises the table's format level to the one that the claim needs.
          *
          * @param unseen within a row, a change of the whole row must come first
          * @throws IllegalArgumentException if the broker already has a claim, or an unseen position does not exist
@@ -264,7 +264,7 @@ public final class OffsetTable {
                             .formatted(change.row(), change.queueId()));
                 }
             }
-            content.raiseFormatLevel(FormatLevel.CLAIMS);
+            content.raiseFormatLevel(claim.formatLevel());
             table.claims().load(claim, unseen);
         }
 

@@ -105,7 +105,18 @@ final class TableEditor implements OffsetEditor {
     }
 
     @Override
+    public void putNotice(String broker, Notice notice) {
+        if (claims.claim(broker) != null) {
+            rows.raiseFormatLevel(FormatLevel.LINEAGE);
+            claims.note(broker, notice);
+        }
+    }
+
+    @Override
     public void write(BrokerWrite write, long timeMillis) {
+        if (write.hasLineage()) {
+            rows.raiseFormatLevel(FormatLevel.LINEAGE);
+        }
         UnseenChanges unseen = claims.written(write, timeMillis);
         if (unseen == null) {
             return;

@@ -20,7 +20,9 @@ import java.nio.charset.StandardCharsets;
  *                   word = offset, or offset + 2^63 while a reset holds the position
  * claimHash         h = rowHash(broker); for each v: h = mix(h + 0x9e3779b97f4a7c15) ^ v; then mix(h)
  *                   v = token, epoch, rowHash(owner), session, acting (0 or 1), sequence, activeMillis,
- *                       mark, markEpoch, logPosition, skipped, overflow
+ *                       mark, markEpoch, logPosition, skipped, overflow;
+ *                       then rowHash(lineage), if the claim has one;
+ *                       then rowHash(kind), rowHash(text), timeMillis of the notice, if the claim has one
  * unseenHash        positionHash with ~rowHash(row), queueId -1 for a whole row, and word = revision
  * bookmarkHash      like claimHash, from rowHash(name); texts are UTF-8
  *                   v = rowHash(group), revision, timeMillis, rowHash(account), rowHash(reason), positions,
@@ -78,7 +80,16 @@ public final class TableHash {
             progress.skipped(),
             claim.overflow()
         };
-        return chain(claim.broker(), values);
+        long hash = extend(rowHash(claim.broker()), values);
+        // Absent members add nothing, so that a claim of an older format keeps its hash.
+        if (!claim.lineage().isEmpty()) {
+            hash = extend(hash, rowHash(claim.lineage()));
+        }
+        Notice notice = claim.notice();
+        if (notice != null) {
+            hash = extend(hash, rowHash(notice.kind()), rowHash(notice.text()), notice.timeMillis());
+        }
+        return mix(hash);
     }
 
     /** Returns the sum of {@link #positionHash} over a row. */
@@ -115,11 +126,15 @@ public final class TableHash {
     }
 
     private static long chain(String name, long... values) {
-        long hash = rowHash(name);
+        return mix(extend(rowHash(name), values));
+    }
+
+    private static long extend(long start, long... values) {
+        long hash = start;
         for (long value : values) {
             hash = mix(hash + GOLDEN_RATIO) ^ value;
         }
-        return mix(hash);
+        return hash;
     }
 
     private static long utf8Hash(String text) {

@@ -30,13 +30,7 @@ public record ClaimBrokerRequestHeader(
     }
 
     static String requireOwner(String owner) {
-        if (owner.isEmpty()
-                || owner.length() > OWNER_LENGTH_MAX
-                || !owner.chars().allMatch(c -> c >= ' ' && c <= '~')) {
-            throw InvalidFieldException.bad(
-                    FieldName.OWNER, owner, "1 to " + OWNER_LENGTH_MAX + " printable ASCII characters");
-        }
-        return owner;
+        return PrintableText.require(FieldName.OWNER, owner, OWNER_LENGTH_MAX);
     }
 
     public ExtFields toFields() {

@@ -16,6 +16,7 @@ package io.tidemark.core.protocol;
  * @param markEpoch the epoch of the claim that wrote {@code mark}
  * @param logPosition the position in the broker's commit log up to which the stored offsets depend on that log
  * @param skipped the number of rejected positions, as last reported with a mark
+ * @param lineage the message log that the stored positions refer to, or ""
  */
 public record ClaimResponseHeader(
         long revision,
@@ -29,7 +30,38 @@ public record ClaimResponseHeader(
         long mark,
         long markEpoch,
         long logPosition,
-        long skipped) {
+        long skipped,
+        String lineage) {
+
+    /** Creates a header without a lineage. */
+    public ClaimResponseHeader(
+            long revision,
+            long token,
+            long epoch,
+            String owner,
+            long session,
+            boolean acting,
+            long sequence,
+            long idleMillis,
+            long mark,
+            long markEpoch,
+            long logPosition,
+            long skipped) {
+        this(
+                revision,
+                token,
+                epoch,
+                owner,
+                session,
+                acting,
+                sequence,
+                idleMillis,
+                mark,
+                markEpoch,
+                logPosition,
+                skipped,
+                "");
+    }
 
     /** Creates the header for a broker without a claim. */
     public static ClaimResponseHeader unclaimed(long revision) {
@@ -59,7 +91,8 @@ public record ClaimResponseHeader(
                 fields.requireLong(FieldName.MARK),
                 fields.requireLong(FieldName.MARK_EPOCH),
                 fields.requireLong(FieldName.LOG_POSITION),
-                fields.requireLong(FieldName.SKIPPED));
+                fields.requireLong(FieldName.SKIPPED),
+                fields.getOr(FieldName.LINEAGE, ""));
     }
 
     public ExtFields toFields() {
@@ -67,6 +100,9 @@ public record ClaimResponseHeader(
                 ExtFields.builder().add(FieldName.REVISION, revision).add(FieldName.TOKEN, token);
         if (token == 0) {
             return fields.build();
+        }
+        if (!lineage.isEmpty()) {
+            fields.add(FieldName.LINEAGE, lineage);
         }
         return fields.add(FieldName.EPOCH, epoch)
                 .add(FieldName.OWNER, owner)

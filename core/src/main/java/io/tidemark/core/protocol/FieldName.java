@@ -97,6 +97,10 @@ public final class FieldName {
     public static final String LOG_POSITION = "logPosition";
     /** The number of a broker's positions that Tidemark rejected. */
     public static final String SKIPPED = "skipped";
+    /** A broker's description of the message log that its stored positions refer to. */
+    public static final String LINEAGE = "lineage";
+    /** The cause and the remedy in a broker's notice. */
+    public static final String TEXT = "text";
     /** The revision up to which a broker has applied the changes from its watch. */
     public static final String SEEN = "seen";
     /** The only row to list, as {@code topic@group}. */
@@ -114,7 +118,7 @@ public final class FieldName {
     /** The random number that all requests of one operation share. */
     public static final String OPERATION = "operation";
 
-    /** {@code import} in an operator's commit that is part of an import. */
+    /** {@code import} in an operator's commit that is part of an import; the kind of a broker's notice. */
     public static final String KIND = "kind";
 
     /** The revision that a change undoes. */

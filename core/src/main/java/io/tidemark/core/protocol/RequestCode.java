@@ -195,5 +195,8 @@ public final class RequestCode {
     /** Changes a member's Raft address; header {@link AddMemberRequestHeader}, response {@link MemberResponseHeader}. */
     public static final int UPDATE_MEMBER = 11_045;
 
+    /** Stores a broker's notice to the operator in its claim; header {@link NoteBrokerRequestHeader}. */
+    public static final int NOTE_BROKER = 11_050;
+
     private RequestCode() {}
 }

@@ -9,12 +9,28 @@ package io.tidemark.core.protocol;
  * @param logPosition the position in the broker's commit log up to which the offsets depend on that log
  * @param mark the number that dates the stored positions, or {@link #NO_MARK}
  * @param skipped the number of the broker's positions that Tidemark rejected; ignored without a mark
+ * @param lineage the message log that the positions refer to, 1 to 1,024 printable ASCII characters; "" if absent
  */
 public record WriteBrokerRequestHeader(
-        String brokerName, long token, long sequence, long seen, long logPosition, long mark, long skipped) {
+        String brokerName,
+        long token,
+        long sequence,
+        long seen,
+        long logPosition,
+        long mark,
+        long skipped,
+        String lineage) {
 
     /** The {@link #mark} of a request without that field. */
     public static final long NO_MARK = -1;
+
+    private static final int LINEAGE_LENGTH_MAX = 1_024;
+
+    /** Creates a header without a lineage. */
+    public WriteBrokerRequestHeader(
+            String brokerName, long token, long sequence, long seen, long logPosition, long mark, long skipped) {
+        this(brokerName, token, sequence, seen, logPosition, mark, skipped, "");
+    }
 
     /**
      * Parses the fields.
@@ -22,6 +38,7 @@ public record WriteBrokerRequestHeader(
      * @throws InvalidFieldException if a field is missing or invalid
      */
     public static WriteBrokerRequestHeader from(ExtFields fields) {
+        String lineage = fields.get(FieldName.LINEAGE);
         return new WriteBrokerRequestHeader(
                 fields.require(FieldName.BROKER_NAME),
                 fields.requireAtLeast(FieldName.TOKEN, 0),
@@ -29,12 +46,16 @@ public record WriteBrokerRequestHeader(
                 fields.requireAtLeast(FieldName.SEEN, 0),
                 fields.requireAtLeast(FieldName.LOG_POSITION, 0),
                 fields.nonNegativeOr(FieldName.MARK, NO_MARK),
-                fields.nonNegativeOr(FieldName.SKIPPED, 0));
+                fields.nonNegativeOr(FieldName.SKIPPED, 0),
+                lineage == null ? "" : PrintableText.require(FieldName.LINEAGE, lineage, LINEAGE_LENGTH_MAX));
     }
 
     public ExtFields toFields() {
-        ExtFields.Builder fields =
-                ExtFields.builder().add(FieldName.BROKER_NAME, brokerName).add(FieldName.LOG_POSITION, logPosition);
+        ExtFields.Builder fields = ExtFields.builder().add(FieldName.BROKER_NAME, brokerName);
+        if (!lineage.isEmpty()) {
+            fields.add(FieldName.LINEAGE, lineage);
+        }
+        fields.add(FieldName.LOG_POSITION, logPosition);
         if (mark != NO_MARK) {
             fields.add(FieldName.MARK, mark);
         }

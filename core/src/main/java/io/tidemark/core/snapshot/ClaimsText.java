@@ -3,6 +3,7 @@ package io.tidemark.core.snapshot;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FrozenClaim;
+import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
@@ -17,7 +18,10 @@ import java.util.List;
  *
  * <pre>
  * "broker-b":{"token":7,"epoch":1,"owner":"…","session":9,"acting":0,"sequence":3,"time":T,
- *             "mark":M,"markEpoch":1,"logPosition":L,"skipped":0,"overflow":0,"unseen":{
+ *             "mark":M,"markEpoch":1,"logPosition":L,"skipped":0,"overflow":0,
+ *             "lineage":"…",                                      optional
+ *             "noticeKind":"…","notice":"…","noticeTime":T,       optional
+ *             "unseen":{
  * "topic@group":{"row":11,"0":12}            revisions: of the whole row, if it changed, and by queue id
  * }}
  * </pre>
@@ -53,6 +57,15 @@ final class ClaimsText {
             json.member("logPosition", claim.progress().logPosition());
             json.member("skipped", claim.progress().skipped());
             json.member("overflow", claim.overflow());
+            if (!claim.lineage().isEmpty()) {
+                json.member("lineage", claim.lineage());
+            }
+            Notice notice = claim.notice();
+            if (notice != null) {
+                json.member("noticeKind", notice.kind());
+                json.member("notice", notice.text());
+                json.member("noticeTime", notice.timeMillis());
+            }
             writeUnseen(frozen.unseenChanges(), json);
             json.end();
         }
@@ -116,9 +129,15 @@ final class ClaimsText {
                 members.number("logPosition"),
                 members.number("skipped"));
         long overflow = members.number("overflow");
+        String lineage = members.has("lineage") ? Claim.requireLineage(members.text("lineage")) : "";
+        Notice notice = members.has("noticeKind")
+                ? new Notice(members.text("noticeKind"), members.text("notice"), members.number("noticeTime"))
+                : null;
         List<UnseenChange> unseen = readUnseen();
         members.end();
-        table.claim(new Claim(broker, token, claimant, sequence, time, progress, unseen.size(), overflow), unseen);
+        table.claim(
+                new Claim(broker, token, claimant, sequence, time, progress, unseen.size(), overflow, lineage, notice),
+                unseen);
     }
 
     private List<UnseenChange> readUnseen() throws IOException {

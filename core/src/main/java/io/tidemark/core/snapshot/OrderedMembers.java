@@ -10,6 +10,9 @@ final class OrderedMembers {
     private final String kind;
     private final String name;
 
+    /** The name of a member that {@link #has} has reached, and whose value has not been read. */
+    private @Nullable String pending;
+
     /** @param kind what the object is, such as "the bookmark" */
     OrderedMembers(OffsetJsonReader json, String kind, String name) {
         this.json = json;
@@ -25,9 +28,24 @@ final class OrderedMembers {
         return json.text(next(member));
     }
 
+    /** Returns whether an optional member is next. A required member must follow it. */
+    boolean has(String member) throws IOException {
+        pending = nextName();
+        if (pending == null) {
+            throw refused("its last members are missing");
+        }
+        return member.equals(pending);
+    }
+
+    private @Nullable String nextName() throws IOException {
+        String next = pending != null ? pending : json.nextMember();
+        pending = null;
+        return next;
+    }
+
     /** Advances to the value of the next member, which must have this name, and returns the name. */
     String next(String member) throws IOException {
-        if (!member.equals(json.nextMember())) {
+        if (!member.equals(nextName())) {
             throw refused("expected the member " + member);
         }
         return member;
@@ -35,7 +53,7 @@ final class OrderedMembers {
 
     /** Checks that the object has no further member. */
     void end() throws IOException {
-        String extra = json.nextMember();
+        String extra = nextName();
         if (extra != null) {
             throw refused("unknown member " + OffsetJsonReader.abbreviate(extra));
         }

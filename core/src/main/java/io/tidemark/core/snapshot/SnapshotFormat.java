@@ -23,13 +23,17 @@ final class SnapshotFormat {
     /** Format level 4, which can also have the members {@code moved}, {@code bookmarks} and {@code groupClaims}. */
     private static final int HISTORY = 5;
 
-    static final int NEWEST = HISTORY;
+    /** Format level 5, whose claims can also have a lineage and a notice. */
+    private static final int LINEAGE = 6;
+
+    static final int NEWEST = LINEAGE;
 
     private SnapshotFormat() {}
 
     /** Returns the format of a table at a {@link FormatLevel}. */
     static int of(int formatLevel, boolean hasHeld) {
         return switch (formatLevel) {
+            case FormatLevel.LINEAGE -> LINEAGE;
             case FormatLevel.HISTORY -> HISTORY;
             case FormatLevel.CLAIMS -> CLAIMS;
             case FormatLevel.EXTENDED_NAMES -> EXTENDED_NAMES;
@@ -39,6 +43,9 @@ final class SnapshotFormat {
 
     /** Returns the {@link FormatLevel} of a table that was written in a format. */
     static int formatLevel(long format) {
+        if (format == LINEAGE) {
+            return FormatLevel.LINEAGE;
+        }
         if (format == HISTORY) {
             return FormatLevel.HISTORY;
         }

@@ -3,14 +3,17 @@ package io.tidemark.core.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
+import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.Notice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bytes of the commands of format level 3, as {@code docs/reference/log-format.md} describes them. */
+/** The bytes of the commands of brokers, as {@code docs/reference/log-format.md} describes them. */
 class BrokerCodecTest {
 
     private static final long TIME = 1_700_000_000_123L;
@@ -28,10 +31,15 @@ class BrokerCodecTest {
     }
 
     private static void assertEncodedAs(Command command, String type, String body) throws CommandFormatException {
+        assertEncodedAs(command, 3, type, body);
+    }
+
+    private static void assertEncodedAs(Command command, int level, String type, String body)
+            throws CommandFormatException {
         byte[] entry = entry(type, body);
         assertThat(CommandCodec.encode(command)).isEqualTo(entry);
         assertThat(CommandCodec.decode(entry)).usingRecursiveComparison().isEqualTo(command);
-        assertThat(command.formatLevel()).isEqualTo(3);
+        assertThat(command.formatLevel()).isEqualTo(level);
     }
 
     @Test
@@ -50,6 +58,22 @@ class BrokerCodecTest {
         assertEncodedAs(new AdvanceBrokerOffsets(TIME, 1, 2, ROWS), "0b", "01 02" + ROWS_HEX);
     }
 
+    @Test
+    void commandsOfLevel5HaveTheirDocumentedBytes() throws CommandFormatException {
+        assertEncodedAs(
+                new WriteBrokerOffsets(TIME, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS, "a b")),
+                5,
+                "13",
+                "01 02 03 04 01 05 06 03612062" + ROWS_HEX);
+        NoteBroker note = new NoteBroker("b", new Notice("a-z", "x y", TIME));
+        assertEncodedAs(note, 5, "14", "0162 03612d7a 03782079");
+        assertEncodedAs(
+                new Authored(new Author(ChangeKind.CLAIM, "", "", "", 0, 0), note),
+                5,
+                "0c",
+                "07 00 00 00 00 00 14 0162 03612d7a 03782079");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             08 | 0162 05 02 03683a31 00 01             | session=0
@@ -61,6 +85,11 @@ class BrokerCodecTest {
             0b | 01 02 00 01 01 03744067 00 00         | positions=0, expected 1
             0b | 01 02 00 01 00 057440674062 00 00     | group has character U+0040
             0b | 01 02 00 01 01 03744067 00 01 808004 00 | queueIdStep=65536
+            13 | 01 02 03 04 00 00 00 00 00            | lineageLength=0
+            13 | 01 02 03 04 00 010a 00 00 00          | lineage has character U+000A
+            14 | 0162 0141 0178                        | kind=A
+            14 | 0162 0161 00                          | textLength=0
+            14 | 0162 0161 01e9                        | text has character U+00E9
             """)
     void anInvalidBodyIsReportedAsCorrupt(String type, String body, String problem) {
         assertThatThrownBy(() -> CommandCodec.decode(entry(type, body)))

@@ -138,9 +138,9 @@ class ChangeCodecTest {
 
     @Test
     void raiseToALevelOfANewerBuildIsUnknownAndNotCorrupt() {
-        assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(RAISE + "05"))))
+        assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(RAISE + "06"))))
                 .isInstanceOf(UnknownCommandException.class)
-                .hasMessage("formatLevel=5, this node supports levels up to 4");
+                .hasMessage("formatLevel=6, this node supports levels up to 5");
     }
 
     @Test

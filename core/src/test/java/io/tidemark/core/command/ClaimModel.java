@@ -4,6 +4,7 @@ import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.Claimant;
+import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.PositionKey;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,8 @@ final class ClaimModel {
     private final Map<String, Long> unseenRows = new TreeMap<>();
     private @Nullable Claimant claimant;
     private Claim.Progress progress = Claim.Progress.NONE;
+    private String lineage = "";
+    private @Nullable Notice notice;
     private long activeMillis;
     long token;
     long sequence;
@@ -33,7 +36,8 @@ final class ClaimModel {
     Optional<Claim> claim() {
         int unseen = unseenPositions.size() + unseenRows.size();
         return Optional.ofNullable(claimant)
-                .map(owner -> new Claim(broker, token, owner, sequence, activeMillis, progress, unseen, 0));
+                .map(owner ->
+                        new Claim(broker, token, owner, sequence, activeMillis, progress, unseen, 0, lineage, notice));
     }
 
     /** Returns false if the command is fenced, like the other methods with a result. */
@@ -52,7 +56,15 @@ final class ClaimModel {
         return true;
     }
 
+    void note(Notice latest) {
+        if (claimant != null) {
+            notice = latest;
+        }
+    }
+
     void forget() {
+        lineage = "";
+        notice = null;
         claimant = null;
         token = 0;
         sequence = 0;
@@ -75,6 +87,9 @@ final class ClaimModel {
                         progress.markEpoch(),
                         Math.max(progress.logPosition(), write.logPosition()),
                         progress.skipped());
+        if (!behind || write.lineage().isEmpty()) {
+            lineage = write.lineage();
+        }
         if (behind) {
             return true;
         }

@@ -9,6 +9,7 @@ import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
@@ -80,7 +81,7 @@ class ClaimModelTest {
         long offset = random.nextInt(20);
         long token = random.nextInt(8) == 0 ? random.nextLong(index) : model.token;
         RowSelection selection = new RowSelection(RowKey.topic(row), RowKey.group(row), broker);
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(15)) {
             case 0 -> {
                 Claimant claimant =
                         new Claimant(random.nextInt(4), "\"h\\" + offset, random.nextInt(1, 4), random.nextBoolean());
@@ -121,11 +122,17 @@ class ClaimModelTest {
                 model.copy(row, RowKey.of(broker, selection.topic(), destination), index);
                 apply(new CloneGroup(index, selection, destination));
             }
+            case 9 -> {
+                Notice notice = new Notice(random.nextBoolean() ? "failed" : "other-log", "\"a\\ " + offset, index);
+                model.note(notice);
+                apply(new NoteBroker(broker, notice));
+            }
             default -> {
+                String lineage = random.nextInt(4) == 0 ? "" : "\"log\\ " + index;
                 long sequence = Math.max(0, model.sequence + random.nextInt(-1, 6));
                 long mark = random.nextBoolean() ? index : BrokerWrite.NO_MARK;
                 BrokerWrite write = new BrokerWrite(
-                        token, sequence, recentRevision(), offset, mark, random.nextInt(3), rows(broker));
+                        token, sequence, recentRevision(), offset, mark, random.nextInt(3), rows(broker), lineage);
                 apply(new WriteBrokerOffsets(index, write), model.write(write, index, index));
             }
         }

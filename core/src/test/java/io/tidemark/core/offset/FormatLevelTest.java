@@ -44,6 +44,6 @@ class FormatLevelTest {
     @Test
     void unsupportedLevelIsRejected() {
         assertThatThrownBy(() -> OffsetTable.empty(FormatLevel.NEWEST + 1))
-                .hasMessage("formatLevel=5, expected 1 to 4");
+                .hasMessage("formatLevel=6, expected 1 to 5");
     }
 }

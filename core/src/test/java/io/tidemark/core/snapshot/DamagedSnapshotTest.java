@@ -102,7 +102,7 @@ class DamagedSnapshotTest {
             TopicTest@CG_order":{"0":250 | T@CG@b":{"0":250  | T@CG@b
             TopicTest@CG_order":{"0":250 | T+@CG":{"0":250   | the name 'T+@CG'
             "format":1             | "format":2             | tidemark.format=2, expected 1
-            "format":1             | "format":6             | format=6
+            "format":1             | "format":7             | format=7
             "format":1             | "format":1,"format":1  | tidemark.format appears twice
             "format":1,            | NOTHING                | tidemark.format is missing
             "index":42,            | NOTHING                | tidemark.index is missing
@@ -152,12 +152,12 @@ class DamagedSnapshotTest {
 
     @Test
     void aNewerFormatIsNamedEvenWhenItsTableLooksDifferent() throws IOException {
-        String newer = text().replace("\"format\":1", "\"format\":6").replace("\"0\":250", "\"0\":[250,\"x\"]");
+        String newer = text().replace("\"format\":1", "\"format\":7").replace("\"0\":250", "\"0\":[250,\"x\"]");
         Files.writeString(path, withChecksum(newer));
 
         assertThatThrownBy(() -> loader.load(path))
                 .isInstanceOf(SnapshotFormatException.class)
-                .hasMessageContainingAll("format=6", "reads formats 1 to 5", "or a newer one");
+                .hasMessageContainingAll("format=7", "reads formats 1 to 6", "or a newer one");
     }
 
     @Test

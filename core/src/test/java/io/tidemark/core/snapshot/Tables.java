@@ -6,6 +6,7 @@ import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.FrozenClaim;
 import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -93,6 +94,32 @@ final class Tables {
             editor.putGroupClaim("CG_order", "", "10.0.0.8@77", 5);
             editor.putGroupClaim("CG_order", "TopicTest@1", "10.0.0.9@78", 6);
             editor.advanceGroupClaim("CG_order", "", 3);
+        });
+        return table;
+    }
+
+    /** Returns the table of the golden file of format 6: claims with a lineage, a notice, both and neither. */
+    static OffsetTable withLineages() {
+        long time = 1_795_348_409_833L;
+        OffsetTable table = OffsetTable.empty(FormatLevel.LINEAGE);
+        table.apply(10, 5, time, editor -> {
+            for (String broker : List.of("", "broker-b", "broker-c", "broker-d")) {
+                editor.putClaim(broker, new Claimant(3, "10.0.0.7:10911", 9, false), time);
+            }
+        });
+        table.apply(11, 5, time, editor -> {
+            for (String broker : List.of("", "broker-b")) {
+                BrokerRows rows = new BrokerRows.Builder(broker)
+                        .row("TopicTest@CG_order", false)
+                        .put(0, 7)
+                        .build();
+                editor.write(new BrokerWrite(10, 4, 10, 4_096, 77, 2, rows, "\"eu\" 4096:9ae0\\"), time);
+            }
+        });
+        table.apply(12, 5, time, editor -> {
+            editor.putNotice("broker-b", new Notice("other-log", "the store is \"empty\"; mount it", time - 1));
+            editor.putNotice("broker-c", new Notice("failed", "see broker.log", time));
+            editor.put("TopicTest@CG_order@broker-b", 1, 8);
         });
         return table;
     }

@@ -35,8 +35,8 @@ class ClusterUpgradeTest {
 
     @Test
     void levelIsRaisedOnceWhenEveryMemberSupportsIt() throws InterruptedException {
-        assertThat(upgrade()).isEqualTo(AdminResult.done("the cluster is at format level 4 since revision 7"));
-        assertThat(upgrade()).isEqualTo(AdminResult.done("the cluster is already at format level 4"));
+        assertThat(upgrade()).isEqualTo(AdminResult.done("the cluster is at format level 5 since revision 7"));
+        assertThat(upgrade()).isEqualTo(AdminResult.done("the cluster is already at format level 5"));
         assertThat(table.summary().commands()).isOne();
     }
 

@@ -215,7 +215,7 @@ class MembershipChangesTest {
     @Test
     void aNodeWhoseBuildIsTooOldIsNeitherAddedNorPromoted() throws InterruptedException {
         group.runsOldBuild(4);
-        requireRefused(changes.add(member("n4", 4)), "node=n4 supports format levels up to 1", "cluster is at level 4");
+        requireRefused(changes.add(member("n4", 4)), "node=n4 supports format levels up to 1", "cluster is at level 5");
         assertThat(group.changes).isEmpty();
 
         formatLevel = FormatLevel.OLDEST;

@@ -1,5 +1,6 @@
 package io.tidemark.server.lag;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.lag.LagSeries;
@@ -112,11 +113,11 @@ public final class Lag implements AutoCloseable {
 
     /**
      * Returns a time after which no position without a moved time has moved, in milliseconds since the epoch. That is when
-     * this node first saw the table's format level, because an upgrade clears the moved times.
+     * this node first saw the table's format level, because the upgrade to level 4 clears the moved times. Later upgrades keep them.
      */
     public long movesKnownSinceMillis(int formatLevel) {
-        LevelSince now = new LevelSince(formatLevel, wallMillis.getAsLong());
-        return level.updateAndGet(known -> known.formatLevel() == formatLevel ? known : now)
+        LevelSince now = new LevelSince(Math.min(formatLevel, FormatLevel.HISTORY), wallMillis.getAsLong());
+        return level.updateAndGet(known -> known.formatLevel() == now.formatLevel() ? known : now)
                 .millis();
     }
 

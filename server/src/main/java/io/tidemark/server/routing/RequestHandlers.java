@@ -142,6 +142,7 @@ public final class RequestHandlers {
         return Map.ofEntries(
                 entry(RequestCode.DESCRIBE_CLAIM, claims::describe),
                 entry(RequestCode.CLAIM_BROKER, claims::claim),
+                entry(RequestCode.NOTE_BROKER, claims::note),
                 entry(RequestCode.WRITE_BROKER_OFFSETS, writes::write),
                 entry(RequestCode.ADVANCE_BROKER_OFFSETS, writes::advance),
                 entry(RequestCode.LIST_BROKER_OFFSETS, new ListBrokerOffsetsHandler(store, brokers, scans)),

@@ -84,6 +84,7 @@ public enum ServedRequest {
     // The broker plug-in's requests. An account's brokers entry allows them without ADMIN.
     DESCRIBE_CLAIM(RequestCode.DESCRIBE_CLAIM, ADMIN, ServedRequest::broker),
     CLAIM_BROKER(RequestCode.CLAIM_BROKER, ADMIN, ServedRequest::broker),
+    NOTE_BROKER(RequestCode.NOTE_BROKER, ADMIN, ServedRequest::broker),
     WRITE_BROKER_OFFSETS(RequestCode.WRITE_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
     ADVANCE_BROKER_OFFSETS(RequestCode.ADVANCE_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
     LIST_BROKER_OFFSETS(RequestCode.LIST_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
@@ -188,6 +189,7 @@ public enum ServedRequest {
                     DELETE_TOPIC_IN_BROKER,
                     DELETE_OFFSETS,
                     CLAIM_BROKER,
+                    NOTE_BROKER,
                     WRITE_BROKER_OFFSETS,
                     ADVANCE_BROKER_OFFSETS,
                     CLONE_GROUP_OFFSET,
@@ -233,7 +235,7 @@ public enum ServedRequest {
     }
 
     /**
-     * Returns whether the request is audited: an operator's changes, claims, and a broker's writes that delete rows.
+     * Returns whether the request is audited: an operator's changes, claims, notices, and a broker's writes that delete rows.
      *
      * @throws InvalidFieldException if a field or body that decides this is invalid
      */

@@ -117,8 +117,8 @@ class RollingUpgradeTest {
 
             await().atMost(ClusterNode.PATIENCE)
                     .untilAsserted(
-                            () -> assertThat(upgrade(cluster, ExitCode.DONE)).contains("is at format level 4"));
-            awaitLevel(cluster, 4);
+                            () -> assertThat(upgrade(cluster, ExitCode.DONE)).contains("is at format level 5"));
+            awaitLevel(cluster, 5);
             for (PositionKey key : EXTENDED) {
                 client.commit(new Position(key, 7));
             }
@@ -131,7 +131,7 @@ class RollingUpgradeTest {
 
         cluster.killAll();
         cluster.start();
-        awaitLevel(cluster, 4);
+        awaitLevel(cluster, 5);
         try (TidemarkClient client = cluster.client()) {
             assertThat(client.fetch(PLAIN).offset()).contains(1_000L);
             assertHistoryBeginsAtTheUpgrade(client);
@@ -242,7 +242,7 @@ class RollingUpgradeTest {
         upgraded.remove(member.name());
         member.start();
         assertThat(member.awaitExit()).isEqualTo(DATA_REFUSED);
-        assertThat(member.output()).contains("format=5");
+        assertThat(member.output()).contains("format=6");
         upgraded.add(member.name());
     }
 

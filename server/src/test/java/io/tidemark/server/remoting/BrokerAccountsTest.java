@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ErrorKind;
@@ -16,6 +17,7 @@ import io.tidemark.core.protocol.RejectionsBody.Rejection;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.UpdateConsumerOffsetRequestHeader;
+import io.tidemark.raft.TableChange;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;
@@ -84,6 +86,7 @@ class BrokerAccountsTest {
         assertThat(List.of(
                         session.describe(),
                         session.claim(0, 0, 1),
+                        session.note("failed", "text"),
                         session.write("t@billing 0=1"),
                         session.advance(0, 0),
                         session.list("", ""),
@@ -146,5 +149,16 @@ class BrokerAccountsTest {
                         fenced -> assertThat(fenced).contains("CLAIM_BROKER", "\"outcome\":\"FENCED\""),
                         delete -> assertThat(delete).contains("""
                                 "about":{"bname":"eu-1","token":"2","deletedRows":1,"rows":["u@g"]},"outcome":"SUCCESS\""""));
+    }
+
+    @Test
+    void aBrokersEntryAllowsANoticeAndTheNoticeIsAudited() throws Exception {
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
+
+        succeeded(new BrokerSession(served, "eu-1", "eu").note("other-log", "mount the volume"));
+
+        await().untilAsserted(
+                        () -> assertThat(log.lines()).singleElement().asString().contains("""
+                "request":"NOTE_BROKER","about":{"bname":"eu-1","kind":"other-log","text":"mount the volume"}"""));
     }
 }

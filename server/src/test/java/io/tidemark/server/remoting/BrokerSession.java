@@ -12,6 +12,7 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.ListBrokerRequestHeader;
+import io.tidemark.core.protocol.NoteBrokerRequestHeader;
 import io.tidemark.core.protocol.RejectionsBody;
 import io.tidemark.core.protocol.RejectionsBody.Rejection;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -134,6 +135,19 @@ final class BrokerSession {
         WriteBrokerRequestHeader header =
                 new WriteBrokerRequestHeader(broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0);
         return call(RequestCode.WRITE_BROKER_OFFSETS, header.toFields(), body);
+    }
+
+    /** Writes no rows, with this value in the field {@code lineage}. */
+    RemotingCommand writeLineage(String lineage) throws Exception {
+        ExtFields.Builder fields = ExtFields.builder().add(FieldName.LINEAGE, lineage);
+        new WriteBrokerRequestHeader(broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0)
+                .toFields()
+                .forEach(fields::add);
+        return call(RequestCode.WRITE_BROKER_OFFSETS, fields.build(), rows());
+    }
+
+    RemotingCommand note(String kind, String text) throws Exception {
+        return call(RequestCode.NOTE_BROKER, new NoteBrokerRequestHeader(broker, kind, text).toFields(), new byte[0]);
     }
 
     RemotingCommand advance(long claimToken, long claimSequence, String... rows) throws Exception {

@@ -3,6 +3,7 @@ package io.tidemark.raft.history.store;
 import io.tidemark.core.command.ClaimBroker;
 import io.tidemark.core.command.ClaimGroup;
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.NoteBroker;
 import io.tidemark.core.command.ReleaseGroupClaim;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FormatLevel;
@@ -95,7 +96,7 @@ final class HistoryRecorder implements AppliedEntries {
         }
     }
 
-    /** Excludes a repeated claim, which changes nothing, and the release of a claim. */
+    /** Excludes a repeated claim, and a notice for a broker without a claim, which change nothing, and the release of a claim. */
     private boolean isEvent(long index, Command command) {
         if (command instanceof ClaimBroker claim) {
             return table.read(view -> {
@@ -108,6 +109,9 @@ final class HistoryRecorder implements AppliedEntries {
                 GroupClaim current = view.groupClaim(claim.group(), claim.scope());
                 return current != null && current.token() == index;
             });
+        }
+        if (command instanceof NoteBroker note) {
+            return table.read(view -> view.claim(note.broker()) != null);
         }
         return !(command instanceof ReleaseGroupClaim);
     }

@@ -43,7 +43,8 @@ public final class BrokerWriteHandlers {
                         header.logPosition(),
                         mark,
                         header.skipped(),
-                        rows)));
+                        rows,
+                        header.lineage())));
     }
 
     /** Moves positions forward for a slave, in one log entry. */

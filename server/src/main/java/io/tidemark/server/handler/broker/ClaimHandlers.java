@@ -1,13 +1,16 @@
 package io.tidemark.server.handler.broker;
 
+import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.protocol.ClaimBrokerRequestHeader;
 import io.tidemark.core.protocol.ClaimResponseHeader;
+import io.tidemark.core.protocol.NoteBrokerRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.TableChange;
+import io.tidemark.server.access.Caller;
 import io.tidemark.server.request.Authors;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
@@ -16,8 +19,10 @@ import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.WriteResponder;
 import java.util.Optional;
 
-/** Handles {@code DESCRIBE_CLAIM} and {@code CLAIM_BROKER}. */
+/** Handles {@code DESCRIBE_CLAIM}, {@code CLAIM_BROKER} and {@code NOTE_BROKER}. */
 public final class ClaimHandlers {
+
+    private static final String ELLIPSIS = "...";
 
     private final OffsetStore store;
     private final BrokerNames brokers;
@@ -48,6 +53,23 @@ public final class ClaimHandlers {
                 new WriteResponder(exchange));
     }
 
+    /** Stores a broker's notice in its claim, and records it in the history. */
+    public void note(RemotingCommand request, RequestExchange exchange) {
+        String broker = NameFields.requireBroker(request.extFields(), brokers);
+        NoteBrokerRequestHeader header = NoteBrokerRequestHeader.from(request.extFields());
+        Caller caller = exchange.caller();
+        Author author = new Author(ChangeKind.CLAIM, caller.account(), caller.address(), reason(header), 0, 0);
+        store.change(TableChange.note(broker, header.kind(), header.text()).by(author), new WriteResponder(exchange));
+    }
+
+    /** Returns as much of a notice as fits in the reason of an event. */
+    private static String reason(NoteBrokerRequestHeader header) {
+        String reason = header.kind() + ": " + header.text();
+        return reason.length() <= Author.TEXT_LENGTH_MAX
+                ? reason
+                : reason.substring(0, Author.TEXT_LENGTH_MAX - ELLIPSIS.length()) + ELLIPSIS;
+    }
+
     private static ClaimResponseHeader header(long revision, Optional<Claim> found) {
         if (found.isEmpty()) {
             return ClaimResponseHeader.unclaimed(revision);
@@ -67,6 +89,7 @@ public final class ClaimHandlers {
                 progress.mark(),
                 progress.markEpoch(),
                 progress.logPosition(),
-                progress.skipped());
+                progress.skipped(),
+                claim.lineage());
     }
 }

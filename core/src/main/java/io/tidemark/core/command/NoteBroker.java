@@ -1,0 +1,44 @@
+package io.tidemark.core.command;
+
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.Notice;
+import io.tidemark.core.offset.OffsetEditor;
+import io.tidemark.core.offset.OffsetView;
+import io.tidemark.core.offset.RowKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the notice in a broker's claim, if the broker has a claim. It needs no token, because a fenced broker must be
+ * able to report why it is fenced.
+ */
+public record NoteBroker(String broker, Notice notice) implements BrokerCommand {
+
+    public NoteBroker {
+        RowKey.requireBroker(broker);
+    }
+
+    @Override
+    public long timeMillis() {
+        return notice.timeMillis();
+    }
+
+    @Override
+    public NoteBroker at(long otherMillis) {
+        return new NoteBroker(broker, new Notice(notice.kind(), notice.text(), otherMillis));
+    }
+
+    @Override
+    public int formatLevel() {
+        return FormatLevel.LINEAGE;
+    }
+
+    @Override
+    public @Nullable Rejection rejection(OffsetView table) {
+        return null;
+    }
+
+    @Override
+    public void applyTo(OffsetEditor editor) {
+        editor.putNotice(broker, notice);
+    }
+}

@@ -1,0 +1,39 @@
+package io.tidemark.core.protocol;
+
+import java.util.regex.Pattern;
+
+/**
+ * The fields of {@link RequestCode#NOTE_BROKER}.
+ *
+ * @param kind the class of the condition, 1 to 32 characters of a-z and '-'
+ * @param text the cause and the remedy, 1 to 1,000 printable ASCII characters
+ */
+public record NoteBrokerRequestHeader(String brokerName, String kind, String text) {
+
+    private static final Pattern KIND = Pattern.compile("[a-z-]{1,32}");
+    private static final int TEXT_LENGTH_MAX = 1_000;
+
+    /**
+     * Parses the fields.
+     *
+     * @throws InvalidFieldException if a field is missing or invalid
+     */
+    public static NoteBrokerRequestHeader from(ExtFields fields) {
+        String kind = fields.require(FieldName.KIND);
+        if (!KIND.matcher(kind).matches()) {
+            throw InvalidFieldException.bad(FieldName.KIND, kind, "1 to 32 characters of a-z and '-'");
+        }
+        return new NoteBrokerRequestHeader(
+                fields.require(FieldName.BROKER_NAME),
+                kind,
+                PrintableText.require(FieldName.TEXT, fields.require(FieldName.TEXT), TEXT_LENGTH_MAX));
+    }
+
+    public ExtFields toFields() {
+        return ExtFields.builder()
+                .add(FieldName.BROKER_NAME, brokerName)
+                .add(FieldName.KIND, kind)
+                .add(FieldName.TEXT, text)
+                .build();
+    }
+}

@@ -1,0 +1,75 @@
+package io.tidemark.core.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.OffsetTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Lineages and notices in a snapshot of format 6. */
+class FormatSixTest {
+
+    private static final Path GOLDEN = Path.of("src/test/resources/golden/consumerOffset-tidemark-6.json");
+
+    @TempDir
+    private Path directory;
+
+    private Path write(OffsetTable table) throws IOException {
+        Path written = directory.resolve("written.json");
+        new OffsetSnapshotWriter().write(table.freeze(), Tables.ORIGIN, written);
+        return written;
+    }
+
+    @Test
+    void theGoldenFileIsReadAndWrittenByteForByte() throws IOException {
+        OffsetTable table = Tables.withLineages();
+        assertThat(write(table)).hasSameBinaryContentAs(GOLDEN);
+
+        OffsetTable loaded = new OffsetFileLoader().load(GOLDEN).table();
+        assertThat(loaded.summary()).isEqualTo(table.summary());
+        assertThat(loaded.claims()).isEqualTo(table.claims());
+    }
+
+    @Test
+    void raisingLevel4To5KeepsMovedTimesBookmarksAndTheHash() throws IOException {
+        OffsetTable table = Tables.withBookmarks();
+        String before = Files.readString(write(table));
+
+        table.apply(15, 5, 0, editor -> editor.raiseFormatLevel(FormatLevel.LINEAGE));
+
+        assertThat(Files.readString(write(table)))
+                .contains(
+                        "\"format\":6",
+                        before.substring(before.indexOf("\"tableHash\""), before.indexOf("\"crc32c\"")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            4096:9ae0                  | 4096:9ae1                | tableHash
+            "failed"                   | "rewound"                | tableHash
+            see broker.log             | see store.log            | tableHash
+            "noticeTime":1795348409832 | "noticeTime":1           | tableHash
+            "format":6                 | "format":5               | tidemark.format=5, expected 6
+            4096:9ae0                  | \\n                      | lineage has character U+000A
+            "failed"                   | "Failed"                 | kind=Failed
+            "notice":"see broker.log", | ''                       | expected the member notice
+            "overflow":0,"unseen"      | "overflow":0,"lineage":"","unseen" | lineage length=0
+            "overflow":0,"unseen"      | "overflow":0},"x":{"unseen" | last members are missing
+            """)
+    void anEditedClaimIsRejectedEvenWithAValidChecksum(String text, String edited, String problem) throws IOException {
+        Path file = directory.resolve("edited.json");
+        Files.writeString(
+                file, DamagedSnapshotTest.withChecksum(Files.readString(GOLDEN).replace(text, edited)));
+
+        assertThatThrownBy(() -> new OffsetSnapshotLoader().load(file))
+                .isInstanceOf(SnapshotFormatException.class)
+                .hasMessageContaining(problem);
+    }
+}
