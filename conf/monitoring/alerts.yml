@@ -172,6 +172,16 @@ groups:
           description: 'Only the broker stores those positions. Its broker.log names them and gives the reason.'
           runbook: docs/operating/alerts.md#tidemarkbrokerpositionsrejected
 
+      - alert: TidemarkBrokerNotice
+        # The plug-in repeats the notice of a lasting condition every 10 minutes, so the alert lasts too.
+        expr: min by (job, broker, kind) (tidemark_broker_notice_age_seconds and on (job, instance) tidemark_ready == 1) < 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Broker {{ $labels.broker }} reports {{ $labels.kind }} to {{ $labels.job }}'
+          description: '"tidemark brokers list" shows the notice, with its cause and remedy.'
+          runbook: docs/operating/alerts.md#tidemarkbrokernotice
+
       - alert: TidemarkGroupStalled
         expr: max by (job, group) (tidemark_group_status{status="STALLED"} and on (job, instance) tidemark_ready == 1) == 1
         for: 2m

@@ -259,6 +259,41 @@ tests:
               description: 'Only the broker stores those positions. Its broker.log names them and gives the reason.'
               runbook: docs/operating/alerts.md#tidemarkbrokerpositionsrejected
 
+  - name: a notice fires for an hour, and the notice of a node that is cut off does not fire
+    interval: 1m
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x70'
+      - series: 'tidemark_ready{job="tidemark", instance="n2"}'
+        values: '0x70'
+      - series: 'tidemark_broker_notice_age_seconds{job="tidemark", instance="n1", broker="broker-a", kind="other-log"}'
+        values: '_ _ 0+60x68'
+      - series: 'tidemark_broker_notice_age_seconds{job="tidemark", instance="n2", broker="forgotten", kind="failed"}'
+        values: '0+60x70'
+    alert_rule_test:
+      - alertname: TidemarkBrokerNotice
+        eval_time: 1m
+        exp_alerts: []
+      - alertname: TidemarkBrokerNotice
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, broker: broker-a, kind: other-log}
+            exp_annotations:
+              summary: 'Broker broker-a reports other-log to tidemark'
+              description: '"tidemark brokers list" shows the notice, with its cause and remedy.'
+              runbook: docs/operating/alerts.md#tidemarkbrokernotice
+      - alertname: TidemarkBrokerNotice
+        eval_time: 61m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, broker: broker-a, kind: other-log}
+            exp_annotations:
+              summary: 'Broker broker-a reports other-log to tidemark'
+              description: '"tidemark brokers list" shows the notice, with its cause and remedy.'
+              runbook: docs/operating/alerts.md#tidemarkbrokernotice
+      - alertname: TidemarkBrokerNotice
+        eval_time: 62m
+        exp_alerts: []
+
   - name: a stalled and a stopped group fire one alert each, and a short restart or a node that is cut off fires none
     interval: 15s
     input_series:

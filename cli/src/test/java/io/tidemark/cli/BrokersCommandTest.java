@@ -40,19 +40,45 @@ class BrokersCommandTest {
         CommandRun table = command("list");
         assertThat(table.rows())
                 .containsExactly(
-                        HEADINGS,
-                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0",
-                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2");
+                        HEADINGS + " NOTICE",
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 -",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 -");
         assertThat(table.err()).isEmpty();
         assertThat(command("list -o csv").out()).isEqualTo("""
-                broker,state,owner,epoch,acting,token,lastWriteAgeMillis,skipped,unseenChanges
-                broker-a,attached,10.0.0.7:10911,3,false,41,12,0,0
-                broker-b,detached,10.0.0.8:10911,0,true,57,90000,4,2
+                broker,state,owner,epoch,acting,token,lastWriteAgeMillis,skipped,unseenChanges,noticeKind,notice,noticeAgeMillis
+                broker-a,attached,10.0.0.7:10911,3,false,41,12,0,0,,,
+                broker-b,detached,10.0.0.8:10911,0,true,57,90000,4,2,,,
                 """);
         assertThat(command("list -o json").out())
-                .contains(
-                        "{\"broker\":\"broker-b\",\"state\":\"detached\",\"owner\":\"10.0.0.8:10911\",\"epoch\":0,"
-                                + "\"acting\":true,\"token\":57,\"lastWriteAgeMillis\":90000,\"skipped\":4,\"unseenChanges\":2}");
+                .contains("{\"broker\":\"broker-b\",\"state\":\"detached\",\"owner\":\"10.0.0.8:10911\",\"epoch\":0,"
+                        + "\"acting\":true,\"token\":57,\"lastWriteAgeMillis\":90000,\"skipped\":4,\"unseenChanges\":2,"
+                        + "\"noticeKind\":null,\"notice\":null,\"noticeAgeMillis\":null}");
+    }
+
+    @Test
+    void theTableHasTheNoticesOfTheLastDayAndOtherFormatsHaveAll() {
+        node.lists(
+                ATTACHED.withNotice("other-log", "=mount \"it\"", 725_000),
+                DETACHED.withNotice("failed", "old", 86_400_001));
+
+        assertThat(command("list").out().lines().map(line -> line.replaceAll(" +", " ")))
+                .containsExactly(
+                        HEADINGS + " NOTICE",
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 other-log",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 -",
+                        "",
+                        "broker-a: other-log, 12m5s ago",
+                        " =mount \"it\"");
+        assertThat(command("list -o csv").out())
+                .contains(",other-log,\"'=mount \"\"it\"\"\",725000\n", ",failed,old,86400001\n");
+        assertThat(command("list -o json").out())
+                .contains("\"noticeKind\":\"failed\",\"notice\":\"old\",\"noticeAgeMillis\":86400001}");
+    }
+
+    @Test
+    void historyRejectsAnInvalidNameOrLimit() {
+        assertThat(command("history a@b").exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(command("history broker-a --limit 0").exitCode()).isEqualTo(ExitCode.USAGE);
     }
 
     @Test
@@ -81,7 +107,7 @@ class BrokersCommandTest {
 
         assertThat(command("list")).isEqualTo(oldNode);
         assertThat(oldNode.exitCode()).isZero();
-        assertThat(oldNode.rows()).containsExactly(HEADINGS);
+        assertThat(oldNode.rows()).containsExactly(HEADINGS + " NOTICE");
         assertThat(oldNode.err()).contains("'tidemark cluster upgrade'").doesNotContain("tidemarkServers");
     }
 

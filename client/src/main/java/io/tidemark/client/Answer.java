@@ -144,6 +144,26 @@ final class Answer {
                 body.brokers().stream().map(Answer::brokerStatus).toList());
     }
 
+    /** Returns the brokers' notices. A node that does not know the request has none. */
+    List<BrokerNotice> brokerNotices() throws TidemarkException {
+        if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
+            return List.of();
+        }
+        requireSuccess();
+        return BrokerListBody.decode(command.body()).brokers().stream()
+                .flatMap(broker -> brokerNotice(broker).stream())
+                .toList();
+    }
+
+    private static Optional<BrokerNotice> brokerNotice(BrokerListBody.Broker broker) {
+        String kind = broker.noticeKind();
+        String text = broker.notice();
+        Long ageMillis = broker.noticeAgeMillis();
+        return kind == null || text == null || ageMillis == null
+                ? Optional.empty()
+                : Optional.of(new BrokerNotice(broker.broker(), kind, text, Duration.ofMillis(ageMillis)));
+    }
+
     private static BrokerStatus brokerStatus(BrokerListBody.Broker broker) {
         return new BrokerStatus(
                 broker.broker(),

@@ -167,6 +167,13 @@ final class Calls {
                 1, ReadOptions.linearizable(), until -> requests.ask(Request.listBrokers(), Answer::brokers, until));
     }
 
+    Call<List<BrokerNotice>> listBrokerNotices() {
+        return read(
+                1,
+                ReadOptions.linearizable(),
+                until -> requests.ask(Request.listBrokers(), Answer::brokerNotices, until));
+    }
+
     private <T> Call<T> read(int positions, ReadOptions how, LongFunction<CompletableFuture<T>> work) {
         return new Call<>(positions, deadlineOf(how), how.takeOver(), work);
     }

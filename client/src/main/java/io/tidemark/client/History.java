@@ -131,7 +131,9 @@ public final class History {
                 query.sinceMillis,
                 query.untilMillis,
                 after,
-                HistoryRequestHeader.MAX_DEFAULT);
+                HistoryRequestHeader.MAX_DEFAULT,
+                0,
+                query.broker);
         return Request.read(RequestCode.READ_HISTORY, header.toFields());
     }
 

@@ -450,6 +450,20 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
+     * Lists each broker's latest notice, of any age, sorted by broker. Every account may call this.
+     *
+     * @return an empty list if no broker has sent a notice, or the cluster is below format level 5
+     */
+    public List<BrokerNotice> listBrokerNotices() throws TidemarkException {
+        return admission.await(calls.listBrokerNotices());
+    }
+
+    /** As {@link #listBrokerNotices}, without blocking. */
+    public CompletableFuture<List<BrokerNotice>> listBrokerNoticesAsync() {
+        return admission.start(calls::listBrokerNotices);
+    }
+
+    /**
      * Removes a broker's claim and its unseen changes, and keeps its positions. A running master claims it again.
      *
      * <pre>{@code

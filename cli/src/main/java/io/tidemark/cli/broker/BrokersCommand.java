@@ -14,6 +14,7 @@ public final class BrokersCommand {
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new BrokersCommand())
                 .addSubcommand(new BrokersListCommand(terminal))
+                .addSubcommand(new BrokersHistoryCommand(terminal))
                 .addSubcommand(new BrokersForgetCommand(terminal));
     }
 }

@@ -5,9 +5,11 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerList;
+import io.tidemark.client.BrokerNotice;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,6 +20,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Shows the brokers that store their offsets here through the broker plug-in.",
             "A broker is attached if it has written in the last 10 s, and detached otherwise."
+                    + " Notices of the last 24 hours follow the table."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark brokers list --output json")
@@ -38,10 +41,12 @@ final class BrokersListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, IOException {
         BrokerList list;
+        List<BrokerNotice> notices;
         try (TidemarkClient client = servers.client()) {
             list = client.listBrokers();
+            notices = client.listBrokerNotices();
         }
-        BrokerRows.print(terminal, output, list.brokers());
+        BrokerRows.print(terminal, output, list.brokers(), notices);
         if (!list.supported()) {
             terminal.say("Brokers cannot attach, because the cluster is below format level 3. Upgrade every node,"
                     + " then run 'tidemark cluster upgrade'.");

@@ -1,7 +1,9 @@
 package io.tidemark.core.protocol;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON body of a successful response to {@link RequestCode#LIST_BROKERS}: the brokers that have a claim. Decoders
@@ -29,7 +31,11 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
      * @param lastWriteAgeMillis the time since the claim or its last write
      * @param skipped the number of the broker's positions that Tidemark rejected
      * @param unseenChanges the number of changes made in Tidemark that the broker has not confirmed yet
+     * @param noticeKind the kind of the broker's latest notice; null, like the next two, if it has sent none
+     * @param notice the text of that notice
+     * @param noticeAgeMillis the time since that notice
      */
+    @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Broker(
             String broker,
             boolean defaultBroker,
@@ -40,11 +46,60 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
             long token,
             long lastWriteAgeMillis,
             long skipped,
-            long unseenChanges) {
+            long unseenChanges,
+            @Nullable String noticeKind,
+            @Nullable String notice,
+            @Nullable Long noticeAgeMillis) {
 
         public Broker {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(owner, "owner");
+        }
+
+        /** Creates a broker without a notice. */
+        public Broker(
+                String broker,
+                boolean defaultBroker,
+                boolean attached,
+                String owner,
+                long epoch,
+                boolean acting,
+                long token,
+                long lastWriteAgeMillis,
+                long skipped,
+                long unseenChanges) {
+            this(
+                    broker,
+                    defaultBroker,
+                    attached,
+                    owner,
+                    epoch,
+                    acting,
+                    token,
+                    lastWriteAgeMillis,
+                    skipped,
+                    unseenChanges,
+                    null,
+                    null,
+                    null);
+        }
+
+        /** Returns a copy with this notice. */
+        public Broker withNotice(String kind, String text, long ageMillis) {
+            return new Broker(
+                    broker,
+                    defaultBroker,
+                    attached,
+                    owner,
+                    epoch,
+                    acting,
+                    token,
+                    lastWriteAgeMillis,
+                    skipped,
+                    unseenChanges,
+                    kind,
+                    text,
+                    ageMillis);
         }
     }
 

@@ -10,6 +10,7 @@ package io.tidemark.core.protocol;
  * @param after the previous page's {@code next}, or "" for the first page
  * @param max the most positions in a page, 1 to {@link #MAX_LIMIT}; a page may have fewer
  * @param stepMillis the wanted time between samples, or 0 for all samples
+ * @param brokerName the broker whose own events are read instead of a group's, or ""; {@code consumerGroup} is then ""
  */
 public record HistoryRequestHeader(
         String consumerGroup,
@@ -19,12 +20,26 @@ public record HistoryRequestHeader(
         long untilMillis,
         String after,
         int max,
-        long stepMillis) {
+        long stepMillis,
+        String brokerName) {
 
     public static final int MAX_DEFAULT = 1_000;
     public static final int MAX_LIMIT = 10_000;
 
-    /** Creates a header without a step. */
+    /** Creates a header for a group. */
+    public HistoryRequestHeader(
+            String consumerGroup,
+            String topic,
+            boolean samples,
+            long sinceMillis,
+            long untilMillis,
+            String after,
+            int max,
+            long stepMillis) {
+        this(consumerGroup, topic, samples, sinceMillis, untilMillis, after, max, stepMillis, "");
+    }
+
+    /** Creates a header for a group, without a step. */
     public HistoryRequestHeader(
             String consumerGroup,
             String topic,
@@ -52,20 +67,30 @@ public record HistoryRequestHeader(
         if (max < 1 || max > MAX_LIMIT) {
             throw InvalidFieldException.bad(FieldName.MAX, Integer.toString(max), "1 to " + MAX_LIMIT);
         }
+        boolean ofBroker = isOfBroker(fields);
         return new HistoryRequestHeader(
-                fields.require(FieldName.CONSUMER_GROUP),
+                ofBroker ? "" : fields.require(FieldName.CONSUMER_GROUP),
                 fields.getOr(FieldName.TOPIC, ""),
                 fields.flag(FieldName.SAMPLES),
                 since,
                 until,
                 fields.getOr(FieldName.AFTER, ""),
                 max,
-                fields.nonNegativeOr(FieldName.STEP_MILLIS, 0));
+                fields.nonNegativeOr(FieldName.STEP_MILLIS, 0),
+                ofBroker ? fields.require(FieldName.BROKER_NAME) : "");
+    }
+
+    /** Returns whether a request asks for a broker's events. Samples always need a group. */
+    public static boolean isOfBroker(ExtFields fields) {
+        return fields.get(FieldName.CONSUMER_GROUP) == null
+                && fields.get(FieldName.BROKER_NAME) != null
+                && !fields.flag(FieldName.SAMPLES);
     }
 
     public ExtFields toFields() {
         return ExtFields.builder()
-                .add(FieldName.CONSUMER_GROUP, consumerGroup)
+                .addUnlessEmpty(FieldName.CONSUMER_GROUP, consumerGroup)
+                .addUnlessEmpty(FieldName.BROKER_NAME, brokerName)
                 .addUnlessEmpty(FieldName.TOPIC, topic)
                 .addFlag(FieldName.SAMPLES, samples)
                 .addUnless(FieldName.SINCE_MILLIS, sinceMillis, 0)

@@ -11,6 +11,7 @@ import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.Position;
@@ -63,6 +64,9 @@ class CommandCodecFuzzTest {
                                         new ClaimBroker(5, "", 1, new Claimant(2, "other:10911", 10, true)),
                                         new ForgetBroker(6, ""),
                                         new WriteBrokerOffsets(7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS)),
+                                        new WriteBrokerOffsets(
+                                                7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS, "eu 100:9ae0")),
+                                        new NoteBroker("", new Notice("other-log", "mount the volume", 7)),
                                         new AdvanceBrokerOffsets(8, 1, 0, ROWS),
                                         new Authored(
                                                 new Author(ChangeKind.IMPORT, "ops", "host:1", "迁移", 9, 0), COMMIT),

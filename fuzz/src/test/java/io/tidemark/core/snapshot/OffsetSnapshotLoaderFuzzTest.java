@@ -34,7 +34,8 @@ class OffsetSnapshotLoaderFuzzTest {
                         "consumerOffset-tidemark-2.json",
                         "consumerOffset-tidemark-3.json",
                         "consumerOffset-tidemark-4.json",
-                        "consumerOffset-tidemark-5.json")
+                        "consumerOffset-tidemark-5.json",
+                        "consumerOffset-tidemark-6.json")
                 .map(GoldenFiles::text)
                 .map(text -> text.substring(0, text.length() - SnapshotTrailer.BYTES))
                 .map(text -> text.getBytes(ISO_8859_1));

@@ -22,6 +22,11 @@ public record HistoryEvent(
         boolean truncated,
         List<Change> changes) {
 
+    /** Returns the subject of a broker's events; "" is the default broker. */
+    public static String subjectOf(String broker) {
+        return broker.isEmpty() ? "the default broker" : "broker " + broker;
+    }
+
     /** A position's offset before and after an entry; {@link io.tidemark.core.offset.OffsetView#NONE} for none. */
     public record Change(PositionKey key, long before, long after) {}
 }

@@ -1,13 +1,24 @@
 package io.tidemark.raft.history;
 
 /**
- * Selects a group's history between two times, both inclusive.
+ * Selects a group's or a broker's history between two times, both inclusive.
  *
  * @param topic a topic, or "" for all
  * @param sinceMillis 0 for as far back as history is known
  * @param untilMillis {@link Long#MAX_VALUE} for the present
+ * @param subject the only {@linkplain HistoryEvent#subject subject} of events to include, or "" for all
  */
-public record HistoryRange(String group, String topic, long sinceMillis, long untilMillis) {
+public record HistoryRange(String group, String topic, long sinceMillis, long untilMillis, String subject) {
+
+    /** Selects a group's history, with events of any subject. */
+    public HistoryRange(String group, String topic, long sinceMillis, long untilMillis) {
+        this(group, topic, sinceMillis, untilMillis, "");
+    }
+
+    /** Selects a broker's claims and notices. History lists them under the empty group, because they have no positions. */
+    public static HistoryRange ofBroker(String broker, long sinceMillis, long untilMillis) {
+        return new HistoryRange("", "", sinceMillis, untilMillis, HistoryEvent.subjectOf(broker));
+    }
 
     /** Selects all that is known of a group. */
     public static HistoryRange of(String group) {

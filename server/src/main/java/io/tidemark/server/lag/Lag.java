@@ -113,7 +113,8 @@ public final class Lag implements AutoCloseable {
 
     /**
      * Returns a time after which no position without a moved time has moved, in milliseconds since the epoch. That is when
-     * this node first saw the table's format level, because the upgrade to level 4 clears the moved times. Later upgrades keep them.
+     * this node first saw the table's format level, because the upgrade to level 4 clears the moved times. Later
+     * upgrades keep them.
      */
     public long movesKnownSinceMillis(int formatLevel) {
         LevelSince now = new LevelSince(Math.min(formatLevel, FormatLevel.HISTORY), wallMillis.getAsLong());

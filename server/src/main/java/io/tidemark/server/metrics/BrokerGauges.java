@@ -9,6 +9,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerStates;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Gauges with one series per broker that has a claim in this node's table. Not thread-safe. */
 final class BrokerGauges {
@@ -19,6 +20,7 @@ final class BrokerGauges {
     private final MultiGauge lastWriteAge;
     private final MultiGauge epoch;
     private final MultiGauge skipped;
+    private final MultiGauge noticeAge;
 
     BrokerGauges(MeterRegistry registry, OffsetStore store, BrokerNames names) {
         this.store = store;
@@ -37,6 +39,10 @@ final class BrokerGauges {
                 .description("The broker's positions that Tidemark rejected")
                 .baseUnit("positions")
                 .register(registry);
+        this.noticeAge = MultiGauge.builder("tidemark.broker.notice.age")
+                .description("Time since the broker's latest notice")
+                .baseUnit("seconds")
+                .register(registry);
     }
 
     /** Takes a new sample, and removes the series of forgotten brokers. */
@@ -46,6 +52,15 @@ final class BrokerGauges {
         set(lastWriteAge, brokers, broker -> broker.lastWriteAgeMillis() / 1e3);
         set(epoch, brokers, Broker::epoch);
         set(skipped, brokers, Broker::skipped);
+        noticeAge.register(brokers.stream().flatMap(BrokerGauges::noticeRow).toList(), true);
+    }
+
+    private static Stream<MultiGauge.Row<Number>> noticeRow(Broker broker) {
+        String kind = broker.noticeKind();
+        Long ageMillis = broker.noticeAgeMillis();
+        return kind == null || ageMillis == null
+                ? Stream.empty()
+                : Stream.of(MultiGauge.Row.of(Tags.of("broker", broker.broker(), "kind", kind), ageMillis / 1e3));
     }
 
     private static void set(MultiGauge gauge, List<Broker> brokers, ToDoubleFunction<Broker> value) {

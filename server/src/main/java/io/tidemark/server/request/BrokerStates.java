@@ -1,6 +1,7 @@
 package io.tidemark.server.request;
 
 import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.Notice;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import java.util.Comparator;
 import java.util.List;
@@ -20,13 +21,14 @@ public final class BrokerStates {
      */
     public static List<Broker> of(List<Claim> claims, BrokerNames names, long nowMillis) {
         return claims.stream()
-                .map(claim -> of(claim, names, claim.idleMillis(nowMillis)))
+                .map(claim -> of(claim, names, nowMillis))
                 .sorted(Comparator.comparing(Broker::broker))
                 .toList();
     }
 
-    private static Broker of(Claim claim, BrokerNames names, long idleMillis) {
-        return new Broker(
+    private static Broker of(Claim claim, BrokerNames names, long nowMillis) {
+        long idleMillis = claim.idleMillis(nowMillis);
+        Broker broker = new Broker(
                 names.told(claim.broker()),
                 claim.broker().isEmpty(),
                 idleMillis < DETACHED_MILLIS,
@@ -37,5 +39,7 @@ public final class BrokerStates {
                 idleMillis,
                 claim.progress().skipped(),
                 claim.unseenChanges());
+        Notice notice = claim.notice();
+        return notice == null ? broker : broker.withNotice(notice.kind(), notice.text(), notice.ageMillis(nowMillis));
     }
 }

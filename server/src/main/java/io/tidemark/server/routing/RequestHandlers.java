@@ -111,7 +111,7 @@ public final class RequestHandlers {
     /** Returns the handlers for history, undo, bookmarks and the group watch. */
     private static Map<Integer, RequestHandler> history(
             OffsetStore store, BrokerNames brokers, TableScans scans, AccessControl access) {
-        HistoryHandlers history = new HistoryHandlers(store, access, scans.bodyBytesMax());
+        HistoryHandlers history = new HistoryHandlers(store, brokers, access, scans.bodyBytesMax());
         BookmarkHandlers bookmarks = new BookmarkHandlers(store, scans);
         return Map.ofEntries(
                 entry(RequestCode.READ_HISTORY, history::history),

@@ -14,6 +14,7 @@ import io.tidemark.core.protocol.DeleteOffsetsRequestHeader;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FenceHeader;
 import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.HistoryRequestHeader;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.PositionList;
 import io.tidemark.core.protocol.QueryOffsetsBody;
@@ -91,7 +92,7 @@ public enum ServedRequest {
     WATCH_BROKER(RequestCode.WATCH_BROKER, ADMIN, ServedRequest::broker),
     REPORT_QUEUES(RequestCode.REPORT_QUEUES, ADMIN, ServedRequest::broker),
 
-    READ_HISTORY(RequestCode.READ_HISTORY, GET, ServedRequest::groupAndAnyTopic),
+    READ_HISTORY(RequestCode.READ_HISTORY, GET, ServedRequest::history),
     READ_AS_OF(RequestCode.READ_AS_OF, GET, ServedRequest::groupAndAnyTopic),
     READ_OPERATION(RequestCode.READ_OPERATION, GET, ServedRequest::checkedByHandler),
     EXPORT_HISTORY(RequestCode.EXPORT_HISTORY, GET, ServedRequest::everything),
@@ -270,6 +271,13 @@ public enum ServedRequest {
     private static Needs group(String field) {
         return (permission, request) ->
                 List.of(new Need(permission, "", request.extFields().require(field)));
+    }
+
+    /** A broker's events belong to no group, so they require the permission for everything. */
+    private static List<Need> history(Permission permission, RemotingCommand request) {
+        return HistoryRequestHeader.isOfBroker(request.extFields())
+                ? everything(permission, request)
+                : groupAndAnyTopic(permission, request);
     }
 
     /** Requires the permission for the request's group, on its topic or else on all topics. */

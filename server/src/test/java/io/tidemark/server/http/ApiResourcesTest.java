@@ -71,6 +71,10 @@ class ApiResourcesTest {
                 .isEqualTo("{\"supported\":true,\"brokers\":[{\"broker\":\"broker-a\",\"defaultBroker\":true,"
                         + "\"attached\":true,\"owner\":\"10.0.0.7:10911\",\"epoch\":3,\"acting\":false,\"token\":2,"
                         + "\"lastWriteAgeMillis\":0,\"skipped\":0,\"unseenChanges\":0}]}");
+        served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
+        served.store.changeAndWait(TableChange.note("", "failed", "a \"b\""));
+        assertThat(client.get("/api/v1/brokers").body())
+                .contains(",\"noticeKind\":\"failed\",\"notice\":\"a \\\"b\\\"\",\"noticeAgeMillis\":");
         assertThat(client.get("/api/v1/brokers?max=1").statusCode()).isEqualTo(400);
 
         served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));

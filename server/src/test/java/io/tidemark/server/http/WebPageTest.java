@@ -172,6 +172,33 @@ class WebPageTest {
     }
 
     @Test
+    void noticesOfTheLastDayAreShownAsTextAndThoseOfTheLastHourNeedAttention() throws Exception {
+        page.respond(Map.of(
+                "/api/v1/brokers",
+                new BrokerListBody(
+                        true,
+                        List.of(
+                                attached("broker-a").withNotice("other-log", "<b>mount</b> the volume", 120_000),
+                                attached("broker-b").withNotice("rewound", "replayed", 7_200_000),
+                                attached("broker-c").withNotice("failed", "long ago", 86_400_001),
+                                attached("broker-d")))));
+
+        show("#view=cluster");
+
+        browser.awaitText("#findings", "broker-a reports other-log");
+        assertThat(browser.text("#notices").lines())
+                .containsExactly(
+                        "broker-a: other-log, 2 min ago",
+                        "<b>mount</b> the volume",
+                        "broker-b: rewound, 2 h ago",
+                        "replayed");
+    }
+
+    private static Broker attached(String name) {
+        return new Broker(name, false, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0);
+    }
+
+    @Test
     void anEmptyTableIsSaid() throws Exception {
         show("");
         browser.awaitText("#groups", "No group has committed an offset yet.");

@@ -348,4 +348,13 @@ class LagTest {
             return delivered;
         }
     }
+
+    @Test
+    void onlyTheUpgradeToLevel4RestartsTheKnowledgeOfMoves() {
+        long atLevel3 = lag.movesKnownSinceMillis(FormatLevel.CLAIMS);
+        elapsedMillis.addAndGet(1_000);
+        assertThat(lag.movesKnownSinceMillis(FormatLevel.HISTORY)).isEqualTo(atLevel3 + 1_000);
+        elapsedMillis.addAndGet(1_000);
+        assertThat(lag.movesKnownSinceMillis(FormatLevel.LINEAGE)).isEqualTo(atLevel3 + 1_000);
+    }
 }

@@ -53,4 +53,17 @@ class BrokerGaugesTest {
 
         assertThat(metrics.scrape()).doesNotContain("broker-b");
     }
+
+    @Test
+    void onlyTheLatestNoticeHasASeries() {
+        assertThat(metrics.scrape()).doesNotContain("notice_age_seconds{");
+        store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
+        store.changeAndWait(TableChange.note("broker-b", "other-log", "text"));
+        assertThat(metrics.scrape())
+                .contains("tidemark_broker_notice_age_seconds{broker=\"broker-b\",kind=\"other-log\"} ");
+
+        store.changeAndWait(TableChange.note("broker-b", "rewound", "text"));
+
+        assertThat(metrics.scrape()).contains("kind=\"rewound\"").doesNotContain("other-log");
+    }
 }

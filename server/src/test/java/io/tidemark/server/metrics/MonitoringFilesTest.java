@@ -67,8 +67,9 @@ class MonitoringFilesTest {
                 NodeMetrics metrics = new NodeMetrics(Duration.ZERO)) {
             metrics.watch(store, () -> true, () -> 0);
             metrics.watchBrokers(store, new BrokerNames(""));
-            store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
+            store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
             store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.7:10911", 1, false)));
+            store.changeAndWait(TableChange.note("", "failed", "text"));
             LagSample groups = new LagSample(Map.of(GroupStatus.OK, 1L), List.of(), 1);
             exported = found(TYPE, metrics.scrape() + GroupMetrics.text(groups));
         }

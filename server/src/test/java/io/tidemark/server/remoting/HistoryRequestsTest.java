@@ -189,6 +189,8 @@ class HistoryRequestsTest {
         assertThat(List.of(
                         reader.call(RequestCode.READ_HISTORY, "consumerGroup=billing"),
                         reader.call(RequestCode.READ_HISTORY, "consumerGroup=payroll topic=orders"),
+                        reader.call(RequestCode.READ_HISTORY, "bname=broker-b"),
+                        as("owner").call(RequestCode.READ_HISTORY, "bname=broker-b"),
                         reader.call(RequestCode.READ_AS_OF, "consumerGroup=billing revision=1"),
                         as("owner").call(RequestCode.EXPORT_HISTORY, "")))
                 .extracting(BrokerSession::errorOf)

@@ -50,7 +50,7 @@ final class EventReads {
                 break;
             }
             StoredEvent event = hasRoomFor(at) ? view.event(at.index()) : null;
-            if (event != null) {
+            if (event != null && (range.subject().isEmpty() || range.subject().equals(event.subject()))) {
                 add(event, Keys.names(range.group(), range.topic()));
             }
         }

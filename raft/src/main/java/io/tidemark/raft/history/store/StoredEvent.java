@@ -51,7 +51,7 @@ record StoredEvent(Mark at, Author author, String group, String subject, long po
         } else if (command instanceof CloneGroup clone) {
             subject = "from group " + clone.source().group();
         } else if (command instanceof BrokerCommand broker) {
-            subject = broker.broker().isEmpty() ? "the default broker" : "broker " + broker.broker();
+            subject = HistoryEvent.subjectOf(broker.broker());
         }
         Author author = entry instanceof Authored authored
                 ? authored.author()

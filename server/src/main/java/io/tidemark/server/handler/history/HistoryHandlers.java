@@ -19,6 +19,7 @@ import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.HistoryRange;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.access.Need;
+import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
@@ -38,26 +39,31 @@ public final class HistoryHandlers {
     private static final int PAGE_BYTES_MAX = 8 << 20;
 
     private final OffsetStore store;
+    private final BrokerNames brokers;
     private final AccessControl access;
     private final int eventPositionsMax;
     private final int samplePositionsMax;
     private final ResponsePermits permits = new ResponsePermits(RESPONSES_MAX, "pages of history");
 
     /** @param bodyBytesMax the largest body that fits in a frame */
-    public HistoryHandlers(OffsetStore store, AccessControl access, int bodyBytesMax) {
+    public HistoryHandlers(OffsetStore store, BrokerNames brokers, AccessControl access, int bodyBytesMax) {
         this.store = store;
+        this.brokers = brokers;
         this.access = access;
         int pageBytesMax = Math.min(bodyBytesMax, PAGE_BYTES_MAX);
         this.eventPositionsMax = pageBytesMax / HistoryBodies.EVENT_BYTES_MAX;
         this.samplePositionsMax = pageBytesMax / HistoryBodies.POSITION_BYTES_MAX;
     }
 
-    /** Returns a page of a group's events or samples. */
+    /** Returns a page of a group's events or samples, or of a broker's events. */
     public void history(RemotingCommand request, RequestExchange exchange) {
         ExtFields fields = request.extFields();
         HistoryRequestHeader header = HistoryRequestHeader.from(fields);
-        HistoryRange range = new HistoryRange(
-                group(fields), NameFields.optionalTopic(fields), header.sinceMillis(), header.untilMillis());
+        HistoryRange range = HistoryRequestHeader.isOfBroker(fields)
+                ? HistoryRange.ofBroker(
+                        NameFields.requireBroker(fields, brokers), header.sinceMillis(), header.untilMillis())
+                : new HistoryRange(
+                        group(fields), NameFields.optionalTopic(fields), header.sinceMillis(), header.untilMillis());
         if (!permits.admit(exchange)) {
             return;
         }

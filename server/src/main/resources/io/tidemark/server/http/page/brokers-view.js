@@ -1,8 +1,10 @@
 /** The brokers that use the broker plug-in. */
 
 import {ask} from "./ask.js";
-import {fillTable, setText} from "./rows.js";
+import {fillTable, keepChildren, setText} from "./rows.js";
 import {ago, number} from "./words.js";
+
+const NOTICE_AGE_MAX_MILLIS = 24 * 3_600_000;
 
 export class BrokersView {
 
@@ -32,11 +34,30 @@ export class BrokersView {
         fillTable(this.#section.querySelector("table"), ordered.map(brokerRow));
         this.#section.querySelector(".scrolling").hidden = brokers.length === 0;
         setText(this.#section.querySelector(".message"), message);
+        this.#showNotices(ordered.filter(hasNotice));
+    }
+
+    #showNotices(brokers) {
+        const list = this.#section.querySelector("#notices");
+        keepChildren(list, brokers.length, () => {
+            const item = document.createElement("li");
+            item.append(document.createElement("strong"), document.createElement("span"));
+            return item;
+        });
+        brokers.forEach((broker, i) => {
+            const [title, text] = list.children[i].children;
+            setText(title, `${broker.broker}: ${broker.noticeKind}, ${ago(broker.noticeAgeMillis)} ago`);
+            setText(text, broker.notice);
+        });
     }
 }
 
+function hasNotice(broker) {
+    return broker.notice !== undefined && broker.noticeAgeMillis <= NOTICE_AGE_MAX_MILLIS;
+}
+
 function urgency(broker) {
-    return (broker.attached ? 0 : 2) + (broker.skipped > 0 ? 1 : 0);
+    return (broker.attached ? 0 : 2) + (broker.skipped > 0 || hasNotice(broker) ? 1 : 0);
 }
 
 function brokerRow(broker) {

@@ -10,6 +10,7 @@ import {number} from "./words.js";
 
 /** As in conf/monitoring/alerts.yml. */
 const ENTRIES_BEHIND_MAX = 10_000;
+const NOTICE_AGE_MAX_MILLIS = 3_600_000;
 
 /**
  * @param cluster what /api/v1/cluster answered
@@ -112,6 +113,13 @@ function brokerFindings(brokers) {
         findings.push({
             what: `Tidemark rejects positions of ${skipping.length === 1 ? skipping[0].broker : `${skipping.length} brokers`}`,
             advice: "Only the broker stores those positions. Its broker.log names them and gives the reason.",
+        });
+    }
+    const noted = brokers.filter((broker) => broker.notice !== undefined && broker.noticeAgeMillis < NOTICE_AGE_MAX_MILLIS);
+    if (noted.length > 0) {
+        findings.push({
+            what: noted.length === 1 ? `${noted[0].broker} reports ${noted[0].noticeKind}` : `${noted.length} brokers have sent a notice`,
+            advice: "The Brokers section shows the notice, with its cause and remedy.",
         });
     }
     return findings;

@@ -1,0 +1,96 @@
+package io.tidemark.cli.broker;
+
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.history.Coverage;
+import io.tidemark.cli.output.FreeText;
+import io.tidemark.cli.output.OutputOption;
+import io.tidemark.cli.output.RowPrinter;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.client.HistoryEvent;
+import io.tidemark.client.HistoryQuery;
+import io.tidemark.client.HistoryResult;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tidemark brokers history}. */
+@Command(
+        name = "history",
+        description = {
+            "Shows a broker's claims and notices, newest first.",
+            "The reason of a notice is its kind and the beginning of its text. A claim has no reason."
+                    + " A 'brokers forget' has the operator's reason, if there was one."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  tidemark brokers history broker-a")
+final class BrokersHistoryCommand implements Callable<Integer> {
+
+    private static final List<String> COLUMNS = List.of("revision", "time", "account", "address", "reason");
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Parameters(paramLabel = "NAME", description = "The broker's name, as 'brokers list' shows it.")
+    private String name = "";
+
+    @Option(
+            names = "--limit",
+            defaultValue = "1000",
+            paramLabel = "N",
+            description = "The maximum number of events to read (default: ${DEFAULT-VALUE}).")
+    private int limit;
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    BrokersHistoryCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+        HistoryQuery query = query();
+        HistoryResult<HistoryEvent> result;
+        try (TidemarkClient client = servers.client()) {
+            result = client.history().events(query);
+        }
+        try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
+            for (HistoryEvent event : result.items()) {
+                rows.row(
+                        event.revision(),
+                        event.time().toString(),
+                        new FreeText(event.account()),
+                        new FreeText(event.address()),
+                        new FreeText(event.reason()));
+            }
+        }
+        if (result.truncated()) {
+            terminal.say("Stopped after " + ChangePlan.count(limit, "event") + ". Raise --limit.");
+        } else if (result.items().isEmpty()) {
+            terminal.say("No claim or notice of " + name + " is recorded.");
+        }
+        if (!result.complete()) {
+            terminal.say(Coverage.incomplete(result, "for this broker"));
+        }
+        return ExitCode.DONE;
+    }
+
+    private HistoryQuery query() throws CommandFailedException {
+        try {
+            return HistoryQuery.ofBroker(name).limit(limit);
+        } catch (IllegalArgumentException e) {
+            throw new CommandFailedException(ExitCode.USAGE, String.valueOf(e.getMessage()), e);
+        }
+    }
+}
