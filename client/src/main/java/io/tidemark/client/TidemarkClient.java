@@ -1,6 +1,7 @@
 package io.tidemark.client;
 
 import io.netty.channel.EventLoop;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
@@ -547,10 +548,13 @@ public final class TidemarkClient implements AutoCloseable {
      */
     public <E extends Exception> long copySnapshot(ServerAddress node, Duration deadline, SnapshotPart.Taker<E> taker)
             throws TidemarkException, E {
-        SnapshotPart part = admission.await(calls.readSnapshot(node, ReadSnapshotRequestHeader.FIRST, deadline));
+        ReadSnapshotRequestHeader first =
+                new ReadSnapshotRequestHeader(ReadSnapshotRequestHeader.NEW, 0, FormatLevel.NEWEST);
+        SnapshotPart part = admission.await(calls.readSnapshot(node, first, deadline));
         taker.take(part);
         while (part.end() < part.fileBytes()) {
-            ReadSnapshotRequestHeader next = new ReadSnapshotRequestHeader(part.revision(), part.end());
+            ReadSnapshotRequestHeader next =
+                    new ReadSnapshotRequestHeader(part.revision(), part.end(), FormatLevel.NEWEST);
             part = admission.await(calls.readSnapshot(node, next, deadline));
             taker.take(part);
         }

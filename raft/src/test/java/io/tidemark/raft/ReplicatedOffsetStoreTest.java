@@ -75,7 +75,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
     @Test
     void beforeTheFirstCommitThereIsNothingToBackUp() {
         CompletableFuture<String> answer = new CompletableFuture<>();
-        store(leader()).beginCopy(new SnapshotPartListener() {
+        store(leader()).beginCopy(false, new SnapshotPartListener() {
             @Override
             public void read(long revision, long fileBytes, byte[] part) {
                 answer.complete("read revision=" + revision);

@@ -181,13 +181,13 @@ final class StartingStore implements OffsetStore {
     }
 
     @Override
-    public void beginCopy(SnapshotPartListener listener) {
-        trusted.beginCopy(listener);
+    public void beginCopy(boolean levelFour, SnapshotPartListener listener) {
+        trusted.beginCopy(levelFour, listener);
     }
 
     @Override
-    public void continueCopy(long revision, long from, SnapshotPartListener listener) {
-        trusted.continueCopy(revision, from, listener);
+    public void continueCopy(long revision, long from, boolean levelFour, SnapshotPartListener listener) {
+        trusted.continueCopy(revision, from, levelFour, listener);
     }
 
     @Override
@@ -300,12 +300,12 @@ final class StartingStore implements OffsetStore {
         }
 
         @Override
-        public void beginCopy(SnapshotPartListener listener) {
+        public void beginCopy(boolean levelFour, SnapshotPartListener listener) {
             listener.failed(why.get());
         }
 
         @Override
-        public void continueCopy(long revision, long from, SnapshotPartListener listener) {
+        public void continueCopy(long revision, long from, boolean levelFour, SnapshotPartListener listener) {
             listener.failed(why.get());
         }
 

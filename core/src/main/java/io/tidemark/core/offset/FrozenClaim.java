@@ -30,4 +30,19 @@ public final class FrozenClaim {
         }
         return hash;
     }
+
+    /** Returns this claim without its lineage and notice. */
+    FrozenClaim atLevelFour() {
+        return new FrozenClaim(
+                new Claim(
+                        claim.broker(),
+                        claim.token(),
+                        claim.claimant(),
+                        claim.sequence(),
+                        claim.activeMillis(),
+                        claim.progress(),
+                        claim.unseenChanges(),
+                        claim.overflow()),
+                unseen);
+    }
 }

@@ -62,6 +62,8 @@ public final class FieldName {
     public static final String FROM = "from";
     /** The size of the snapshot file, in bytes. */
     public static final String BYTES = "bytes";
+    /** The highest format level whose snapshots a client can read. */
+    public static final String FORMAT_LEVEL_MAX = "formatLevelMax";
     /** {@code true} in a commit made by an operator rather than a consumer. The node records it in its audit log. */
     public static final String BY_OPERATOR = "byOperator";
     /** By how much a reset moves offsets; request 222 only. */

@@ -29,6 +29,9 @@ class AdministrationHeadersTest {
         assertThat(ChangedResponseHeader.from(changed.toFields())).isEqualTo(changed);
         ReadSnapshotRequestHeader further = new ReadSnapshotRequestHeader(9, 1 << 20);
         assertThat(ReadSnapshotRequestHeader.from(further.toFields())).isEqualTo(further);
+        ReadSnapshotRequestHeader newer = new ReadSnapshotRequestHeader(ReadSnapshotRequestHeader.NEW, 0, 5);
+        assertThat(newer.toFields()).hasToString("{formatLevelMax=5}");
+        assertThat(ReadSnapshotRequestHeader.from(newer.toFields())).isEqualTo(newer);
         SnapshotPartHeader part = new SnapshotPartHeader(9, 3_000_000_000L);
         assertThat(SnapshotPartHeader.from(part.toFields())).isEqualTo(part);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.LevelFourView;
 import io.tidemark.core.offset.OffsetTable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,6 +49,26 @@ class FormatSixTest {
                 .contains(
                         "\"format\":6",
                         before.substring(before.indexOf("\"tableHash\""), before.indexOf("\"crc32c\"")));
+    }
+
+    @Test
+    void theLevelFourViewIsAValidFileOfFormat5() throws IOException {
+        Path file = directory.resolve("converted.json");
+        new OffsetSnapshotWriter().write(new LevelFourView(Tables.withLineages().freeze()), Tables.ORIGIN, file);
+
+        assertThat(file).content().contains("\"format\":5").doesNotContain("lineage", "notice");
+        assertThat(new OffsetSnapshotLoader().load(file).table().claims())
+                .usingRecursiveFieldByFieldElementComparatorIgnoringFields("lineage", "notice")
+                .isEqualTo(Tables.withLineages().claims());
+    }
+
+    @Test
+    void theLevelFourViewKeepsMovedTimesBookmarksAndGroupClaims() throws IOException {
+        Path file = directory.resolve("converted.json");
+        OffsetTable table = Tables.withBookmarks();
+        new OffsetSnapshotWriter().write(new LevelFourView(table.freeze()), Tables.ORIGIN, file);
+
+        assertThat(file).hasSameBinaryContentAs(write(table));
     }
 
     @ParameterizedTest

@@ -87,13 +87,10 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
         SnapshotBallast ballast = new SnapshotBallast(directory);
         this.serviceFactory =
                 new TidemarkServiceFactory(directory, ballast, startFault, observer::logged, onDamagedLog);
-        this.store = new OffsetSnapshotStore(
-                new SnapshotOrigin(identity.clusterId(), identity.nodeId()),
-                loader,
-                ballast,
-                serviceFactory::recordLogEnd);
+        SnapshotOrigin origin = new SnapshotOrigin(identity.clusterId(), identity.nodeId());
+        this.store = new OffsetSnapshotStore(origin, loader, ballast, serviceFactory::recordLogEnd);
         this.publisher = new SnapshotPublisher(directory, troubles);
-        this.copies = new SnapshotCopies(new OpenSnapshots(directory));
+        this.copies = new SnapshotCopies(new OpenSnapshots(directory), table, origin);
         this.requests = Threads.pool("snapshot-requests", 1);
         this.scheduler = new SnapshotScheduler(
                 new SnapshotSchedule(

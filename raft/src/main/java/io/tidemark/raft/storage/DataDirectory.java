@@ -18,6 +18,7 @@ import java.nio.file.Path;
  *   founding                   the record of a restore or recovery; deleted once it is reported
  *   successor/                 staged storage that will replace this one, see {@link #successor}
  *   config/consumerOffset.json the published snapshot, and .bak, the previous one
+ *   backup.tmp                 a backup for an older client; deleted once it is written and open
  *   history/                   the history store; derived data, which the node can rebuild
  *   history.import             exported history; deleted once it is imported
  *   raft/meta/raft-meta        term and vote
@@ -106,6 +107,11 @@ public record DataDirectory(Path root, Path logPath) {
 
     public Path snapshotBallastFile() {
         return snapshots().resolve("ballast");
+    }
+
+    /** Returns the file of a backup for an older client. It exists only while it is written. */
+    Path convertedSnapshotFile() {
+        return root.resolve("backup.tmp");
     }
 
     /** Returns the path at which the newest snapshot is published. */

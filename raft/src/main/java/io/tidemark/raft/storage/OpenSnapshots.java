@@ -1,9 +1,15 @@
 package io.tidemark.raft.storage;
 
+import io.tidemark.core.offset.FrozenOffsets;
+import io.tidemark.core.offset.LevelFourView;
+import io.tidemark.core.snapshot.OffsetSnapshotWriter;
+import io.tidemark.core.snapshot.SnapshotOrigin;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -34,7 +40,7 @@ public final class OpenSnapshots implements AutoCloseable {
 
     private final DataDirectory directory;
     private final LongSupplier nanoTime;
-    private final Map<Long, OpenFile> byRevision = new HashMap<>();
+    private final Map<Key, OpenFile> files = new HashMap<>();
 
     public OpenSnapshots(DataDirectory directory) {
         this(directory, System::nanoTime);
@@ -75,11 +81,33 @@ public final class OpenSnapshots implements AutoCloseable {
 
     /** Begins a copy of the newest snapshot, and returns its first part. */
     public Part begin() throws IOException {
-        long revision = openNewest();
-        Part first = read(revision, 0);
+        return first(openNewest());
+    }
+
+    /** Writes a table as a snapshot of format level 4, begins a copy of that file, and returns its first part. */
+    public Part beginAtLevelFour(FrozenOffsets table, SnapshotOrigin origin) throws IOException {
+        Key key = new Key(table.summary().index(), true);
+        OpenFile file = files.get(key);
+        if (file == null) {
+            evictIfFull();
+            Path path = directory.convertedSnapshotFile();
+            try {
+                new OffsetSnapshotWriter().write(new LevelFourView(table), origin, path);
+                file = new OpenFile(FileChannel.open(path));
+                files.put(key, file);
+            } finally {
+                Files.deleteIfExists(path);
+            }
+        }
+        file.copies++;
+        return first(key);
+    }
+
+    private Part first(Key key) throws IOException {
+        Part first = read(key, 0);
         if (first == null) {
             throw new IllegalStateException(
-                    "the snapshot revision=" + revision + " is not open although it was just opened");
+                    "the snapshot revision=" + key.revision() + " is not open although it was just opened");
         }
         return first;
     }
@@ -88,7 +116,17 @@ public final class OpenSnapshots implements AutoCloseable {
      * Reads the part at a byte offset. Returns null if this snapshot is not being copied or the offset is past its end.
      */
     public @Nullable Part read(long revision, long from) throws IOException {
-        OpenFile file = byRevision.get(revision);
+        return read(new Key(revision, false), from);
+    }
+
+    /** Reads a part like {@link #read(long, long)}, but of the converted file if this revision has one. */
+    public @Nullable Part readAtLevelFour(long revision, long from) throws IOException {
+        return read(new Key(revision, files.containsKey(new Key(revision, true))), from);
+    }
+
+    private @Nullable Part read(Key key, long from) throws IOException {
+        long revision = key.revision();
+        OpenFile file = files.get(key);
         if (file == null || from >= file.bytes) {
             return null;
         }
@@ -100,29 +138,30 @@ public final class OpenSnapshots implements AutoCloseable {
             }
         }
         if (from + part.capacity() == file.bytes && --file.copies == 0) {
-            close(revision, file);
+            close(key, file);
         }
         return new Part(revision, file.bytes, part.array());
     }
 
     /** Returns the number of open files. */
     int count() {
-        return byRevision.size();
+        return files.size();
     }
 
-    private long openNewest() throws IOException {
+    private Key openNewest() throws IOException {
         for (int i = 1; ; i++) {
             NewestSnapshot newest = NewestSnapshot.find(directory)
                     .orElseThrow(() -> new IOException("there is no snapshot in " + directory.snapshots()));
+            Key key = new Key(newest.index(), false);
             try {
-                OpenFile file = byRevision.get(newest.index());
+                OpenFile file = files.get(key);
                 if (file == null) {
                     file = new OpenFile(FileChannel.open(newest.offsets()));
                     evictIfFull();
-                    byRevision.put(newest.index(), file);
+                    files.put(key, file);
                 }
                 file.copies++;
-                return newest.index();
+                return key;
             } catch (NoSuchFileException e) {
                 if (i == TRIES) {
                     throw e;
@@ -133,43 +172,46 @@ public final class OpenSnapshots implements AutoCloseable {
 
     /** Closes the least recently read file if the limit is reached. */
     private void evictIfFull() throws IOException {
-        if (byRevision.size() < OPEN_MAX) {
+        if (files.size() < OPEN_MAX) {
             return;
         }
         long now = nanoTime.getAsLong();
-        Map.Entry<Long, OpenFile> idlest = Collections.max(
-                byRevision.entrySet(), Comparator.comparingLong(open -> now - open.getValue().lastReadNanos));
+        Map.Entry<Key, OpenFile> idlest = Collections.max(
+                files.entrySet(), Comparator.comparingLong(open -> now - open.getValue().lastReadNanos));
         close(idlest.getKey(), idlest.getValue());
     }
 
     /** Closes the files of abandoned copies. */
     public void closeIdle() throws IOException {
-        List<Long> idle = new ArrayList<>();
-        byRevision.forEach((revision, file) -> {
+        List<Key> idle = new ArrayList<>();
+        files.forEach((key, file) -> {
             if (nanoTime.getAsLong() - file.lastReadNanos >= IDLE_SECONDS * 1_000_000_000L) {
-                idle.add(revision);
+                idle.add(key);
             }
         });
-        for (Long revision : idle) {
-            OpenFile file = byRevision.get(revision);
+        for (Key key : idle) {
+            OpenFile file = files.get(key);
             if (file != null) {
-                close(revision, file);
+                close(key, file);
             }
         }
     }
 
-    private void close(long revision, OpenFile file) throws IOException {
-        byRevision.remove(revision);
+    private void close(Key key, OpenFile file) throws IOException {
+        files.remove(key);
         file.channel.close();
     }
 
     @Override
     public void close() throws IOException {
-        for (OpenFile file : byRevision.values()) {
+        for (OpenFile file : files.values()) {
             file.channel.close();
         }
-        byRevision.clear();
+        files.clear();
     }
+
+    /** @param converted whether the file was written by {@link #beginAtLevelFour} */
+    private record Key(long revision, boolean converted) {}
 
     /** A snapshot file with at least one copy in progress. */
     private final class OpenFile {

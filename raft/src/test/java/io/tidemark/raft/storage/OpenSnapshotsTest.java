@@ -3,13 +3,18 @@ package io.tidemark.raft.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
+import io.tidemark.core.snapshot.SnapshotOrigin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +39,39 @@ class OpenSnapshotsTest {
     void close() throws Exception {
         snapshots.close();
         node.close();
+    }
+
+    @Test
+    void aConvertedCopyLeavesNoFileAndIsReadOnlyByOlderClients() throws Exception {
+        OffsetTable table = OffsetTable.empty(FormatLevel.LINEAGE);
+        table.apply(
+                7,
+                1,
+                1_000,
+                editor -> IntStream.range(0, 50_000).forEach(queueId -> editor.put("t@g", queueId, Long.MAX_VALUE)));
+
+        OpenSnapshots.Part first = snapshots.beginAtLevelFour(table.freeze(), new SnapshotOrigin("cluster", "n1"));
+
+        assertThat(node.directory.convertedSnapshotFile()).doesNotExist();
+        assertThat(snapshots.read(7, first.content().length)).isNull();
+        Path copy = Files.write(temporary.resolve("copy"), first.content());
+        Files.write(
+                copy,
+                Objects.requireNonNull(snapshots.readAtLevelFour(7, first.content().length))
+                        .content(),
+                StandardOpenOption.APPEND);
+        assertThat(new OffsetSnapshotLoader().load(copy).summary().formatLevel())
+                .isEqualTo(FormatLevel.HISTORY);
+        assertThat(snapshots.count()).isZero();
+    }
+
+    @Test
+    void anOlderClientReadsTheSnapshotItselfIfNoneWasConverted() throws Exception {
+        takeLarge();
+        OpenSnapshots.Part first = snapshots.begin();
+
+        assertThat(snapshots.readAtLevelFour(first.revision(), first.content().length))
+                .isNotNull();
     }
 
     @Test

@@ -346,12 +346,12 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
-    public void beginCopy(SnapshotPartListener listener) {
-        continueCopy(index, 0, listener);
+    public void beginCopy(boolean levelFour, SnapshotPartListener listener) {
+        continueCopy(index, 0, levelFour, listener);
     }
 
     @Override
-    public void continueCopy(long revision, long from, SnapshotPartListener listener) {
+    public void continueCopy(long revision, long from, boolean levelFour, SnapshotPartListener listener) {
         ask(() -> {
             StoreFailure why = failure;
             if (why != null) {

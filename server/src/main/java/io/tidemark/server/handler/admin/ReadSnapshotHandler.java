@@ -1,5 +1,6 @@
 package io.tidemark.server.handler.admin;
 
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.SnapshotPartHeader;
@@ -32,10 +33,11 @@ public final class ReadSnapshotHandler implements RequestHandler {
         if (!permits.admit(exchange)) {
             return;
         }
-        if (header.equals(ReadSnapshotRequestHeader.FIRST)) {
-            store.beginCopy(new Answer(exchange));
+        boolean levelFour = header.formatLevelMax() < FormatLevel.LINEAGE;
+        if (header.revision() == ReadSnapshotRequestHeader.NEW) {
+            store.beginCopy(levelFour, new Answer(exchange));
         } else {
-            store.continueCopy(header.revision(), header.from(), new Answer(exchange));
+            store.continueCopy(header.revision(), header.from(), levelFour, new Answer(exchange));
         }
     }
 
