@@ -77,6 +77,8 @@
         <rocketmq.version>5.5.0</rocketmq.version>
         <!-- The 4.x release that tests run in a class loader or process of its own. -->
         <rocketmq4.version>4.9.7</rocketmq4.version>
+        <!-- The last release that moves a pull beyond a queue's end to the queue's start. One scenario runs it. -->
+        <rocketmq493.version>4.9.3</rocketmq493.version>
         <!-- Older 5.x releases and the gRPC client, which scripts/scenarios runs as processes. -->
         <rocketmq51.version>5.1.4</rocketmq51.version>
         <rocketmq53.version>5.3.3</rocketmq53.version>
@@ -95,6 +97,8 @@
 
         <!-- The release that scripts/test upgrades a cluster from. -->
         <previous-release.commit>31196eac7ddeee2844804f61f2ee07d73f679031</previous-release.commit>
+        <!-- The release whose broker plug-in and nodes must work together with today's. -->
+        <release2.commit>eb55283e9f4726e6c732abb5732597ede546b54b</release2.commit>
 
         <!-- Supplied by the publisher; see docs/internals/publishing.md. -->
         <publish.url/>

@@ -3,6 +3,7 @@ package io.tidemark.scenarios.catalog;
 import io.tidemark.scenarios.lag.LagScenario;
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ public final class ScenarioCatalog {
         all.add(new TidemarkOutage());
         all.addAll(LagScenario.all());
         all.addAll(ReplicatedScenarios.all());
+        all.addAll(SafetyScenarios.all());
         return all;
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.scenarios.run.Runner;
 import io.tidemark.scenarios.run.Runner.Result;
 import io.tidemark.scenarios.run.Runner.Verdict;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.safety.SafetyScenarios;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class RunCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Scenario names from 'list', or 'all'.")
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; or 'all'.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -84,9 +85,13 @@ final class RunCommand implements Callable<Integer> {
     private List<Scenario> selected() {
         Map<String, Scenario> selected = new LinkedHashMap<>();
         for (String name : names) {
-            List<Scenario> matches = ScenarioCatalog.all().stream()
-                    .filter(scenario -> name.equals("all") || name.equals(scenario.name()))
+            List<Scenario> matches = switch (name) {
+                case "all" -> ScenarioCatalog.all();
+                case "safety" -> SafetyScenarios.all();
+                default -> ScenarioCatalog.all().stream()
+                    .filter(scenario -> name.equals(scenario.name()))
                     .toList();
+            };
             if (matches.isEmpty()) {
                 throw usageError("there is no scenario " + name + "; see 'scripts/scenarios list'");
             }

@@ -11,13 +11,12 @@ import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /** The brokers of one side, which share a broker name and a log. Owned by one thread. */
-final class ReplicaSet {
+public final class ReplicaSet {
     private static final String OFFSET_SYNC_LINE = "Update slave consumer offset from master";
 
     private final Side side;
@@ -25,7 +24,7 @@ final class ReplicaSet {
     private final List<Broker> members;
 
     /** Starts the members, and waits until one is master and the others replicate its log. */
-    ReplicaSet(Side side, Replication replication) throws IOException {
+    public ReplicaSet(Side side, Replication replication) throws IOException {
         this.side = side;
         this.replication = replication;
         this.members = replication.startMembers(side);
@@ -62,12 +61,12 @@ final class ReplicaSet {
         }
     }
 
-    List<Broker> others(Broker member) {
+    public List<Broker> others(Broker member) {
         return members.stream().filter(other -> !other.equals(member)).toList();
     }
 
     /** Waits until the name server lists a running member as master. With the plug-in, it must hold the claim. */
-    Broker awaitMaster() {
+    public Broker awaitMaster() {
         return awaitMasterAmong(members);
     }
 
@@ -79,7 +78,7 @@ final class ReplicaSet {
     }
 
     /** Waits until the name server lists a running candidate as master, whatever the state of its plug-in. */
-    Broker awaitElected(List<Broker> candidates) {
+    public Broker awaitElected(List<Broker> candidates) {
         return await("one of " + candidates + " is master")
                 .atMost(ClusterNode.PATIENCE)
                 .ignoreExceptions()
@@ -99,14 +98,14 @@ final class ReplicaSet {
     }
 
     /** Waits until all other members are in sync, and have the log that the master has now. */
-    void awaitReplicated(Broker master) throws IOException {
+    public void awaitReplicated(Broker master) throws IOException {
         if (replication.reportsSlaves()) {
             master.process()
                     .await(master + " has its slaves in sync", () -> slavesInSync(master) == members.size() - 1);
         }
-        long end = logEnd(master);
+        long end = master.admin().logEnd();
         for (Broker slave : others(master)) {
-            slave.process().await(slave + " has the log up to " + end, () -> logEnd(slave) >= end);
+            slave.process().await(slave + " has the log up to " + end, () -> slave.admin().logEnd() >= end);
             if (side.hasPlugin()) {
                 slave.awaitPluginState("SLAVE");
             }
@@ -142,11 +141,6 @@ final class ReplicaSet {
                 .callForJson(master.address(), RequestCode.GET_BROKER_HA_STATUS, Map.of())
                 .path("inSyncSlaveNums")
                 .asInt();
-    }
-
-    private static long logEnd(Broker broker) throws IOException {
-        return Long.parseLong(
-                Objects.requireNonNull(broker.admin().runtimeInfo().get("commitLogMaxOffset")));
     }
 
     private static long offsetSyncs(Broker slave) {

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /** A way to replicate a broker, with its settings. They shorten elections, and leave the handling of offsets alone. */
-sealed interface Replication {
+public sealed interface Replication {
     /** Starts the stage, with a name server that supports this kind of replication. */
     default void startStage(Stage stage) throws IOException {
         stage.start(1, Distribution.V5_3, Map.of());
@@ -31,7 +31,7 @@ sealed interface Replication {
 
     /** Two replicas, and a controller inside the name server. */
     record Controller(int port, boolean electsLaggingSlaves) implements Replication {
-        static Controller onFreePort(boolean electsLaggingSlaves) throws IOException {
+        public static Controller onFreePort(boolean electsLaggingSlaves) throws IOException {
             return new Controller(new FreePorts().next(HOST), electsLaggingSlaves);
         }
 

@@ -4,11 +4,10 @@ import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
 import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.failover.cluster.JavaProcess;
-import io.tidemark.failover.report.Machine;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,18 +132,14 @@ public final class Broker implements AutoCloseable {
         this.argumentsBeforeFile = List.of(arguments);
     }
 
-    /** Copies the plug-in's jar into {@code lib}. */
+    /** Copies the {@linkplain Build#pluginUnderTest plug-in under test} into {@code lib}. */
     public void installPlugin() throws IOException {
-        Path target = Files.createDirectories(Machine.tree().resolve("broker/target"));
-        List<Path> jars = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(target, "tidemark-broker-*.jar")) {
-            found.forEach(jars::add);
-        }
-        if (jars.size() != 1) {
-            throw new IOException("expected one tidemark-broker jar in " + target + ", found " + jars
-                    + "; build it with: mvn -q -B package -DskipTests");
-        }
-        Files.copy(jars.get(0), pluginJar());
+        installPlugin(Build.pluginUnderTest());
+    }
+
+    /** Copies a plug-in's jar into {@code lib}, in place of any other. */
+    public void installPlugin(Path jar) throws IOException {
+        Files.copy(jar, pluginJar(), StandardCopyOption.REPLACE_EXISTING);
     }
 
     public void removePlugin() throws IOException {

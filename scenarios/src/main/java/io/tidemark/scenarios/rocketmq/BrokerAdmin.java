@@ -3,6 +3,8 @@ package io.tidemark.scenarios.rocketmq;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.apache.rocketmq.common.MixAll;
+import org.apache.rocketmq.common.constant.ConsumeInitMode;
 import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -197,6 +200,17 @@ public final class BrokerAdmin {
      */
     public List<MessageExt> pull(String topic, String group, int queueId, long offset, int max, boolean committing)
             throws IOException {
+        RemotingCommand response = sendPull(topic, group, queueId, offset, max, committing);
+        return switch (response.getCode()) {
+            case ResponseCode.SUCCESS -> MessageDecoder.decodes(ByteBuffer.wrap(response.getBody()));
+            case ResponseCode.PULL_NOT_FOUND -> List.of();
+            default -> throw new IOException("a pull from " + address + " failed: " + response);
+        };
+    }
+
+    /** As {@link #pull}, and returns the response whatever its code. */
+    public RemotingCommand sendPull(String topic, String group, int queueId, long offset, int max, boolean committing)
+            throws IOException {
         Map<String, Object> fields = new HashMap<>(Map.of(
                 "consumerGroup", group,
                 "topic", topic,
@@ -207,12 +221,41 @@ public final class BrokerAdmin {
                 "commitOffset", offset,
                 "suspendTimeoutMillis", 0));
         fields.putAll(Map.of("subscription", "*", "subVersion", 0, "expressionType", "TAG"));
-        RemotingCommand response = remoting.send(address, RequestCode.PULL_MESSAGE, fields, null);
+        return remoting.send(address, RequestCode.PULL_MESSAGE, fields, null);
+    }
+
+    /** Sends one POP for all queues, and returns its messages. A new group starts at the first message. */
+    public List<MessageExt> pop(String topic, String group, Duration invisible) throws IOException {
+        Map<String, ?> fields = Map.of(
+                "consumerGroup", group,
+                "topic", topic,
+                "queueId", -1,
+                "maxMsgNums", 32,
+                "invisibleTime", invisible.toMillis(),
+                "pollTime", 0,
+                "bornTime", System.currentTimeMillis(),
+                "initMode", ConsumeInitMode.MIN,
+                "order", false);
+        RemotingCommand response = remoting.send(address, RequestCode.POP_MESSAGE, fields, null);
         return switch (response.getCode()) {
             case ResponseCode.SUCCESS -> MessageDecoder.decodes(ByteBuffer.wrap(response.getBody()));
-            case ResponseCode.PULL_NOT_FOUND -> List.of();
-            default -> throw new IOException("a pull from " + address + " failed: " + response);
+            case ResponseCode.PULL_NOT_FOUND, ResponseCode.POLLING_TIMEOUT -> List.of();
+            default -> throw new IOException("a POP from " + address + " failed: " + response);
         };
+    }
+
+    /** Changes a setting of the running broker, as {@code mqadmin updateBrokerConfig} does. */
+    public void updateSetting(String key, Object value) throws IOException {
+        byte[] body = (key + "=" + value).getBytes(StandardCharsets.UTF_8);
+        RemotingCommand response = remoting.send(address, RequestCode.UPDATE_BROKER_CONFIG, Map.of(), body);
+        if (response.getCode() != ResponseCode.SUCCESS) {
+            throw new IOException("cannot set " + key + " at " + address + ": " + response);
+        }
+    }
+
+    /** Returns the position after the last message of the commit log. */
+    public long logEnd() throws IOException {
+        return Long.parseLong(String.valueOf(runtimeInfo().get("commitLogMaxOffset")));
     }
 
     private static long number(RemotingCommand response, String field) {

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 /** The jars of a RocketMQ release. Maven copies them into {@code scenarios/target} on first use. Thread-safe. */
 public enum Distribution {
     /** Broker and name server. */
+    V4_9_3("server", "rocketmq493.version"),
+    /** Broker, name server and {@code mqadmin}. */
     V4_9("server", "rocketmq4.version"),
     /** Broker, name server and controller. */
     V5_1("server", "rocketmq51.version"),

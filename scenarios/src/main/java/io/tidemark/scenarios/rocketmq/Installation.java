@@ -29,9 +29,10 @@ public final class Installation {
         for (Path jar : distribution.jars()) {
             Files.createSymbolicLink(lib().resolve(jar.getFileName()), jar);
         }
-        if (distribution == Distribution.V4_9) {
+        if (distribution == Distribution.V4_9 || distribution == Distribution.V4_9_3) {
             copyResource("logback4.xml", "logback_broker.xml");
             copyResource("logback4.xml", "logback_namesrv.xml");
+            copyResource("logback4.xml", "logback_tools.xml");
         } else {
             copyResource("/rmq.logback.xml", "rmq.logback.xml");
         }

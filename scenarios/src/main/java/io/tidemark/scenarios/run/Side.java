@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Phaser;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -27,6 +28,7 @@ public final class Side {
     private final Stage stage;
     private final boolean hasPlugin;
     private final Phaser sides;
+    private final Map<String, Object> pluginSettings = new LinkedHashMap<>();
 
     Side(Stage stage, boolean hasPlugin, Phaser sides) {
         this.stage = stage;
@@ -70,8 +72,14 @@ public final class Side {
         if (hasPlugin) {
             broker.installPlugin();
             broker.set("tidemarkServers", stage.tidemark().servers());
+            pluginSettings.forEach(broker::set);
         }
         return broker;
+    }
+
+    /** Adds a setting of the plug-in to the brokers that this side installs from now on. The stock side ignores it. */
+    public void setForPlugin(String key, Object value) {
+        pluginSettings.put(key, value);
     }
 
     /** Creates this side's topic and group on a running broker. */

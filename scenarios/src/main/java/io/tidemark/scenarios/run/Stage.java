@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.run;
 
+import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
@@ -44,9 +45,15 @@ public final class Stage implements AutoCloseable {
 
     /** As {@link #start(int)}, with a name server of the given release and with additional settings. */
     public void start(int tidemarkNodes, Distribution release, Map<String, String> settings) throws IOException {
+        start(Build.current(), tidemarkNodes, release, settings);
+    }
+
+    /** As {@link #start(int, Distribution, Map)}, with the nodes of the given build. */
+    public void start(Build nodes, int tidemarkNodes, Distribution release, Map<String, String> settings)
+            throws IOException {
         Installation installation = new Installation(directory.resolve("namesrv"), release, JavaRuntime.current());
         nameServer = own(new NameServer(installation, remoting, settings));
-        tidemark = own(new Tidemark(directory.resolve("tidemark"), tidemarkNodes, remoting));
+        tidemark = own(new Tidemark(directory.resolve("tidemark"), nodes, tidemarkNodes, remoting));
         nameServer().awaitStarted();
         tidemark().cluster().awaitAllFollow();
     }

@@ -3,6 +3,7 @@ package io.tidemark.scenarios.run;
 import static java.util.stream.Collectors.joining;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
@@ -10,8 +11,8 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
-import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import java.io.IOException;
@@ -28,18 +29,19 @@ import java.util.concurrent.Callable;
 public final class Tidemark implements AutoCloseable {
 
     private static final int DESCRIBE_CLAIM = 11019;
+    private static final int LIST_BROKERS = 11025;
 
     private final LocalCluster cluster;
     private final TidemarkClient client;
     private final Remoting remoting;
 
     /** Starts the nodes without waiting for them. */
-    Tidemark(Path directory, int nodes, Remoting remoting) {
+    Tidemark(Path directory, Build build, int nodes, Remoting remoting) {
         this.remoting = remoting;
         cluster = new LocalCluster(
                 directory,
                 Collections.nCopies(nodes, Installation.HOST),
-                new ScriptLauncher(Machine.tree(), "256m", List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
+                new ScriptLauncher(build.tree(), "256m", List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
         cluster.nodes().forEach(ClusterNode::startForming);
         client = cluster.client();
     }
@@ -102,6 +104,17 @@ public final class Tidemark implements AutoCloseable {
         String leader = cluster.awaitLeader().address().toString();
         return new TreeMap<>(remoting.call(leader, DESCRIBE_CLAIM, Map.of("bname", broker.name()))
                 .getExtFields());
+    }
+
+    /** Returns the {@code noticeKind} with which a broker is listed, or an empty string. */
+    public String noticeKind(Broker broker) throws IOException {
+        String leader = cluster.awaitLeader().address().toString();
+        for (JsonNode listed : remoting.callForJson(leader, LIST_BROKERS, Map.of()).path("brokers")) {
+            if (listed.path("broker").asText().equals(broker.name())) {
+                return listed.path("noticeKind").asText("");
+            }
+        }
+        return "";
     }
 
     /** Polls until a value equals {@code expected}. A timeout names the last value. */

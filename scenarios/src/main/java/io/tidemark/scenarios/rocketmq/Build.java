@@ -1,0 +1,65 @@
+package io.tidemark.scenarios.rocketmq;
+
+import io.tidemark.failover.report.Machine;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** A built source tree of Tidemark, from which a scenario takes its nodes or its plug-in. */
+public record Build(Path tree) {
+
+    private static final String RELEASE_VARIABLE = "TIDEMARK_RELEASE_TREE";
+    private static final String PLUGIN_VARIABLE = "TIDEMARK_PLUGIN_JAR";
+
+    /** Returns the tree that contains these scenarios. */
+    public static Build current() {
+        return new Build(Machine.tree());
+    }
+
+    /**
+     * Returns the release that the root pom.xml pins as {@code release2.commit}.
+     *
+     * @throws MissingToolException if it has not been built
+     */
+    public static Build released() {
+        Path tree = pathIn(RELEASE_VARIABLE).orElse(Machine.tree().resolve("target/release2"));
+        if (!Files.isDirectory(tree.resolve("server/target/lib"))
+                || !Files.isDirectory(tree.resolve("broker/target"))) {
+            throw new MissingToolException("needs the released server and plug-in in " + tree
+                    + "; build them with scripts/test --all, or set " + RELEASE_VARIABLE);
+        }
+        return new Build(tree);
+    }
+
+    /** Returns the jar that TIDEMARK_PLUGIN_JAR names, or else the current tree's. */
+    public static Path pluginUnderTest() throws IOException {
+        Optional<Path> named = pathIn(PLUGIN_VARIABLE);
+        return named.isPresent() ? named.get() : current().plugin();
+    }
+
+    /** Returns the jar of the broker plug-in. */
+    public Path plugin() throws IOException {
+        Path target = tree.resolve("broker/target");
+        List<Path> jars = new ArrayList<>();
+        if (Files.isDirectory(target)) {
+            try (DirectoryStream<Path> found = Files.newDirectoryStream(target, "tidemark-broker-*.jar")) {
+                found.forEach(jars::add);
+            }
+        }
+        if (jars.size() != 1) {
+            throw new IOException("expected one tidemark-broker jar in " + target + ", found " + jars
+                    + "; build it with: mvn -q -B package -DskipTests");
+        }
+        return jars.get(0);
+    }
+
+    private static Optional<Path> pathIn(String variable) {
+        return Optional.ofNullable(System.getenv(variable))
+                .filter(value -> !value.isEmpty())
+                .map(value -> Path.of(value).toAbsolutePath());
+    }
+}

@@ -1,0 +1,82 @@
+package io.tidemark.scenarios.safety;
+
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.Installation;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.Side;
+import java.io.IOException;
+
+/** A fixed master and its asynchronous slave, whose roles an operator changes by hand. */
+record Pair(Broker master, Broker slave) {
+
+    /** Installs two brokers of RocketMQ 5.3, whose slaves can copy offsets, without starting them. */
+    static Pair install(Side side) throws IOException {
+        return install(side, Distribution.V5_3, JavaRuntime.current());
+    }
+
+    static Pair install(Side side, Distribution release, JavaRuntime java) throws IOException {
+        return new Pair(side.broker("first", release, java), side.broker("second", release, java));
+    }
+
+    /** Starts both, sends messages, and consumes some of them. */
+    void begin(Trial trial, long consumed) throws IOException {
+        start();
+        // A slave would copy them from its master, but only after up to a minute.
+        trial.side().createTopicAndGroup(slave);
+        trial.side().createTopicAndGroup(master);
+        trial.group().send(master, Trial.MESSAGES);
+        awaitReplicated();
+        trial.advance(master, consumed);
+    }
+
+    /** Starts both in their roles. */
+    void start() throws IOException {
+        makeMaster(master);
+        master.launch();
+        launchSlave();
+        master.awaitStarted();
+        master.awaitAttachedIfConfigured();
+        slave.awaitStarted();
+    }
+
+    void launchSlave() throws IOException {
+        slave.set("brokerId", 1);
+        slave.set("brokerRole", "SLAVE");
+        // The slave then need not wait for the name server, and reports its position every second.
+        slave.set("haMasterAddress", Installation.HOST + ":" + (master.port() + 1));
+        slave.set("haSendHeartbeatInterval", 1_000);
+        slave.launch();
+    }
+
+    /** Waits until the slave has the log that the master has now. */
+    void awaitReplicated() throws IOException {
+        long end = master.admin().logEnd();
+        slave.process().await(slave + " has the log up to " + end, () -> slave.admin().logEnd() >= end);
+    }
+
+    /** Stops both, starts each in the other's role, and returns the new pair. */
+    Pair swap() throws IOException, InterruptedException {
+        awaitReplicated();
+        master.stop();
+        slave.stop();
+        Pair swapped = new Pair(slave, master);
+        swapped.start();
+        return swapped;
+    }
+
+    /** Kills the master, restarts the slave as master, and returns it. */
+    Broker failOver() throws IOException, InterruptedException {
+        master.kill();
+        slave.stop();
+        makeMaster(slave);
+        slave.start();
+        return slave;
+    }
+
+    private static void makeMaster(Broker broker) {
+        broker.set("brokerId", 0);
+        broker.set("brokerRole", "ASYNC_MASTER");
+        broker.unset("haMasterAddress");
+    }
+}

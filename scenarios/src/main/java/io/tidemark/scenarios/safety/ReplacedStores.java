@@ -1,0 +1,69 @@
+package io.tidemark.scenarios.safety;
+
+import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
+import static io.tidemark.scenarios.safety.Repeats.NONE;
+import static io.tidemark.scenarios.safety.Trial.EARLY;
+import static io.tidemark.scenarios.safety.Trial.LATE;
+import static io.tidemark.scenarios.safety.Trial.MESSAGES;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.scenarios.rocketmq.Broker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A broker's store is lost, moved or restored, and stays that way. */
+final class ReplacedStores {
+
+    private ReplacedStores() {}
+
+    static List<SafetyScenario> all() {
+        return List.of(
+                new SafetyScenario("store-lost", "the store is lost for good, and the new log grows past the old offsets", AT_MOST_STOCK, ReplacedStores::lost),
+                new SafetyScenario("store-moved", "the broker is killed, and its store moves to another address", NONE, ReplacedStores::moved),
+                new SafetyScenario("store-restored", "the store is restored from a snapshot, and its log grows past the old offsets", AT_MOST_STOCK, ReplacedStores::restored));
+    }
+
+    /** Kills a broker, and returns one with another address and the same store, not yet started. */
+    static Broker move(Trial trial, Broker broker) throws IOException {
+        broker.kill();
+        Broker moved = trial.install("moved");
+        Directories.replace(moved.store(), broker.store());
+        return moved;
+    }
+
+    private static Received lost(Trial trial) throws Exception {
+        Broker broker = trial.begin(LATE);
+        broker.kill();
+        ClusterNode.deleteTree(broker.store());
+        broker.start();
+        trial.side().createTopicAndGroup(broker);
+        return growAndRestart(trial, broker);
+    }
+
+    private static Received moved(Trial trial) throws Exception {
+        Broker moved = move(trial, trial.begin(LATE));
+        moved.start();
+        return trial.finish(moved);
+    }
+
+    private static Received restored(Trial trial) throws Exception {
+        Broker broker = trial.begin(trial.install("broker"), 40, EARLY);
+        trial.offsetFile(broker).awaitSaved(EARLY);
+        Path snapshot = Directories.snapshot(broker);
+        trial.group().send(broker, MESSAGES - 40);
+        trial.advance(broker, LATE);
+        broker.kill();
+        Directories.replace(broker.store(), snapshot);
+        broker.start();
+        return growAndRestart(trial, broker);
+    }
+
+    /** After this restart, the queues' ends no longer show that the old offsets belong to other messages. */
+    private static Received growAndRestart(Trial trial, Broker broker) throws Exception {
+        trial.group().send(broker, MESSAGES);
+        broker.stop();
+        broker.start();
+        return trial.finish(broker);
+    }
+}

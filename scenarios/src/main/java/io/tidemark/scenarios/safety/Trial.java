@@ -1,0 +1,169 @@
+package io.tidemark.scenarios.safety;
+
+import io.tidemark.client.TidemarkException;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Tidemark;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/**
+ * One side of a safety scenario: its brokers, its group, and the steps that most scripts share. Steps that concern only
+ * Tidemark do nothing on the stock side. Owned by one thread.
+ */
+final class Trial {
+
+    /** The number of messages per queue with which most scripts begin. */
+    static final int MESSAGES = 100;
+
+    /** An offset that the group has early in a script. */
+    static final long EARLY = 20;
+
+    /** An offset that the group has later. It leaves a backlog, which a wrong offset would skip. */
+    static final long LATE = 80;
+
+    private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(15);
+
+    /** An attached broker writes to Tidemark every second. */
+    private static final Duration TWO_WRITES = Duration.ofSeconds(3);
+
+    private final Side side;
+    private final RawGroup group;
+
+    Trial(Side side) {
+        this.side = side;
+        this.group = new RawGroup(side);
+    }
+
+    Side side() {
+        return side;
+    }
+
+    RawGroup group() {
+        return group;
+    }
+
+    Tidemark tidemark() {
+        return side.stage().tidemark();
+    }
+
+    /** Installs a broker of the newest release without starting it. */
+    Broker install(String instance) throws IOException {
+        return side.broker(instance, Distribution.V5_5, JavaRuntime.current());
+    }
+
+    /** Installs a broker, and {@linkplain #begin(Broker, int, long) begins} with {@link #MESSAGES}. */
+    Broker begin(long consumed) throws IOException {
+        return begin(install("broker"), MESSAGES, consumed);
+    }
+
+    /** Starts a new broker, sends messages, and consumes some of them. */
+    Broker begin(Broker broker, int messages, long consumed) throws IOException {
+        broker.start();
+        side.createTopicAndGroup(broker);
+        group.send(broker, messages);
+        advance(broker, consumed);
+        return broker;
+    }
+
+    /** Consumes up to an offset, and waits until Tidemark has that offset. */
+    void advance(Broker broker, long offset) throws IOException {
+        group.consumeUpTo(broker, offset);
+        awaitInTidemark(broker, offset);
+    }
+
+    void awaitInTidemark(Broker broker, long offset) {
+        if (side.hasPlugin()) {
+            tidemark().awaitOffsets(broker, side.topic(), side.group(), RawGroup.allAt(offset));
+        }
+    }
+
+    /** Returns whether Tidemark has this offset for each queue. */
+    boolean isInTidemark(Broker broker, long offset) throws TidemarkException {
+        return tidemark().offsets(broker, side.topic(), side.group()).equals(RawGroup.allAt(offset));
+    }
+
+    /** Returns the broker's offset file, for this side's group. */
+    OffsetFile offsetFile(Broker broker) {
+        return new OffsetFile(broker, side.topic() + "@" + side.group());
+    }
+
+    /** Gives the plug-in the time to send its present state to Tidemark. It may rightly send nothing. */
+    void letPublish(Broker broker) throws Exception {
+        if (side.hasPlugin()) {
+            long before = sequence(broker);
+            holdsWithin(TWO_WRITES, () -> sequence(broker) >= before + 2);
+        }
+    }
+
+    /** Consumes the rest of the log. The plug-in must then be attached, and Tidemark must have the broker's offsets. */
+    Received finish(Broker broker) throws IOException, InterruptedException {
+        Received received = group.drain(broker);
+        Map<Integer, Long> offsets = broker.admin().offsets(side.topic(), side.group());
+        check("the broker is attached, and Tidemark has its offsets " + offsets.values(), () -> {
+            Tidemark.awaitValue("tidemarkState", () -> state(broker), "ATTACHED");
+            tidemark().awaitOffsets(broker, side.topic(), side.group(), offsets);
+        });
+        return received;
+    }
+
+    /** Runs steps on the plug-in's side only. */
+    void withPlugin(Report.Check steps) throws Exception {
+        if (side.hasPlugin()) {
+            steps.run();
+        }
+    }
+
+    /** Runs a check on the plug-in's side only. The script continues if the check fails. */
+    void check(String claim, Report.Check check) throws InterruptedException {
+        if (side.hasPlugin()) {
+            side.stage().report().check(claim, check);
+        }
+    }
+
+    /** Checks that the plug-in gives notice of one of these kinds, in the broker's log and in Tidemark. */
+    void checkNotice(Broker broker, String... kinds) throws InterruptedException {
+        check("broker.log and the list of brokers have the notice " + String.join(" or ", kinds), () -> {
+            holdsWithin(
+                    NOTICE_TIMEOUT,
+                    () -> hasWarned(broker, kinds) && List.of(kinds).contains(tidemark().noticeKind(broker)));
+            Report.requireEqual("broker.log has the warning", hasWarned(broker, kinds), true);
+            String listed = tidemark().noticeKind(broker);
+            Report.requireEqual("noticeKind=" + listed + " is among them", List.of(kinds).contains(listed), true);
+        });
+    }
+
+    /** Returns the broker's {@code tidemarkState}, or an empty string without the plug-in. */
+    static String state(Broker broker) throws IOException {
+        return broker.admin().runtimeInfo().getOrDefault("tidemarkState", "");
+    }
+
+    /** Polls a condition that need not come true, and returns whether it did. */
+    static boolean holdsWithin(Duration timeout, Callable<Boolean> condition) throws Exception {
+        long deadlineNanos = System.nanoTime() + timeout.toNanos();
+        while (!condition.call()) {
+            if (System.nanoTime() - deadlineNanos >= 0) {
+                return false;
+            }
+            Thread.sleep(50);
+        }
+        return true;
+    }
+
+    private long sequence(Broker broker) throws IOException {
+        return Long.parseLong(tidemark().claim(broker).getOrDefault("sequence", "0"));
+    }
+
+    private static boolean hasWarned(Broker broker, String... kinds) {
+        return broker.log().stream()
+                .filter(line -> line.contains(" WARN ") && line.contains(" - tidemark:"))
+                .anyMatch(line -> Stream.of(kinds).anyMatch(kind -> line.contains("notice=" + kind)));
+    }
+}
