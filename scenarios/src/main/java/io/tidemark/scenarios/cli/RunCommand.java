@@ -35,7 +35,11 @@ final class RunCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "NAME", arity = "1..*", description = "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; or 'all'.")
+    @Parameters(
+            paramLabel = "NAME",
+            arity = "1..*",
+            description =
+                    "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; or 'all'.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -88,9 +92,10 @@ final class RunCommand implements Callable<Integer> {
             List<Scenario> matches = switch (name) {
                 case "all" -> ScenarioCatalog.all();
                 case "safety" -> SafetyScenarios.all();
-                default -> ScenarioCatalog.all().stream()
-                    .filter(scenario -> name.equals(scenario.name()))
-                    .toList();
+                default ->
+                    ScenarioCatalog.all().stream()
+                            .filter(scenario -> name.equals(scenario.name()))
+                            .toList();
             };
             if (matches.isEmpty()) {
                 throw usageError("there is no scenario " + name + "; see 'scripts/scenarios list'");

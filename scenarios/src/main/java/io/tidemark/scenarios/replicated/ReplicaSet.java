@@ -105,7 +105,10 @@ public final class ReplicaSet {
         }
         long end = master.admin().logEnd();
         for (Broker slave : others(master)) {
-            slave.process().await(slave + " has the log up to " + end, () -> slave.admin().logEnd() >= end);
+            slave.process()
+                    .await(
+                            slave + " has the log up to " + end,
+                            () -> slave.admin().logEnd() >= end);
             if (side.hasPlugin()) {
                 slave.awaitPluginState("SLAVE");
             }

@@ -223,6 +223,16 @@ public final class Broker implements AutoCloseable {
         process().stop();
     }
 
+    /** Shuts several brokers down at the same time. Each takes some seconds. */
+    public static void stopAll(Broker... brokers) throws InterruptedException {
+        for (Broker broker : brokers) {
+            broker.process().process().destroy();
+        }
+        for (Broker broker : brokers) {
+            broker.process().awaitExit();
+        }
+    }
+
     /** Ends the broker with SIGKILL. It can be started again. */
     public void kill() {
         process().close();

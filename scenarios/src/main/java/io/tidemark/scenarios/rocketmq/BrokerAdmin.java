@@ -227,15 +227,24 @@ public final class BrokerAdmin {
     /** Sends one POP for all queues, and returns its messages. A new group starts at the first message. */
     public List<MessageExt> pop(String topic, String group, Duration invisible) throws IOException {
         Map<String, ?> fields = Map.of(
-                "consumerGroup", group,
-                "topic", topic,
-                "queueId", -1,
-                "maxMsgNums", 32,
-                "invisibleTime", invisible.toMillis(),
-                "pollTime", 0,
-                "bornTime", System.currentTimeMillis(),
-                "initMode", ConsumeInitMode.MIN,
-                "order", false);
+                "consumerGroup",
+                group,
+                "topic",
+                topic,
+                "queueId",
+                -1,
+                "maxMsgNums",
+                32,
+                "invisibleTime",
+                invisible.toMillis(),
+                "pollTime",
+                0,
+                "bornTime",
+                System.currentTimeMillis(),
+                "initMode",
+                ConsumeInitMode.MIN,
+                "order",
+                false);
         RemotingCommand response = remoting.send(address, RequestCode.POP_MESSAGE, fields, null);
         return switch (response.getCode()) {
             case ResponseCode.SUCCESS -> MessageDecoder.decodes(ByteBuffer.wrap(response.getBody()));

@@ -18,11 +18,13 @@ public final class Installation {
     public static final String HOST = "127.0.0.1";
 
     private final Path home;
+    private final Distribution distribution;
     private final JavaRuntime java;
 
     /** Creates the directory, with links to the distribution's jars. */
     public Installation(Path home, Distribution distribution, JavaRuntime java) throws IOException {
         this.home = home;
+        this.distribution = distribution;
         this.java = java;
         Files.createDirectories(lib());
         Files.createDirectories(conf());
@@ -70,6 +72,10 @@ public final class Installation {
                 "-Drocketmq.log.level=WARN",
                 "-Drocketmq.broker.diskSpaceWarningLevelRatio=0.99",
                 "-Drocketmq.broker.diskSpaceCleanForciblyRatio=0.99"));
+        if (distribution != Distribution.PROXY) {
+            // A server otherwise spends seconds of each start on a self-signed certificate. Only gRPC clients use TLS.
+            command.add("-Dtls.server.mode=disabled");
+        }
         String classPath = "." + File.pathSeparator + conf();
         if (java.major() == 8) {
             command.add("-Djava.ext.dirs="

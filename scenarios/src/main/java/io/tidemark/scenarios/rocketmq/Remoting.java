@@ -6,15 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
-import org.apache.rocketmq.common.MQVersion;
 import org.apache.rocketmq.remoting.exception.RemotingException;
-import org.apache.rocketmq.remoting.exception.RemotingTimeoutException;
 import org.apache.rocketmq.remoting.netty.NettyClientConfig;
 import org.apache.rocketmq.remoting.netty.NettyRemotingClient;
-import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends single requests to a RocketMQ process by its address, without routes or caches. Thread-safe. */
 public final class Remoting implements AutoCloseable {
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final int TIMEOUT_MILLIS = 20_000;
 
     /** RocketMQ writes numeric keys without quotes. */
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -38,20 +33,17 @@ public final class Remoting implements AutoCloseable {
     /** Sends a request, and returns the response whatever its code. */
     public RemotingCommand send(String address, int code, Map<String, ?> fields, byte @Nullable [] body)
             throws IOException {
-        RemotingCommand request = request(code, fields);
+        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
+        fields.forEach((name, value) -> request.addExtField(name, value.toString()));
         request.setBody(body);
-        return invoke(address, request, TIMEOUT)
-                .orElseThrow(() -> new IOException("request " + code + " to " + address + " timed out"));
-    }
-
-    /** Sends a request as a current client of a language does. Returns no response after the timeout. */
-    public Optional<RemotingCommand> sendAs(
-            LanguageCode language, String address, int code, Map<String, ?> fields, Duration timeout)
-            throws IOException {
-        RemotingCommand request = request(code, fields);
-        request.setLanguage(language);
-        request.setVersion(MQVersion.CURRENT_VERSION);
-        return invoke(address, request, timeout);
+        try {
+            return client.invokeSync(address, request, TIMEOUT_MILLIS);
+        } catch (RemotingException e) {
+            throw new IOException("request " + code + " to " + address + " failed", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted during request " + code + " to " + address);
+        }
     }
 
     /** Sends a request without a body, and requires success. */
@@ -72,26 +64,6 @@ public final class Remoting implements AutoCloseable {
     @Override
     public void close() {
         client.shutdown();
-    }
-
-    private static RemotingCommand request(int code, Map<String, ?> fields) {
-        RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
-        fields.forEach((name, value) -> request.addExtField(name, value.toString()));
-        return request;
-    }
-
-    private Optional<RemotingCommand> invoke(String address, RemotingCommand request, Duration timeout)
-            throws IOException {
-        try {
-            return Optional.of(client.invokeSync(address, request, timeout.toMillis()));
-        } catch (RemotingTimeoutException e) {
-            return Optional.empty();
-        } catch (RemotingException e) {
-            throw new IOException("request " + request.getCode() + " to " + address + " failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted during request " + request.getCode() + " to " + address);
-        }
     }
 
     private static RemotingCommand requireSuccess(String address, int code, RemotingCommand response)

@@ -109,7 +109,8 @@ public final class Tidemark implements AutoCloseable {
     /** Returns the {@code noticeKind} with which a broker is listed, or an empty string. */
     public String noticeKind(Broker broker) throws IOException {
         String leader = cluster.awaitLeader().address().toString();
-        for (JsonNode listed : remoting.callForJson(leader, LIST_BROKERS, Map.of()).path("brokers")) {
+        for (JsonNode listed :
+                remoting.callForJson(leader, LIST_BROKERS, Map.of()).path("brokers")) {
             if (listed.path("broker").asText().equals(broker.name())) {
                 return listed.path("noticeKind").asText("");
             }

@@ -30,9 +30,21 @@ final class BrokerVariants {
     static List<SafetyScenario> all() {
         String oldest = Distribution.V4_9_3.version();
         return List.of(
-                new SafetyScenario("recreated-" + oldest, "on RocketMQ " + oldest + ", a topic is re-created, and the group's offsets are beyond its end", AT_MOST_STOCK, BrokerVariants::recreatedTopic),
-                new SafetyScenario("transient-pool", "with transientStorePoolEnable, the broker is killed just after a POP", AT_MOST_STOCK, BrokerVariants::transientPool),
-                new SafetyScenario("printed-config", "broker.conf has the empty brokerConfigPath that mqbroker -p prints", NONE, BrokerVariants::printedConfig));
+                new SafetyScenario(
+                        "recreated-" + oldest,
+                        "on RocketMQ " + oldest + ", a topic is re-created, and the group's offsets are beyond its end",
+                        AT_MOST_STOCK,
+                        BrokerVariants::recreatedTopic),
+                new SafetyScenario(
+                        "transient-pool",
+                        "with transientStorePoolEnable, the broker is killed just after a POP",
+                        AT_MOST_STOCK,
+                        BrokerVariants::transientPool),
+                new SafetyScenario(
+                        "printed-config",
+                        "broker.conf has the empty brokerConfigPath that mqbroker -p prints",
+                        NONE,
+                        BrokerVariants::printedConfig));
     }
 
     /** Up to 4.9.3, a broker moves a pull beyond a queue's end to the queue's start. */
@@ -64,14 +76,19 @@ final class BrokerVariants {
         Set<Long> stored = trial.group().storedIn(broker);
         // A stock broker also skips if it writes its offset file between the POP and the kill.
         broker.awaitOffsetFlush();
-        Report.requireEqual("messages popped", broker.admin().pop(side.topic(), side.group(), INVISIBLE).size(), stored.size());
-        trial.withPlugin(() -> Trial.holdsWithin(Duration.ofSeconds(1), () -> trial.isInTidemark(broker, FEW_MESSAGES)));
+        Report.requireEqual(
+                "messages popped",
+                broker.admin().pop(side.topic(), side.group(), INVISIBLE).size(),
+                stored.size());
+        trial.withPlugin(
+                () -> Trial.holdsWithin(Duration.ofSeconds(1), () -> trial.isInTidemark(broker, FEW_MESSAGES)));
         broker.kill();
 
         broker.start();
         List<Long> deliveries = new ArrayList<>();
         Trial.holdsWithin(REDELIVERY_TIMEOUT, () -> {
-            broker.admin().pop(side.topic(), side.group(), REDELIVERY_TIMEOUT)
+            broker.admin()
+                    .pop(side.topic(), side.group(), REDELIVERY_TIMEOUT)
                     .forEach(message -> deliveries.add(RawGroup.idOf(message)));
             return deliveries.containsAll(stored);
         });

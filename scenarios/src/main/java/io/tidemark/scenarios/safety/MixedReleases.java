@@ -21,10 +21,30 @@ final class MixedReleases {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("released-jar", "the released jar with today's nodes; the broker is killed", NONE, MixedReleases::startWithRelease, MixedReleases::releasedJar),
-                new SafetyScenario("released-nodes", "today's jar with the released nodes; the broker is killed", NONE, stage -> stage.start(Build.released(), 1, Distribution.V5_5, Map.of()), trial -> restart(trial, trial.install("broker"))),
-                new SafetyScenario("released-master", "a master with the released jar is killed, and a slave with today's is promoted", NONE, MixedReleases::startWithRelease, trial -> failOver(trial, Pair::master)),
-                new SafetyScenario("released-slave", "a master with today's jar is killed, and a slave with the released one is promoted", NONE, MixedReleases::startWithRelease, trial -> failOver(trial, Pair::slave)));
+                new SafetyScenario(
+                        "released-jar",
+                        "the released jar with today's nodes; the broker is killed",
+                        NONE,
+                        MixedReleases::startWithRelease,
+                        MixedReleases::releasedJar),
+                new SafetyScenario(
+                        "released-nodes",
+                        "today's jar with the released nodes; the broker is killed",
+                        NONE,
+                        stage -> stage.start(Build.released(), 1, Distribution.V5_5, Map.of()),
+                        trial -> restart(trial, trial.install("broker"))),
+                new SafetyScenario(
+                        "released-master",
+                        "a master with the released jar is killed, and a slave with today's is promoted",
+                        NONE,
+                        MixedReleases::startWithRelease,
+                        trial -> failOver(trial, Pair::master)),
+                new SafetyScenario(
+                        "released-slave",
+                        "a master with today's jar is killed, and a slave with the released one is promoted",
+                        NONE,
+                        MixedReleases::startWithRelease,
+                        trial -> failOver(trial, Pair::slave)));
     }
 
     /** Skips the scenario before any process starts if the release is missing. */
@@ -49,7 +69,8 @@ final class MixedReleases {
 
     private static Received failOver(Trial trial, Function<Pair, Broker> withReleasedJar) throws Exception {
         Pair pair = Pair.install(trial.side());
-        trial.withPlugin(() -> withReleasedJar.apply(pair).installPlugin(Build.released().plugin()));
+        trial.withPlugin(
+                () -> withReleasedJar.apply(pair).installPlugin(Build.released().plugin()));
         pair.begin(trial, EARLY);
         commitLast(trial, pair.master());
         return trial.finish(pair.failOver());

@@ -5,6 +5,7 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
+import io.tidemark.failover.cluster.Signals;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Tidemark;
@@ -25,14 +26,23 @@ final class NameClashes {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("same-broker-name", "two clusters have the same brokerName, and the fenced broker starts first", AT_MOST_STOCK, trial -> run(trial, false)),
-                new SafetyScenario("same-cluster-name", "the same, and the clusters also have the same brokerClusterName", AT_MOST_STOCK, trial -> run(trial, true)));
+                new SafetyScenario(
+                        "same-broker-name",
+                        "two clusters have the same brokerName, and the fenced broker starts first",
+                        AT_MOST_STOCK,
+                        trial -> run(trial, false)),
+                new SafetyScenario(
+                        "same-cluster-name",
+                        "the same, and the clusters also have the same brokerClusterName",
+                        AT_MOST_STOCK,
+                        trial -> run(trial, true)));
     }
 
     private static Received run(Trial trial, boolean sameClusterName) throws Exception {
         Broker second = trial.install("second");
         if (!sameClusterName) {
-            second.set("brokerClusterName", "other-" + second.name());
+            // Each message contains this name. With one of the same length, both logs also have the same length.
+            second.set("brokerClusterName", "another-" + second.name());
         }
         Broker first = trial.begin(LATE);
         start(second);
@@ -40,14 +50,19 @@ final class NameClashes {
         trial.group().send(second, MESSAGES);
         trial.group().consumeUpTo(second, EARLY);
         trial.check("the second broker is fenced", () -> awaitFenced(second));
-        second.stop();
-        first.stop();
+        // The first broker runs a little longer, so that Tidemark's copy is the later one by the clock.
+        Signals.send("TERM", second.process().process());
+        trial.letPublish(first);
+        Broker.stopAll(second, first);
 
         start(second);
-        trial.withPlugin(() -> Trial.holdsWithin(TAKEOVER, () -> Trial.state(second).equals("ATTACHED")));
+        trial.withPlugin(
+                () -> Trial.holdsWithin(TAKEOVER, () -> Trial.state(second).equals("ATTACHED")));
         trial.checkNotice(second, sameClusterName ? "other-log" : "name-clash");
         if (!sameClusterName) {
-            trial.check("the broker of the other cluster stays fenced", () -> Report.requireEqual("tidemarkState", Trial.state(second), "FENCED"));
+            trial.check(
+                    "the broker of the other cluster stays fenced",
+                    () -> Report.requireEqual("tidemarkState", Trial.state(second), "FENCED"));
         }
         trial.group().drain(second);
         trial.letPublish(second);

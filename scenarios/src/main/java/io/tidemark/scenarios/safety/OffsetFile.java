@@ -39,8 +39,8 @@ record OffsetFile(Broker broker, String row) {
     void edit(long offset) throws IOException {
         String text = Files.readString(broker.offsetFile());
         MatchResult found = rowIn(text);
-        String positions = POSITION.matcher(found.group(1))
-                .replaceAll(position -> position.group(1) + position.group(2) + offset);
+        String positions =
+                POSITION.matcher(found.group(1)).replaceAll(position -> position.group(1) + position.group(2) + offset);
         replace(text.substring(0, found.start(1)) + positions + text.substring(found.end(1)));
     }
 

@@ -2,7 +2,6 @@ package io.tidemark.scenarios.safety;
 
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Side;
 import java.io.IOException;
@@ -33,18 +32,15 @@ record Pair(Broker master, Broker slave) {
     /** Starts both in their roles. */
     void start() throws IOException {
         makeMaster(master);
-        master.launch();
+        // A slave learns its master's address from the name server when it starts, and otherwise only 10 s later.
+        master.start();
         launchSlave();
-        master.awaitStarted();
-        master.awaitAttachedIfConfigured();
         slave.awaitStarted();
     }
 
     void launchSlave() throws IOException {
         slave.set("brokerId", 1);
         slave.set("brokerRole", "SLAVE");
-        // The slave then need not wait for the name server, and reports its position every second.
-        slave.set("haMasterAddress", Installation.HOST + ":" + (master.port() + 1));
         slave.set("haSendHeartbeatInterval", 1_000);
         slave.launch();
     }
@@ -52,14 +48,14 @@ record Pair(Broker master, Broker slave) {
     /** Waits until the slave has the log that the master has now. */
     void awaitReplicated() throws IOException {
         long end = master.admin().logEnd();
-        slave.process().await(slave + " has the log up to " + end, () -> slave.admin().logEnd() >= end);
+        slave.process()
+                .await(slave + " has the log up to " + end, () -> slave.admin().logEnd() >= end);
     }
 
     /** Stops both, starts each in the other's role, and returns the new pair. */
     Pair swap() throws IOException, InterruptedException {
         awaitReplicated();
-        master.stop();
-        slave.stop();
+        Broker.stopAll(master, slave);
         Pair swapped = new Pair(slave, master);
         swapped.start();
         return swapped;
@@ -77,6 +73,5 @@ record Pair(Broker master, Broker slave) {
     private static void makeMaster(Broker broker) {
         broker.set("brokerId", 0);
         broker.set("brokerRole", "ASYNC_MASTER");
-        broker.unset("haMasterAddress");
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.safety;
 
 import io.tidemark.scenarios.rocketmq.Broker;
-import io.tidemark.scenarios.rocketmq.Remoting;
+import io.tidemark.scenarios.rocketmq.SingleRequest;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
@@ -38,7 +38,6 @@ final class RawGroup {
         OptionalLong of(int queueId) throws IOException;
     }
 
-    private final Remoting remoting;
     private final String topic;
     private final String name;
     private final List<Long> deliveries = new ArrayList<>();
@@ -46,7 +45,6 @@ final class RawGroup {
     private long nextId;
 
     RawGroup(Side side) {
-        this.remoting = side.stage().remoting();
         this.topic = side.topic();
         this.name = side.group();
     }
@@ -94,14 +92,16 @@ final class RawGroup {
             Optional<RemotingCommand> response = query(language, broker, queueId);
             return response.isEmpty() || response.get().getCode() == ResponseCode.QUERY_NOT_FOUND
                     ? OptionalLong.of(queueEnd(broker, queueId))
-                    : offsetIn(response.get()).stream().filter(offset -> offset >= 0).findAny();
+                    : offsetIn(response.get()).stream()
+                            .filter(offset -> offset >= 0)
+                            .findAny();
         });
     }
 
     /** Sends request 14 in a client's language. Returns no response after {@link #QUERY_TIMEOUT}. */
     Optional<RemotingCommand> query(LanguageCode language, Broker broker, int queueId) throws IOException {
         Map<String, ?> fields = Map.of("topic", topic, "consumerGroup", name, "queueId", queueId);
-        return remoting.sendAs(language, broker.address(), RequestCode.QUERY_CONSUMER_OFFSET, fields, QUERY_TIMEOUT);
+        return new SingleRequest(language, RequestCode.QUERY_CONSUMER_OFFSET, fields).send(broker, QUERY_TIMEOUT);
     }
 
     /** Returns the offset in a response to request 14, or none if the response is an error. */

@@ -14,9 +14,18 @@ final class ReplacedFiles {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("old-file", "an older offset file is put back after a clean stop", AS_STOCK, trial -> putBack(trial, false)),
-                new SafetyScenario("old-file-kill", "an older offset file is put back after a kill", AS_STOCK, trial -> putBack(trial, true)),
-                new SafetyScenario("edited-file", "the offset file is edited after a kill", AS_STOCK, ReplacedFiles::edit));
+                new SafetyScenario(
+                        "old-file",
+                        "an older offset file is put back after a clean stop",
+                        AS_STOCK,
+                        trial -> putBack(trial, false)),
+                new SafetyScenario(
+                        "old-file-kill",
+                        "an older offset file is put back after a kill",
+                        AS_STOCK,
+                        trial -> putBack(trial, true)),
+                new SafetyScenario(
+                        "edited-file", "the offset file is edited after a kill", AS_STOCK, ReplacedFiles::edit));
     }
 
     private static Received putBack(Trial trial, boolean killed) throws Exception {

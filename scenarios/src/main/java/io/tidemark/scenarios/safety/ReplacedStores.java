@@ -19,9 +19,21 @@ final class ReplacedStores {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("store-lost", "the store is lost for good, and the new log grows past the old offsets", AT_MOST_STOCK, ReplacedStores::lost),
-                new SafetyScenario("store-moved", "the broker is killed, and its store moves to another address", NONE, ReplacedStores::moved),
-                new SafetyScenario("store-restored", "the store is restored from a snapshot, and its log grows past the old offsets", AT_MOST_STOCK, ReplacedStores::restored));
+                new SafetyScenario(
+                        "store-lost",
+                        "the store is lost for good, and the new log grows past the old offsets",
+                        AT_MOST_STOCK,
+                        ReplacedStores::lost),
+                new SafetyScenario(
+                        "store-moved",
+                        "the broker is killed, and its store moves to another address",
+                        NONE,
+                        ReplacedStores::moved),
+                new SafetyScenario(
+                        "store-restored",
+                        "the store is restored from a snapshot, and its log grows past the old offsets",
+                        AT_MOST_STOCK,
+                        ReplacedStores::restored));
     }
 
     /** Kills a broker, and returns one with another address and the same store, not yet started. */

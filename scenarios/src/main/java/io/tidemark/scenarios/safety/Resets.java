@@ -5,12 +5,13 @@ import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
 import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
+import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
-import io.tidemark.scenarios.rocketmq.Remoting;
+import io.tidemark.scenarios.rocketmq.SingleRequest;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Journal;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -35,8 +37,17 @@ final class Resets {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("mqadmin-reset", "mqadmin resetOffsetByTime on RocketMQ " + Distribution.V4_9.version() + " while Tidemark is down", AS_STOCK, Resets::byMqadmin),
-                new SafetyScenario("setting-changed", "useServerSideResetOffset is turned off at run time, and a running consumer is reset", AS_STOCK, Resets::afterSettingChange));
+                new SafetyScenario(
+                        "mqadmin-reset",
+                        "mqadmin resetOffsetByTime on RocketMQ " + Distribution.V4_9.version()
+                                + " while Tidemark is down",
+                        AS_STOCK,
+                        Resets::byMqadmin),
+                new SafetyScenario(
+                        "setting-changed",
+                        "useServerSideResetOffset is turned off at run time, and a running consumer is reset",
+                        AS_STOCK,
+                        Resets::afterSettingChange));
     }
 
     private static Received byMqadmin(Trial trial) throws Exception {
@@ -46,22 +57,25 @@ final class Resets {
         side.stage().nameServer().awaitMaster(side.topic(), broker);
         trial.withPlugin(trial.tidemark().cluster()::killAll);
 
-        JavaProcess mqadmin = side.stage().own(new Installation(side.directory().resolve("mqadmin"), Distribution.V4_9, java)
-                .start(
-                        List.of(),
-                        "org.apache.rocketmq.tools.command.MQAdminStartup",
-                        "resetOffsetByTime",
-                        "--namesrvAddr=" + side.stage().nameServer().address(),
-                        "--group=" + side.group(),
-                        "--topic=" + side.topic(),
-                        "--timestamp=1"));
+        JavaProcess mqadmin = side.stage()
+                .own(new Installation(side.directory().resolve("mqadmin"), Distribution.V4_9, java)
+                        .start(
+                                List.of(),
+                                "org.apache.rocketmq.tools.command.MQAdminStartup",
+                                "resetOffsetByTime",
+                                "--namesrvAddr=" + side.stage().nameServer().address(),
+                                "--group=" + side.group(),
+                                "--topic=" + side.topic(),
+                                "--timestamp=1"));
         // mqadmin exits with code 0 even if it fails.
         mqadmin.awaitExit();
         side.stage().report().check(side.name() + ": mqadmin resets all queues without an error", () -> {
             Report.requireEqual("offsets", broker.admin().offsets(side.topic(), side.group()), RawGroup.allAt(0));
             Report.requireEqual(
                     "errors",
-                    mqadmin.printed().stream().filter(line -> line.contains("Exception")).toList(),
+                    mqadmin.printed().stream()
+                            .filter(line -> line.contains("Exception"))
+                            .toList(),
                     List.of());
         });
         trial.check("a consumer's synchronous commit still fails", () -> requireCommitFails(side, broker));
@@ -76,12 +90,12 @@ final class Resets {
     private static void requireCommitFails(Side side, Broker broker) throws IOException {
         broker.admin().createGroup("probe");
         broker.admin().pull(side.topic(), "probe", 0, EARLY, 1, true);
-        try (Remoting consumer = new Remoting()) {
-            Map<String, ?> fields =
-                    Map.of("topic", side.topic(), "consumerGroup", "probe", "queueId", 0, "commitOffset", LATE);
-            RemotingCommand response = consumer.send(broker.address(), RequestCode.UPDATE_CONSUMER_OFFSET, fields, null);
-            Report.requireEqual("it was acknowledged", response.getCode() == ResponseCode.SUCCESS, false);
-        }
+        Map<String, ?> fields =
+                Map.of("topic", side.topic(), "consumerGroup", "probe", "queueId", 0, "commitOffset", LATE);
+        RemotingCommand response = new SingleRequest(LanguageCode.JAVA, RequestCode.UPDATE_CONSUMER_OFFSET, fields)
+                .send(broker, ClusterNode.PATIENCE)
+                .orElseThrow();
+        Report.requireEqual("it was acknowledged", response.getCode() == ResponseCode.SUCCESS, false);
     }
 
     /** The stock side resets at the broker, and the plug-in's side in Tidemark. */

@@ -39,7 +39,9 @@ record SafetyScenario(String name, String description, Repeats repeats, Setup se
         int missing = received.plugin().countMissing(received.stock());
         report.require("messages that only stock delivered: " + missing, missing == 0);
         // A stock broker that skips would hide the same skip of the plug-in from the comparison.
-        report.require("messages that stock skipped: " + tallies.stock().skipped(), tallies.stock().skipped() == 0);
+        report.require(
+                "messages that stock skipped: " + tallies.stock().skipped(),
+                tallies.stock().skipped() == 0);
         int stock = tallies.stock().duplicates();
         int plugin = tallies.plugin().duplicates();
         report.require(

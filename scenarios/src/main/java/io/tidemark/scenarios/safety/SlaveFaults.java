@@ -20,9 +20,18 @@ final class SlaveFaults {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("roles-swapped", "master and slave are swapped, and swapped back", NONE, SlaveFaults::swapped),
-                new SafetyScenario("stalled-slave", "the slave stays connected, but makes no progress", AT_MOST_STOCK, SlaveFaults::stalled),
-                new SafetyScenario("master-without-jar", "a slave takes over from a master that has neither the jar nor the plug-in's row", AT_MOST_STOCK, SlaveFaults::masterWithoutJar));
+                new SafetyScenario(
+                        "roles-swapped", "master and slave are swapped, and swapped back", NONE, SlaveFaults::swapped),
+                new SafetyScenario(
+                        "stalled-slave",
+                        "the slave stays connected, but makes no progress",
+                        AT_MOST_STOCK,
+                        SlaveFaults::stalled),
+                new SafetyScenario(
+                        "master-without-jar",
+                        "a slave takes over from a master that has neither the jar nor the plug-in's row",
+                        AT_MOST_STOCK,
+                        SlaveFaults::masterWithoutJar));
     }
 
     private static Received swapped(Trial trial) throws Exception {
@@ -61,9 +70,10 @@ final class SlaveFaults {
 
         Broker slave = pair.slave();
         pair.launchSlave();
-        slave.process().await(
-                slave + " has copied its master's offsets",
-                () -> slave.admin().offsets(side.topic(), side.group()).equals(RawGroup.allAt(LATE)));
+        slave.process()
+                .await(
+                        slave + " has copied its master's offsets",
+                        () -> slave.admin().offsets(side.topic(), side.group()).equals(RawGroup.allAt(LATE)));
         pair.awaitReplicated();
         return trial.finish(pair.failOver());
     }

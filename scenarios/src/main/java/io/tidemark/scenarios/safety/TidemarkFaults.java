@@ -33,10 +33,26 @@ final class TidemarkFaults {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("tidemark-wiped", "Tidemark loses its data while the broker runs, and again while it is stopped", AT_MOST_STOCK, TidemarkFaults::wiped),
-                new SafetyScenario("tidemark-restored", "Tidemark is restored from an old copy while the broker is stopped", AT_MOST_STOCK, TidemarkFaults::restored),
-                new SafetyScenario("clock-behind", "broker and Tidemark crash, and the broker runs alone with its clock an hour behind", AT_MOST_STOCK, TidemarkFaults::clockBehind),
-                new SafetyScenario("contested-claim", "Tidemark stalls while a master with a new address waits for the claim", NONE, TidemarkFaults::contestedClaim));
+                new SafetyScenario(
+                        "tidemark-wiped",
+                        "Tidemark loses its data while the broker runs, and again while it is stopped",
+                        AT_MOST_STOCK,
+                        TidemarkFaults::wiped),
+                new SafetyScenario(
+                        "tidemark-restored",
+                        "Tidemark is restored from an old copy while the broker is stopped",
+                        AT_MOST_STOCK,
+                        TidemarkFaults::restored),
+                new SafetyScenario(
+                        "clock-behind",
+                        "broker and Tidemark crash, and the broker runs alone with its clock an hour behind",
+                        AT_MOST_STOCK,
+                        TidemarkFaults::clockBehind),
+                new SafetyScenario(
+                        "contested-claim",
+                        "Tidemark stalls while a master with a new address waits for the claim",
+                        NONE,
+                        TidemarkFaults::contestedClaim));
     }
 
     private static Received wiped(Trial trial) throws Exception {
@@ -97,7 +113,8 @@ final class TidemarkFaults {
         clock.shift(CLOCK_ERROR.negated());
         broker.launch();
         broker.awaitStarted();
-        long bootMillis = Long.parseLong(String.valueOf(broker.admin().runtimeInfo().get("bootTimestamp")));
+        long bootMillis =
+                Long.parseLong(String.valueOf(broker.admin().runtimeInfo().get("bootTimestamp")));
         Report.requireEqual(
                 "the broker's clock is behind",
                 Instant.ofEpochMilli(bootMillis).isBefore(Instant.now().minus(CLOCK_ERROR)),
@@ -117,8 +134,12 @@ final class TidemarkFaults {
         moved.awaitStarted();
         trial.withPlugin(() -> {
             trial.tidemark().cluster().pauseAll();
-            trial.side().stage().report().target(
-                    "Tidemark stalls before the broker has attached", !Trial.state(moved).equals("ATTACHED"));
+            trial.side()
+                    .stage()
+                    .report()
+                    .target(
+                            "Tidemark stalls before the broker has attached",
+                            !Trial.state(moved).equals("ATTACHED"));
             Thread.sleep(OUTAGE.toMillis());
             trial.tidemark().cluster().resumeAll();
         });

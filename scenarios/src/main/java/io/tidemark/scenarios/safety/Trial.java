@@ -133,10 +133,12 @@ final class Trial {
         check("broker.log and the list of brokers have the notice " + String.join(" or ", kinds), () -> {
             holdsWithin(
                     NOTICE_TIMEOUT,
-                    () -> hasWarned(broker, kinds) && List.of(kinds).contains(tidemark().noticeKind(broker)));
+                    () -> hasWarned(broker, kinds)
+                            && List.of(kinds).contains(tidemark().noticeKind(broker)));
             Report.requireEqual("broker.log has the warning", hasWarned(broker, kinds), true);
             String listed = tidemark().noticeKind(broker);
-            Report.requireEqual("noticeKind=" + listed + " is among them", List.of(kinds).contains(listed), true);
+            Report.requireEqual(
+                    "noticeKind=" + listed + " is among them", List.of(kinds).contains(listed), true);
         });
     }
 

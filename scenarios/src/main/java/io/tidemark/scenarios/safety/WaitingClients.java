@@ -33,7 +33,11 @@ final class WaitingClients {
 
     static List<Scenario> all() {
         return List.of(
-                new SafetyScenario("attach-wait", "C++ and Go clients query a starting broker while Tidemark is stalled", AT_MOST_STOCK, WaitingClients::attachWait),
+                new SafetyScenario(
+                        "attach-wait",
+                        "C++ and Go clients query a starting broker while Tidemark is stalled",
+                        AT_MOST_STOCK,
+                        WaitingClients::attachWait),
                 new StrictPromotion());
     }
 
@@ -75,8 +79,12 @@ final class WaitingClients {
         master.kill();
         replicas.awaitElected(List.of(slave));
 
-        trial.check("a C++ client is told to ask again", () -> Report.requireEqual(
-                "offset", RawGroup.offsetIn(query(trial, LanguageCode.CPP, slave)), OptionalLong.of(TRY_AGAIN)));
+        trial.check(
+                "a C++ client is told to ask again",
+                () -> Report.requireEqual(
+                        "offset",
+                        RawGroup.offsetIn(query(trial, LanguageCode.CPP, slave)),
+                        OptionalLong.of(TRY_AGAIN)));
         trial.check("a Go client gets neither an offset nor \"not found\"", () -> {
             RemotingCommand response = query(trial, LanguageCode.GO, slave);
             Report.requireEqual("not found", response.getCode() == ResponseCode.QUERY_NOT_FOUND, false);
@@ -119,7 +127,12 @@ final class WaitingClients {
         @Override
         public void run(Stage stage) throws Exception {
             Replication replication = Replication.Controller.onFreePort(false);
-            new SafetyScenario(name(), description(), NONE, replication::startStage, trial -> strictPromotion(trial, replication))
+            new SafetyScenario(
+                            name(),
+                            description(),
+                            NONE,
+                            replication::startStage,
+                            trial -> strictPromotion(trial, replication))
                     .run(stage);
         }
     }

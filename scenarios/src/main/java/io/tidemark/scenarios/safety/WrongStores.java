@@ -17,12 +17,36 @@ final class WrongStores {
 
     static List<SafetyScenario> all() {
         return List.of(
-                new SafetyScenario("empty-store", "the broker starts once on an empty directory", AT_MOST_STOCK, WrongStores::empty),
-                new SafetyScenario("wrong-store", "the broker starts once on an empty directory, and clients use it", AT_MOST_STOCK, WrongStores::used),
-                new SafetyScenario("no-commitlog", "the broker starts once without commitlog/", AT_MOST_STOCK, trial -> withoutLog(trial, 0)),
-                new SafetyScenario("no-commitlog-sends", "the broker starts once without commitlog/, and a few messages arrive", AT_MOST_STOCK, trial -> withoutLog(trial, 5)),
-                new SafetyScenario("stale-log", "the broker starts once on an old copy of its store, with a shorter log", AT_MOST_STOCK, trial -> stale(trial, 40, "short-log", "replaced-file")),
-                new SafetyScenario("stale-offsets", "the broker starts once on an old copy of its store, with the same log", AT_MOST_STOCK, trial -> stale(trial, MESSAGES, "replaced-file")));
+                new SafetyScenario(
+                        "empty-store",
+                        "the broker starts once on an empty directory",
+                        AT_MOST_STOCK,
+                        WrongStores::empty),
+                new SafetyScenario(
+                        "wrong-store",
+                        "the broker starts once on an empty directory, and clients use it",
+                        AT_MOST_STOCK,
+                        WrongStores::used),
+                new SafetyScenario(
+                        "no-commitlog",
+                        "the broker starts once without commitlog/",
+                        AT_MOST_STOCK,
+                        trial -> withoutLog(trial, 0)),
+                new SafetyScenario(
+                        "no-commitlog-sends",
+                        "the broker starts once without commitlog/, and a few messages arrive",
+                        AT_MOST_STOCK,
+                        trial -> withoutLog(trial, 5)),
+                new SafetyScenario(
+                        "stale-log",
+                        "the broker starts once on an old copy of its store, with a shorter log",
+                        AT_MOST_STOCK,
+                        trial -> stale(trial, 40, "short-log", "replaced-file")),
+                new SafetyScenario(
+                        "stale-offsets",
+                        "the broker starts once on an old copy of its store, with the same log",
+                        AT_MOST_STOCK,
+                        trial -> stale(trial, MESSAGES, "replaced-file")));
     }
 
     private static Received empty(Trial trial) throws Exception {
