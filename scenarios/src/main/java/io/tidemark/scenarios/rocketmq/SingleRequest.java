@@ -2,6 +2,7 @@ package io.tidemark.scenarios.rocketmq;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.channels.Channels;
@@ -25,7 +26,7 @@ public record SingleRequest(LanguageCode language, int code, Map<String, ?> fiel
         fields.forEach((name, value) -> request.addExtField(name, value.toString()));
         request.setLanguage(language);
         request.setVersion(MQVersion.CURRENT_VERSION);
-        try (Socket socket = new Socket(Installation.HOST, broker.port())) {
+        try (Socket socket = new Socket(InetAddress.getAllByName(Installation.HOST)[0], broker.port())) {
             socket.setSoTimeout(Math.toIntExact(timeout.toMillis()));
             Channels.newChannel(socket.getOutputStream()).write(request.encode());
             DataInputStream in = new DataInputStream(socket.getInputStream());

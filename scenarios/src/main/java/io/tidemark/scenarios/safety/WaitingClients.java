@@ -14,6 +14,7 @@ import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
@@ -47,7 +48,7 @@ final class WaitingClients {
         trial.withPlugin(trial.tidemark().cluster()::pauseAll);
         broker.launch();
         broker.process().await(broker + " listens", () -> {
-            try (Socket socket = new Socket(Installation.HOST, broker.port())) {
+            try (Socket socket = new Socket(InetAddress.getAllByName(Installation.HOST)[0], broker.port())) {
                 return socket.isConnected();
             }
         });
