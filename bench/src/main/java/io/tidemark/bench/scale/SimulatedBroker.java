@@ -156,7 +156,7 @@ final class SimulatedBroker implements AutoCloseable {
     private void write(List<Row> rows) throws IOException, InterruptedException {
         List<Rejection> rejections = retry(() -> {
             sequence++;
-            return writer.write(new Write(token, sequence, seen, sequence, System.currentTimeMillis(), 0, rows));
+            return writer.write(new Write(token, sequence, seen, sequence, System.currentTimeMillis(), 0, "", rows));
         });
         if (!rejections.isEmpty()) {
             throw new IOException(name + ": " + rejections.get(0).row + " was rejected: " + rejections.get(0).reason);

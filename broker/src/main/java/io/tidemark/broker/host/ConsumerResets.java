@@ -1,19 +1,11 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.PluginLog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import org.apache.rocketmq.broker.BrokerController;
 
 /** Makes running consumers continue from a new offset, in the way that the broker uses for its own resets. Thread-safe. */
 interface ConsumerResets {
-    static ConsumerResets of(BrokerController controller, PluginLog logger) {
-        return Members.isTrue(controller.getBrokerConfig(), "isUseServerSideResetOffset")
-                ? new ServerSideResets(controller)
-                : new ClientSideResets(controller, logger);
-    }
-
     /** Returns a map key for a position. */
     static List<Object> key(String row, int queueId) {
         return Arrays.asList(row, queueId);

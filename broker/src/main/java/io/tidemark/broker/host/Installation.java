@@ -5,6 +5,8 @@ import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.ReplicatorThreads;
+import io.tidemark.broker.sync.SystemEnvironment;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
@@ -21,7 +23,7 @@ import org.apache.rocketmq.broker.transaction.AbstractTransactionalMessageCheckL
 public final class Installation {
     private Installation() {}
 
-    /** Installs the plug-in. An exception, such as one for an invalid setting, ends the broker's start. */
+    /** Installs the plug-in. An exception ends the broker's start; that needs an invalid setting or strict mode. */
     public static void install(BrokerController controller) {
         AbstractTransactionalMessageCheckListener listener =
                 SiteListener.create(Thread.currentThread().getContextClassLoader());
@@ -34,7 +36,7 @@ public final class Installation {
             if (settings == null) {
                 logger.info("tidemarkServers is not set, so the plug-in does nothing");
             } else {
-                start(controller, settings, logger);
+                startOrBypass(controller, settings, logger);
             }
         } catch (RuntimeException e) {
             logger.error("the broker does not start: " + e.getMessage(), e);
@@ -45,7 +47,8 @@ public final class Installation {
     /** Returns the broker's settings. A broker in a container registers them only later, but knows its file. */
     private static Properties brokerConf(BrokerController controller) {
         Object file = Members.getIfPresent(controller.getBrokerConfig(), "getBrokerConfigPath");
-        if (file == null) {
+        // Outside a container, brokerConfigPath is only where updateBrokerConfig saves, and may be empty.
+        if (file == null || !Members.isTrue(controller.getBrokerConfig(), "isInBrokerContainer")) {
             return (Properties) Members.get(Members.get(controller, "getConfiguration"), "getAllConfigs");
         }
         try {
@@ -55,32 +58,47 @@ public final class Installation {
         }
     }
 
-    private static void start(BrokerController controller, PluginSettings settings, PluginLog logger) {
-        String brokerName = controller.getBrokerConfig().getBrokerName();
-        ConsumerResets resets = ConsumerResets.of(controller, logger);
-        RocketMqBroker broker = new RocketMqBroker(controller, new RocketMqOffsets(controller, resets), logger);
-        if (broker.isReplica() && Members.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
-            throw new IllegalArgumentException(
-                    "popConsumerKVServiceEnable=true cannot be used with tidemarkServers on a"
-                            + " replicated broker: slaves do not get POP's records, so current offsets would skip unacknowledged"
-                            + " messages after a failover. Remove one of the two settings");
+    /** A part of RocketMQ that the plug-in needs may be missing or different in a release that it does not know. */
+    private static void startOrBypass(BrokerController controller, PluginSettings settings, PluginLog logger) {
+        try {
+            start(controller, settings, logger);
+        } catch (IOException | RuntimeException | LinkageError e) {
+            if (settings.strict()) {
+                throw new IllegalStateException(e.getMessage(), e);
+            }
+            logger.error("the plug-in cannot start, so the broker runs as a stock broker: " + e, e);
         }
+    }
+
+    private static void start(BrokerController controller, PluginSettings settings, PluginLog logger)
+            throws IOException {
+        String brokerName = controller.getBrokerConfig().getBrokerName();
+        RocketMqVersion version = RocketMqVersion.current();
+        version.warnIfUntested(logger);
+        ConsumerResets resets = new ConfiguredResets(controller, logger);
+        RocketMqBroker broker = new RocketMqBroker(controller, new RocketMqOffsets(controller, resets), version);
         Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName);
         if (settings.strict()) {
             requireReachable(connections, settings);
         }
-        Replicator replicator =
-                new Replicator(broker, connections, settings.attachTimeoutMillis(), settings.strict(), logger);
+        Replicator replicator = new Replicator(
+                broker,
+                connections,
+                settings.attachTimeoutMillis(),
+                settings.strict(),
+                new SystemEnvironment(logger),
+                logger);
         LagTracker lag = new LagTracker(
                 broker.offsets()::rows,
                 new RocketMqQueues(controller, broker.log()),
                 System::nanoTime,
                 System::currentTimeMillis);
-        new RequestHooks(replicator, lag, broker.offsets(), resets, logger).install(controller);
-        replicator.start();
+        new RequestHooks(controller, replicator, lag, broker.offsets(), resets, logger).install();
+        ReplicatorThreads threads = new ReplicatorThreads(replicator, logger);
+        threads.start();
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
-                .start(replicator::isClosed);
-        Runtime.getRuntime().addShutdownHook(new Thread(replicator::close, "tidemark-shutdown"));
+                .start(replicator::isStopped);
+        Runtime.getRuntime().addShutdownHook(new Thread(threads::close, "tidemark-shutdown"));
         logger.info("installed for brokerName=" + brokerName + " strict=" + settings.strict() + " version="
                 + Installation.class.getPackage().getImplementationVersion());
     }

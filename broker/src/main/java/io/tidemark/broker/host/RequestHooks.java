@@ -3,19 +3,24 @@ package io.tidemark.broker.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.util.AttributeKey;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.sync.BrokerOffsets;
 import io.tidemark.broker.sync.CommitListener;
+import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.RowNames;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.RemotingServer;
 import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
@@ -29,107 +34,32 @@ final class RequestHooks {
     private static final int QUERY_CONSUMER_OFFSET = 14;
     private static final int UPDATE_CONSUMER_OFFSET = 15;
     private static final int GET_BROKER_RUNTIME_INFO = 28;
+    private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
+    private static final int DELETE_SUBSCRIPTIONGROUP = 207;
+    private static final int GET_CONSUME_STATS = 208;
     private static final int DELETE_TOPIC_IN_BROKER = 215;
+    private static final int INVOKE_BROKER_TO_RESET_OFFSET = 222;
+    private static final int CLONE_GROUP_OFFSET = 314;
     private static final int POP_MESSAGE = 200_050;
 
-    private static final int SUCCESS = 0;
-    private static final int SYSTEM_ERROR = 1;
+    /** Set on a connection that has sent a request with which RocketMQ's admin commands prepare their commits. */
+    private static final AttributeKey<Boolean> PREPARED_RESET = AttributeKey.valueOf("tidemarkPreparedReset");
 
+    private final BrokerController controller;
     private final Replicator replicator;
     private final LagTracker lag;
     private final BrokerOffsets offsets;
     private final ConsumerResets resets;
     private final PluginLog logger;
 
-    /** Handles a request and returns its response, or returns null if the response is written later. */
-    private interface Handler {
-        @Nullable
-        RemotingCommand handle(Exchange exchange) throws Exception;
-    }
-
-    /** One request, with the stock processor and executor for its code. */
-    private final class Exchange {
-        final ChannelHandlerContext connection;
-        final RemotingCommand request;
-        final NettyRequestProcessor processor;
-        final Executor executor;
-
-        Exchange(
-                ChannelHandlerContext connection,
-                RemotingCommand request,
-                NettyRequestProcessor processor,
-                Executor executor) {
-            this.connection = connection;
-            this.request = request;
-            this.processor = processor;
-            this.executor = executor;
-        }
-
-        @Nullable
-        RemotingCommand process() throws Exception {
-            return processor.processRequest(connection, request);
-        }
-
-        /** Returns a task that schedules a handler and writes its response. */
-        Runnable resume(Handler handler) {
-            return () -> {
-                try {
-                    executor.execute(() -> handleAndRespond(handler));
-                } catch (RejectedExecutionException e) {
-                    logger.error(
-                            "dropped a delayed request with code=" + request.getCode() + "; the client will retry", e);
-                }
-            };
-        }
-
-        private void handleAndRespond(Handler handler) {
-            try {
-                respond(handler.handle(this));
-            } catch (Exception e) {
-                logger.error("a delayed request with code=" + request.getCode() + " failed", e);
-                respond(RemotingCommand.createResponseCommand(SYSTEM_ERROR, e.toString()));
-            }
-        }
-
-        void respond(@Nullable RemotingCommand response) {
-            if (response != null
-                    && !request.isOnewayRPC()
-                    && connection.channel().isActive()) {
-                response.setOpaque(request.getOpaque());
-                response.markResponseType();
-                connection.writeAndFlush(response).addListener(written -> {
-                    if (!written.isSuccess()) {
-                        logger.warn(
-                                "cannot respond to " + connection.channel().remoteAddress() + ": " + written.cause());
-                    }
-                });
-            }
-        }
-
-        /** Returns the name of the request's row, or null if the request does not name a position. */
-        @Nullable
-        String row() {
-            Map<String, String> fields = request.getExtFields();
-            String topic = fields == null ? null : fields.get("topic");
-            String group = fields == null ? null : fields.get("consumerGroup");
-            return topic == null
-                            || group == null
-                            || !QUEUE_ID.matcher(fields.getOrDefault("queueId", ""))
-                                    .matches()
-                    ? null
-                    : RowNames.of(topic, group);
-        }
-
-        /** Returns the queue id of a request that has a {@link #row}. */
-        int queueId() {
-            return Integer.parseInt(request.getExtFields().get("queueId"));
-        }
-    }
-
-    private static final Pattern QUEUE_ID = Pattern.compile("-?[0-9]{1,9}");
-
     RequestHooks(
-            Replicator replicator, LagTracker lag, BrokerOffsets offsets, ConsumerResets resets, PluginLog logger) {
+            BrokerController controller,
+            Replicator replicator,
+            LagTracker lag,
+            BrokerOffsets offsets,
+            ConsumerResets resets,
+            PluginLog logger) {
+        this.controller = controller;
         this.replicator = replicator;
         this.lag = lag;
         this.offsets = offsets;
@@ -137,33 +67,48 @@ final class RequestHooks {
         this.logger = logger;
     }
 
-    /** Wraps the processors of both of the broker's ports. */
-    void install(BrokerController controller) {
+    /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
+    void install() {
+        List<Runnable> registrations = new ArrayList<>();
         Object fast = Members.getIfPresent(controller, "getFastRemotingServer");
         for (RemotingServer server : Arrays.asList(controller.getRemotingServer(), (RemotingServer)
                 (fast != null ? fast : Members.field(controller, "fastRemotingServer")))) {
             Members.Call processors = Members.method(server, "getProcessorPair", int.class);
             Object admin = Members.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
-            wrap(server, QUERY_CONSUMER_OFFSET, processors.get(QUERY_CONSUMER_OFFSET), this::query);
-            wrap(server, UPDATE_CONSUMER_OFFSET, processors.get(UPDATE_CONSUMER_OFFSET), this::commit);
-            wrap(server, GET_BROKER_RUNTIME_INFO, admin, this::runtimeInfo);
-            wrap(server, DELETE_TOPIC_IN_BROKER, admin, this::deleteTopic);
-            Object pop = processors.invoke(POP_MESSAGE);
-            if (pop != null) {
-                wrap(server, POP_MESSAGE, pop, this::pop);
-            }
+            handlers().forEach((code, handler) -> {
+                Object stock = processors.invoke(code);
+                if (stock != null || code != POP_MESSAGE) {
+                    registrations.add(wrap(server, code, stock != null ? stock : admin, handler));
+                }
+            });
         }
+        registrations.forEach(Runnable::run);
+    }
+
+    private Map<Integer, Exchange.Handler> handlers() {
+        Map<Integer, Exchange.Handler> handlers = new HashMap<>();
+        handlers.put(QUERY_CONSUMER_OFFSET, this::query);
+        handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
+        handlers.put(POP_MESSAGE, this::pop);
+        handlers.put(GET_BROKER_RUNTIME_INFO, this::runtimeInfo);
+        handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, RequestHooks::prepareReset);
+        handlers.put(GET_CONSUME_STATS, RequestHooks::prepareReset);
+        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, exchange -> reset(exchange, "group"));
+        handlers.put(CLONE_GROUP_OFFSET, exchange -> reset(exchange, "destGroup"));
+        handlers.put(DELETE_SUBSCRIPTIONGROUP, this::deleteGroup);
+        handlers.put(DELETE_TOPIC_IN_BROKER, this::deleteTopic);
+        return handlers;
     }
 
     /** @param stock RocketMQ's pair of a processor and its executor */
-    private void wrap(RemotingServer server, int code, Object stock, Handler handler) {
+    private Runnable wrap(RemotingServer server, int code, Object stock, Exchange.Handler handler) {
         NettyRequestProcessor processor = (NettyRequestProcessor) Members.get(stock, "getObject1");
         ExecutorService executor = (ExecutorService) Members.get(stock, "getObject2");
         NettyRequestProcessor wrapper = new NettyRequestProcessor() {
             @Override
             public @Nullable RemotingCommand processRequest(ChannelHandlerContext connection, RemotingCommand request)
                     throws Exception {
-                return handler.handle(new Exchange(connection, request, processor, executor));
+                return new Exchange(connection, request, processor, executor, replicator, logger).handle(handler);
             }
 
             @Override
@@ -171,7 +116,7 @@ final class RequestHooks {
                 return processor.rejectRequest();
             }
         };
-        server.registerProcessor(code, wrapper, executor);
+        return () -> server.registerProcessor(code, wrapper, executor);
     }
 
     private @Nullable RemotingCommand query(Exchange exchange) throws Exception {
@@ -179,64 +124,130 @@ final class RequestHooks {
         if (row == null) {
             return exchange.process();
         }
-        Handler serve = same -> {
+        Exchange.Handler serve = same -> {
             resets.beforeQuery(row, exchange.queueId());
-            return exchange.process();
+            Long offset = replicator.offsetToServe(row, exchange.queueId());
+            return offset == null ? exchange.process() : OffsetResponses.offset(offset, null);
         };
-        return replicator.delayQuery(row, exchange.queueId(), exchange.resume(serve)) ? null : serve.handle(exchange);
+        DelayedRequest delayed = exchange.delayed(serve, same -> OffsetResponses.askAgain(exchange.request));
+        return replicator.delayQuery(row, exchange.queueId(), delayed) ? null : serve.handle(exchange);
     }
 
     private @Nullable RemotingCommand pop(Exchange exchange) throws Exception {
         String row = exchange.row();
-        if (row != null) {
-            lag.touch(row);
+        if (row == null) {
+            return exchange.process();
         }
-        return replicator.delay(exchange.resume(Exchange::process)) ? null : exchange.process();
+        lag.touch(row);
+        Exchange.Handler serve = same -> {
+            replicator.beforePop(row);
+            return exchange.process();
+        };
+        Exchange.Handler reject =
+                same -> RemotingCommand.createResponseCommand(Exchange.SYSTEM_ERROR, OffsetResponses.NOT_LOADED);
+        return replicator.delay(exchange.delayed(serve, reject)) ? null : serve.handle(exchange);
     }
 
     private @Nullable RemotingCommand commit(Exchange exchange) throws Exception {
-        RemotingCommand response = exchange.process();
         String row = exchange.row();
-        if (response == null || response.getCode() != SUCCESS || row == null || !RowNames.isReplicated(row)) {
+        if (row == null || !RowNames.isReplicated(row)) {
+            return exchange.process();
+        }
+        int queueId = exchange.queueId();
+        replicator.beforeChange(row);
+        long before = offset(row, queueId);
+        RemotingCommand response = exchange.process();
+        if (!Exchange.succeeded(response)) {
             return response;
         }
         lag.touch(row);
         if (exchange.request.isOnewayRPC()) {
-            replicator.committed(row, exchange.queueId(), null);
+            replicator.committed(row, queueId, null);
             return response;
         }
-        resets.afterSynchronousCommit(row, exchange.queueId());
-        replicator.committed(row, exchange.queueId(), new CommitListener() {
+        resets.afterSynchronousCommit(row, queueId);
+        boolean movedBack = offset(row, queueId) < before;
+        boolean byAdmin = !isConsumer(exchange) && (movedBack || isPrepared(exchange));
+        if (movedBack || byAdmin) {
+            replicator.reset(row);
+        }
+        replicator.committed(row, queueId, new CommitListener() {
             @Override
             public void durable() {
                 exchange.respond(response);
             }
 
+            /** An admin command stops at the first error, which would leave its reset half done. */
             @Override
             public void notDurable(String reason) {
-                exchange.respond(RemotingCommand.createResponseCommand(
-                        SYSTEM_ERROR, "the broker has the offset, but it is not durable in Tidemark: " + reason));
+                exchange.respond(
+                        !replicator.isStrict() && (byAdmin || replicator.hasFailed())
+                                ? response
+                                : RemotingCommand.createResponseCommand(
+                                        Exchange.SYSTEM_ERROR,
+                                        "the broker has the offset, but it is not durable in Tidemark: " + reason));
             }
         });
         return null;
     }
 
+    private long offset(String row, int queueId) {
+        Map<Integer, Long> positions = offsets.rows().get(row);
+        return positions == null ? -1 : positions.getOrDefault(queueId, -1L);
+    }
+
+    private boolean isConsumer(Exchange exchange) {
+        ConsumerGroupInfo group = controller.getConsumerManager().getConsumerGroupInfo(exchange.field("consumerGroup"));
+        return group != null && group.getChannelInfoTable().containsKey(exchange.connection.channel());
+    }
+
+    private static boolean isPrepared(Exchange exchange) {
+        return exchange.connection.channel().attr(PREPARED_RESET).get() != null;
+    }
+
+    private static @Nullable RemotingCommand prepareReset(Exchange exchange) throws Exception {
+        exchange.connection.channel().attr(PREPARED_RESET).set(true);
+        return exchange.process();
+    }
+
+    /** A clone without a topic covers all topics of its source. */
+    private @Nullable RemotingCommand reset(Exchange exchange, String groupField) throws Exception {
+        String topic = exchange.field("topic");
+        String group = exchange.field(groupField);
+        replicator.beforeChange(RowNames.of(topic, group));
+        RemotingCommand response = prepareReset(exchange);
+        if (Exchange.succeeded(response)) {
+            rows(row -> RowNames.group(row).equals(group)
+                            && (topic.isEmpty() || RowNames.topic(row).equals(topic)))
+                    .forEach(replicator::reset);
+        }
+        return response;
+    }
+
+    private @Nullable RemotingCommand deleteGroup(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        replicator.deleted();
+        return response;
+    }
+
     /** Removes a deleted topic's offsets. RocketMQ 4.9 keeps them, and a new topic of that name would start at them. */
     private @Nullable RemotingCommand deleteTopic(Exchange exchange) throws Exception {
         RemotingCommand response = exchange.process();
-        if (response != null && response.getCode() == SUCCESS) {
-            String topic = exchange.request.getExtFields().get("topic");
-            offsets.rows().keySet().stream()
-                    .filter(row -> RowNames.topic(row).equals(topic))
-                    .forEach(offsets::remove);
+        if (Exchange.succeeded(response)) {
+            rows(row -> RowNames.topic(row).equals(exchange.field("topic"))).forEach(offsets::remove);
+            replicator.deletedTopic();
         }
         return response;
+    }
+
+    private Stream<String> rows(Predicate<String> selected) {
+        return offsets.rows().keySet().stream().filter(selected);
     }
 
     /** Adds the plug-in's state to the response, whose body is {@code {"table":{"name":"value",...}}}. */
     private @Nullable RemotingCommand runtimeInfo(Exchange exchange) throws Exception {
         RemotingCommand response = exchange.process();
-        if (response != null && response.getCode() == SUCCESS && response.getBody() != null) {
+        if (response != null && Exchange.succeeded(response) && response.getBody() != null) {
             StringBuilder start = new StringBuilder("\"table\":{");
             replicator.statusFields().forEach((name, value) -> start.append('"' + name + "\":\"" + value + "\","));
             String body = new String(response.getBody(), UTF_8);

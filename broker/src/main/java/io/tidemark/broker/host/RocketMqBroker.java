@@ -2,8 +2,9 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.Broker;
 import io.tidemark.broker.sync.BrokerOffsets;
-import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Role;
+import io.tidemark.broker.sync.StoreFiles;
+import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -16,10 +17,11 @@ final class RocketMqBroker implements Broker {
     private final BrokerController controller;
     private final RocketMqOffsets offsets;
     private final RocketMqLog log;
-    private final StartRecord startRecord;
+    private final StoreFiles files;
     private final boolean controllerMode;
     private final boolean slaveMayAct;
     private final Members.@Nullable Call isIsolated;
+    private final Members.@Nullable Call usesPopStore;
 
     /** Set by a service that the broker starts after it has locked its store and bound its ports, and stops early. */
     private final AtomicBoolean running;
@@ -27,6 +29,7 @@ final class RocketMqBroker implements Broker {
     /** The role according to DLedger, or null without DLedger. */
     private final @Nullable Supplier<Role> dledger;
 
+    private volatile boolean hasLocalPopRecords;
     private boolean hasStarted;
 
     /** The last epoch in which this broker was confirmed to be the master in controller mode. */
@@ -35,23 +38,24 @@ final class RocketMqBroker implements Broker {
     /** The end of the log before the ports opened; -1 once the log may have changed since, other than by this master. */
     private long endAtStart;
 
-    RocketMqBroker(BrokerController controller, RocketMqOffsets offsets, PluginLog logger) {
+    RocketMqBroker(BrokerController controller, RocketMqOffsets offsets, RocketMqVersion version) throws IOException {
         this.controller = controller;
         this.offsets = offsets;
-        this.log = new RocketMqLog(controller);
-        this.startRecord =
-                new StartRecord(Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()), logger);
+        this.log = new RocketMqLog(controller, version);
+        this.files =
+                new RocketMqFiles(Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()), offsets.file());
         this.controllerMode = Members.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
         this.slaveMayAct = Members.isTrue(controller.getBrokerConfig(), "isEnableSlaveActingMaster");
         this.isIsolated = Members.optionalMethod(controller, "isIsolated");
+        this.usesPopStore = Members.optionalMethod(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable");
         this.running = (AtomicBoolean) Members.field(controller.getPullRequestHoldService(), "started");
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
     }
 
-    /** Whether this broker can come to serve a log that another broker wrote. */
-    boolean isReplica() {
+    @Override
+    public boolean isReplica() {
         return controllerMode || dledger != null || hasSlaveRole();
     }
 
@@ -64,10 +68,7 @@ final class RocketMqBroker implements Broker {
         if (!running.get()) {
             return hasStarted ? Role.STOPPED : Role.STARTING;
         }
-        if (!hasStarted) {
-            hasStarted = true;
-            startRecord.started();
-        }
+        hasStarted = true;
         if (isIsolated != null && (Boolean) isIsolated.get()) {
             return Role.STARTING;
         }
@@ -128,17 +129,20 @@ final class RocketMqBroker implements Broker {
     }
 
     @Override
-    public boolean ranWithoutPlugin() {
-        return startRecord.ranWithoutPlugin();
+    public String cluster() {
+        return controller.getBrokerConfig().getBrokerClusterName();
     }
 
     @Override
-    public void recordPluginRun() {
-        startRecord.recordPluginRun();
+    public StoreFiles files() {
+        return files;
     }
 
     @Override
-    public void recordMasterWithoutPlugin() {
-        startRecord.recordRunWithoutPlugin();
+    public boolean hasLocalPopRecords() {
+        if (usesPopStore != null && (Boolean) usesPopStore.get()) {
+            hasLocalPopRecords = true;
+        }
+        return hasLocalPopRecords;
     }
 }

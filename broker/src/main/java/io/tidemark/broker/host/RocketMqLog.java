@@ -2,13 +2,13 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.MessageLog;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import java.util.zip.CRC32;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.DefaultMessageStore;
 import org.apache.rocketmq.store.MappedFileQueue;
@@ -18,7 +18,7 @@ import org.apache.rocketmq.store.config.FlushDiskType;
 import org.apache.rocketmq.store.config.MessageStoreConfig;
 import org.jspecify.annotations.Nullable;
 
-/** The commit log and queues of a running broker. Only {@link #isSafe} is not thread-safe. */
+/** The commit log and queues of a running broker. Only {@link #isFlushed} is not thread-safe. */
 final class RocketMqLog implements MessageLog {
     /** RocketMQ's default for how far a slave may lag and still count as a replica. */
     private static final long SLAVE_LAG_BYTES_MAX = 256L << 20;
@@ -31,8 +31,14 @@ final class RocketMqLog implements MessageLog {
 
     /** A stored message has its size, magic code, checksum, queue id and flag before its queue offset. */
     private static final int QUEUE_OFFSET_INDEX = 20;
+    /** How many bytes a digest covers. Nearly always they include a message's store time and host, or its unique key. */
+    private static final int DIGEST_BYTES = 32 * 1024;
 
     private final MessageStoreConfig config;
+    private final boolean restartsQueues;
+    /** Returns the mapping of a static topic, or null for any other. Null before 5.0. */
+    private final Members.@Nullable Call staticTopicMapping;
+
     private final DefaultMessageStore store;
     private final MappedFileQueue files;
 
@@ -44,7 +50,10 @@ final class RocketMqLog implements MessageLog {
     private final AtomicLong slavePosition;
     private long nextFlushNanos = System.nanoTime();
 
-    RocketMqLog(BrokerController controller) {
+    RocketMqLog(BrokerController controller, RocketMqVersion version) {
+        restartsQueues = version.restartsQueues();
+        Object mappings = Members.getIfPresent(controller, "getTopicQueueMappingManager");
+        staticTopicMapping = mappings == null ? null : Members.method(mappings, "getTopicQueueMapping", String.class);
         config = controller.getMessageStoreConfig();
         Object outermost = controller.getMessageStore();
         while (!(outermost instanceof DefaultMessageStore)) {
@@ -92,16 +101,32 @@ final class RocketMqLog implements MessageLog {
         return Math.max(0, store.getMaxPhyOffset());
     }
 
+    /** With {@code transientStorePoolEnable}, a message becomes readable only up to seconds after it was accepted. */
     @Override
-    public boolean isSafe(long position) {
-        // DLedger's log ends at what a majority has, and an acting master writes no messages of its own.
-        if (config.isEnableDLegerCommitLog() || config.getBrokerRole() == BrokerRole.SLAVE) {
-            return true;
+    public long writtenEnd() {
+        return isWrittenByOthers() ? end() : Math.max(end(), files.getMaxWrotePosition());
+    }
+
+    /** DLedger's log ends at what a majority has, and an acting master writes no messages of its own. */
+    private boolean isWrittenByOthers() {
+        return config.isEnableDLegerCommitLog() || config.getBrokerRole() == BrokerRole.SLAVE;
+    }
+
+    @Override
+    public long replicatedEnd() {
+        if (isWrittenByOthers()) {
+            return end();
         }
-        if (slaves.get() > 0 && position - slavePosition.get() < SLAVE_LAG_BYTES_MAX) {
-            // In controller mode with allAckInSyncStateSet, the confirmed position is what every electable slave has.
-            return slavePosition.get() >= position && (epochEntries == null || store.getConfirmOffset() >= position);
+        long position = slavePosition.get();
+        if (slaves.get() == 0 || end() - position >= SLAVE_LAG_BYTES_MAX) {
+            return NONE;
         }
+        // In controller mode with allAckInSyncStateSet, the confirmed position is what every electable slave has.
+        return Math.min(position, epochEntries == null ? end() : Math.max(0, store.getConfirmOffset()));
+    }
+
+    @Override
+    public boolean isFlushed(long position) {
         if (files.getFlushedWhere() < position && config.getFlushDiskType() == FlushDiskType.ASYNC_FLUSH) {
             flushIfDue();
         }
@@ -128,11 +153,40 @@ final class RocketMqLog implements MessageLog {
         return end - store.dispatchBehindBytes() >= Math.min(position, end);
     }
 
+    /** Covers only the last file, which is all that a slave that joined late has. */
     @Override
-    public long endOfEpoch(long epoch) {
-        NavigableMap<Long, Long> starts = epochs();
-        Map.Entry<Long, Long> next = starts.higherEntry(epoch);
-        return next != null && starts.containsKey(epoch) ? next.getValue() : Long.MAX_VALUE;
+    public long digest(long position) {
+        long start =
+                Math.max(position - DIGEST_BYTES, position - 1 - (position - 1) % config.getMappedFileSizeCommitLog());
+        if (position > end() || start < store.getMinPhyOffset()) {
+            return NONE;
+        }
+        SelectMappedBufferResult bytes = store.selectOneMessageByOffset(start, (int) (position - start));
+        if (bytes == null) {
+            return NONE;
+        }
+        try {
+            CRC32 crc = new CRC32();
+            crc.update(bytes.getByteBuffer());
+            return crc.getValue();
+        } finally {
+            bytes.release();
+        }
+    }
+
+    @Override
+    public boolean contains(String topic, int queueId, long offset, long cut) {
+        long end = clamp(topic, queueId, offset, cut);
+        // A DLedger member's queue may have lost entries; see resumeAt.
+        return end == offset
+                || (config.isEnableDLegerCommitLog()
+                        && end > 0
+                        && storedOffset(store.getCommitLogOffsetInQueue(topic, queueId, end - 1)) + 1 >= offset);
+    }
+
+    @Override
+    public boolean restartsQueue(String topic, int queueId, long offset) {
+        return restartsQueues && offset > queueEnd(topic, queueId) && store.getMinOffsetInQueue(topic, queueId) <= 0;
     }
 
     @Override
@@ -157,6 +211,10 @@ final class RocketMqLog implements MessageLog {
      * @param passed tests a message by its log position, which RocketMQ reports as 0 once it has expired; null for all
      */
     private long lower(String topic, int queueId, long offset, @Nullable LongPredicate passed) {
+        if (staticTopicMapping != null && staticTopicMapping.invoke(topic) != null) {
+            // The offsets of a static topic count the messages of several brokers' queues.
+            return offset;
+        }
         long queueEnd = queueEnd(topic, queueId);
         if (queueEnd == 0 && config.getBrokerRole() == BrokerRole.SLAVE) {
             // A slave that joined late lacks the queues that have been idle since, although its master has them.

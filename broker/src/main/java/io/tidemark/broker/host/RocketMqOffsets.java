@@ -2,6 +2,8 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.BrokerOffsets;
 import io.tidemark.broker.sync.RowNames;
+import java.nio.file.Path;
+import java.nio.file.Paths;
 import java.util.Map;
 import java.util.Objects;
 import org.apache.rocketmq.broker.BrokerController;
@@ -28,6 +30,13 @@ final class RocketMqOffsets implements BrokerOffsets {
                         || Members.isTrue(controller.getBrokerConfig(), "isPersistConsumerOffsetIncrementally");
     }
 
+    /** Returns the file in which the manager keeps its table, or null if it uses RocksDB. */
+    @Nullable
+    Path file() {
+        String type = manager.getClass().getSimpleName();
+        return type.startsWith("RocksDB") || type.endsWith("V2") ? null : Paths.get(manager.configFilePath());
+    }
+
     @Override
     public Map<String, ? extends Map<Integer, Long>> rows() {
         return manager.getOffsetTable();
@@ -35,6 +44,11 @@ final class RocketMqOffsets implements BrokerOffsets {
 
     @Override
     public void commit(String row, int queueId, long offset) {
+        Map<Integer, Long> positions = manager.getOffsetTable().get(row);
+        if (positions != null && !RowNames.isReplicated(row)) {
+            // The manager would log a warning for each field of the mark's row that gets a smaller value.
+            positions.put(queueId, offset);
+        }
         manager.commitOffset(COMMITTER, RowNames.group(row), RowNames.topic(row), queueId, offset);
     }
 

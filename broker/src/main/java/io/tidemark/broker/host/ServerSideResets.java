@@ -21,16 +21,14 @@ final class ServerSideResets implements ConsumerResets {
     ServerSideResets(BrokerController controller) {
         this.controller = controller;
         this.manager = controller.getConsumerOffsetManager();
-        this.clearPullOffset = Members.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")
-                ? Members.optionalMethod(manager, "clearPullOffset", String.class, String.class)
-                : null;
+        this.clearPullOffset = Members.optionalMethod(manager, "clearPullOffset", String.class, String.class);
     }
 
     @Override
     public void redirect(String row, Map<Integer, Long> offsets) {
         String topic = RowNames.topic(row);
         String group = RowNames.group(row);
-        if (clearPullOffset != null) {
+        if (clearPullOffset != null && Members.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
             clearPullOffset.invoke(group, topic);
         }
         Members.Call wakePop = Members.method(

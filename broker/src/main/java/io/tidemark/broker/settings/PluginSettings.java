@@ -34,7 +34,7 @@ public final class PluginSettings {
     private PluginSettings(SettingValues values) {
         servers = parseServers(values);
         strict = values.flag(Setting.STRICT, false);
-        attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 4_000, 0, TIMEOUT_MILLIS_MAX);
+        attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
         requestTimeoutMillis = values.millis(Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
         account = Account.of(values);
         tls = TlsSettings.of(values);

@@ -8,9 +8,14 @@ public interface Broker {
     /** Returns the address that clients use, as host:port. */
     String address();
 
+    /** Returns the {@code brokerClusterName}. */
+    String cluster();
+
     BrokerOffsets offsets();
 
     MessageLog log();
+
+    StoreFiles files();
 
     /**
      * Returns where the log ended when the broker got its current role as master. Must be called once for each such role,
@@ -18,15 +23,9 @@ public interface Broker {
      */
     long takeCut();
 
-    /**
-     * Whether the table was last changed by a broker without the plug-in: by this broker in its previous run, or by this
-     * slave's master. Tidemark's offsets are then out of date.
-     */
-    boolean ranWithoutPlugin();
+    /** Whether this broker can come to serve a log that another broker wrote. */
+    boolean isReplica();
 
-    /** Records that the broker runs with the plug-in, after which {@link #ranWithoutPlugin} is false. */
-    void recordPluginRun();
-
-    /** Records that this slave's master runs without the plug-in, after which {@link #ranWithoutPlugin} is true. */
-    void recordMasterWithoutPlugin();
+    /** Whether POP keeps its records of unacknowledged messages outside the log, or has done so since the start. */
+    boolean hasLocalPopRecords();
 }

@@ -3,7 +3,6 @@ package io.tidemark.broker.sync;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +24,12 @@ final class Claimant {
      */
     private static final long OBSERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
 
-    /** How long a new master waits for another master to turn out dead. */
+    /** How long after a new master's arrival a write of the holder shows that both are alive. */
     private static final long CONTEST_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private final Context context;
     private final Role role;
-    private final long session = 1 + (new SecureRandom().nextLong() >>> 2);
+    private final long session;
 
     /** The last token that this claimant held, or 0. */
     private long token;
@@ -42,10 +41,13 @@ final class Claimant {
     private @Nullable Claim observed;
 
     private long observedNanos;
+    /** Whether the other holder has kept writing, so that the claim is not this broker's to take. */
+    private boolean hasRival;
 
     Claimant(Context context, Role role) {
         this.context = context;
         this.role = role;
+        this.session = 1 + (context.environment.random() >>> 2);
     }
 
     boolean holds(Claim claim) {
@@ -88,12 +90,11 @@ final class Claimant {
             contestedNanos = now;
         }
         if (observed == null || observed.token != claim.token || observed.sequence != claim.sequence) {
+            hasRival |= observed != null && now - contestedNanos >= CONTEST_NANOS;
             observed = claim;
             observedNanos = now;
         }
-        return claim.idleMillis >= DEAD_MILLIS
-                && now - observedNanos >= OBSERVED_NANOS
-                && now - contestedNanos < CONTEST_NANOS;
+        return !hasRival && claim.idleMillis >= DEAD_MILLIS && now - observedNanos >= OBSERVED_NANOS;
     }
 
     /** Reports that Tidemark was unreachable, which may have silenced the holder too. */

@@ -1,34 +1,52 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Tidemark;
-import java.util.function.LongSupplier;
+import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What all terms of one broker share. */
 final class Context {
     final Broker broker;
     final BrokerOffsets offsets;
     final MessageLog log;
+    final Environment environment;
     final TableMark mark;
+    final StoreRecord store;
+    final Notices notices;
     final Commits commits = new Commits();
     final PluginLog logger;
+    final TouchedPositions touched = new TouchedPositions();
+    /** The end of the log when a topic was last deleted. Offsets mean something else on a log that ends earlier. */
+    volatile long topicDeletedPosition;
 
     private final Supplier<Tidemark> connections;
-    private final LongSupplier nanoClock;
+    /** Whether the broker loaded no offsets, and not because an operator gave it an empty file. */
+    private final boolean startedBlank;
 
-    Context(
-            Broker broker,
-            Supplier<Tidemark> connections,
-            PluginLog logger,
-            LongSupplier nanoClock,
-            LongSupplier wallMillis) {
+    /** Must be called after the broker has loaded its offsets, and before it starts. */
+    Context(Broker broker, Supplier<Tidemark> connections, Environment environment, PluginLog logger) {
         this.broker = broker;
         this.offsets = broker.offsets();
         this.log = broker.log();
-        this.mark = new TableMark(offsets, wallMillis);
+        this.environment = environment;
+        this.mark = new TableMark(offsets, environment::wallMillis);
+        this.store = new StoreRecord(broker.files(), this::newId, mark.read().version.mark, logger);
+        this.notices = new Notices(logger, environment::nanos);
         this.logger = logger;
         this.connections = connections;
-        this.nanoClock = nanoClock;
+        this.startedBlank = !hasOffsets() && !store.loadedUnknownFile();
+    }
+
+    /** Trusts a loaded table that names no store, if it is empty or a plug-in without lineages has saved it. */
+    void vouchForLoadedTable() {
+        boolean lost = startedBlank && mark.read().version.mark == 0;
+        if (lost) {
+            mark.setLost(true);
+        }
+        if (lost || store.source() == StoreRecord.Source.UNVERSIONED) {
+            mark.vouch(store.id());
+        }
     }
 
     /** Returns a new connection, which opens on first use. */
@@ -37,6 +55,24 @@ final class Context {
     }
 
     long nanos() {
-        return nanoClock.getAsLong();
+        return environment.nanos();
+    }
+
+    /** Returns a random number above 0. It has 46 bits, which take nine characters in a {@link Lineage}. */
+    long newId() {
+        return 1 + (environment.random() >>> 18);
+    }
+
+    /** Returns a position's offset in the broker's table, or null. RocketMQ treats a negative offset as absent. */
+    @Nullable
+    Long ownOffset(String row, int queueId) {
+        Map<Integer, Long> live = offsets.rows().get(row);
+        Long offset = live == null ? null : live.get(queueId);
+        return offset == null || offset < 0 ? null : offset;
+    }
+
+    /** Whether the broker's table has a row that Tidemark would keep. */
+    boolean hasOffsets() {
+        return offsets.rows().keySet().stream().anyMatch(RowNames::isReplicated);
     }
 }

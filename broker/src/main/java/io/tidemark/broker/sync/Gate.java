@@ -4,62 +4,73 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Delays requests that read offsets while a new master loads from Tidemark, without blocking a thread. Thread-safe. */
 final class Gate {
+    /** The longest delay. The Go client gives up after 3 s, and some clients then skip to the end of the queue. */
+    static final long DELAY_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
     private static final int WAITING_MAX = 65_536;
 
-    private final long timeoutNanos;
-    private final boolean strict;
+    /** What happens to a request. */
+    enum Mode {
+        OPEN,
+        /** The request waits, and is served from the broker's own table if it cannot wait any longer. */
+        DELAY,
+        /** The request waits, and is rejected if it cannot wait any longer. */
+        CLOSED
+    }
 
+    private final long delayNanos;
     /** Oldest first. Guarded by this gate. */
-    private final Deque<Delayed> waiting = new ArrayDeque<>();
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    private volatile boolean open;
+    private volatile Mode mode;
 
-    /** A delayed request. Running it more than once has no further effect. */
-    private static final class Delayed implements Runnable {
+    /** A delayed request. Only the first attempt to end its wait has an effect. */
+    private static final class Waiting {
         final long deadlineNanos;
-        final AtomicReference<@Nullable Runnable> resume;
+        final AtomicReference<@Nullable DelayedRequest> request;
 
-        Delayed(long deadlineNanos, Runnable resume) {
+        Waiting(long deadlineNanos, DelayedRequest request) {
             this.deadlineNanos = deadlineNanos;
-            this.resume = new AtomicReference<>(resume);
+            this.request = new AtomicReference<>(request);
         }
 
-        @Override
-        public void run() {
-            Runnable once = resume.getAndSet(null);
-            if (once != null) {
-                once.run();
+        void end(boolean serve) {
+            DelayedRequest once = request.getAndSet(null);
+            if (once != null && serve) {
+                once.serve();
+            } else if (once != null) {
+                once.reject();
             }
         }
     }
 
-    /**
-     * @param strict whether a request that times out at the closed gate is dropped instead of served. It gets no error
-     *     response, because clients before RocketMQ 5.0 would then skip to the end of the queue
-     */
-    Gate(long timeoutNanos, boolean strict) {
-        this.timeoutNanos = timeoutNanos;
-        this.strict = strict;
+    Gate(long timeoutNanos, Mode mode) {
+        this.delayNanos = Math.min(timeoutNanos, DELAY_NANOS_MAX);
+        this.mode = mode;
     }
 
-    /** Delays a request if the gate is closed. Returns false if the caller must serve the request now. */
-    boolean delayIfClosed(Runnable resume, long nowNanos) {
-        if (open) {
+    /** Delays or rejects a request unless the gate is open. Returns false if the caller must serve the request now. */
+    boolean delayUnlessOpen(DelayedRequest request, long nowNanos) {
+        if (mode == Mode.OPEN) {
             return false;
         }
         synchronized (this) {
-            if (open || waiting.size() >= WAITING_MAX) {
-                return !open && strict;
+            if (mode != Mode.OPEN && waiting.size() < WAITING_MAX) {
+                return waiting.add(new Waiting(nowNanos + delayNanos, request));
             }
-            waiting.add(new Delayed(nowNanos + timeoutNanos, resume));
-            return true;
+            if (mode != Mode.CLOSED) {
+                return false;
+            }
         }
+        request.reject();
+        return true;
     }
 
     /**
@@ -68,26 +79,23 @@ final class Gate {
      * @param work starts the work and returns true, or returns false. It runs its argument when the work is done
      * @return false if the caller must serve the request now
      */
-    synchronized boolean delayFor(Predicate<Runnable> work, Runnable resume, long nowNanos) {
-        Delayed delayed = new Delayed(nowNanos + timeoutNanos, resume);
-        return waiting.size() < WAITING_MAX && work.test(delayed) && waiting.add(delayed);
+    synchronized boolean delayFor(Predicate<Runnable> work, DelayedRequest request, long nowNanos) {
+        Waiting delayed = new Waiting(nowNanos + delayNanos, request);
+        return waiting.size() < WAITING_MAX && work.test(() -> delayed.end(true)) && waiting.add(delayed);
     }
 
-    /** Opens or closes the gate, and ends the wait of the requests that need not or cannot wait any longer. */
-    void update(boolean shouldBeOpen, long nowNanos) {
-        List<Delayed> released = new ArrayList<>();
+    /** Sets the mode, and ends the wait of the requests that need not or cannot wait any longer. */
+    void update(Mode newMode, long nowNanos) {
+        List<Waiting> ended = new ArrayList<>();
         synchronized (this) {
-            boolean opens = shouldBeOpen && !open;
-            open = shouldBeOpen;
-            for (Delayed oldest = waiting.peek();
+            boolean opens = newMode == Mode.OPEN && mode != Mode.OPEN;
+            mode = newMode;
+            for (Waiting oldest = waiting.peek();
                     oldest != null && (opens || nowNanos - oldest.deadlineNanos >= 0);
                     oldest = waiting.peek()) {
-                waiting.remove();
-                if (open || !strict) {
-                    released.add(oldest);
-                }
+                ended.add(waiting.remove());
             }
         }
-        released.forEach(Delayed::run);
+        ended.forEach(request -> request.end(newMode != Mode.CLOSED));
     }
 }

@@ -1,11 +1,11 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Claim;
-import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
-import java.util.Map;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +17,7 @@ final class MasterTerm implements Term {
     /** The pause while a batch waits for the log, and between two writes. */
     private static final long BUSY_MILLIS = 2;
 
+    private static final long UNKNOWN_MARK = 0;
     private static final long RETRY_MILLIS_MIN = 20;
     private static final long RETRY_MILLIS_MAX = 500;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -31,24 +32,31 @@ final class MasterTerm implements Term {
     private final Status status;
     private final long startedNanos;
 
-    /** The table's mark when the term began; null after the first attach. The mark advances only while offsets are served. */
-    private @Nullable Long firstMark;
+    private final ServedOffsets served;
 
-    private Merge.Origin origin;
+    /** The table's row when the term began, or as Tidemark last had it. */
+    private volatile TableMark.State origin;
+    /** The end of the log at the time of {@link #origin}. */
+    private long cut;
+    /** Whether the table is on a branch of this term. */
+    private volatile boolean branched;
 
+    /** The number of positions that were beyond their queues when the term began; -1 until that is known. */
+    private int lowered = -1;
     /** The broker's table at the time of {@link #origin}. Null while there is a {@link #publisher}. */
     private @Nullable TableCopy baseline;
 
     private @Nullable Publisher publisher;
 
     /** Null after a failure, until the claim has been checked again. */
-    private @Nullable Watcher watcher;
+    private Environment.@Nullable Watch watcher;
 
     /** The last sequence number that an earlier publisher of this term used. */
     private long sequence;
 
     private long retryMillis = RETRY_MILLIS_MIN;
     private long countedNanos;
+    private long prunedNanos;
 
     /** Must be called as soon as the broker has the role. */
     MasterTerm(Context context, Role role) {
@@ -59,9 +67,10 @@ final class MasterTerm implements Term {
         this.status = new Status(Status.State.LOADING, role.epoch);
         this.startedNanos = context.nanos();
         this.countedNanos = startedNanos;
-        this.firstMark = context.mark.get();
-        long mark = context.broker.ranWithoutPlugin() ? Long.MAX_VALUE : firstMark;
-        this.origin = new Merge.Origin(mark, context.mark.isComplete(), context.broker.takeCut(), role.isActing());
+        this.prunedNanos = startedNanos;
+        this.served = new ServedOffsets(context);
+        this.origin = context.mark.read();
+        this.cut = context.broker.takeCut();
         this.baseline = TableCopy.of(context.offsets);
     }
 
@@ -71,20 +80,66 @@ final class MasterTerm implements Term {
     }
 
     @Override
-    public long step() {
-        try {
-            return publisher == null || watcher == null ? connect() : publish(publisher, watcher);
-        } catch (IOException e) {
-            return fail(String.valueOf(e.getMessage()));
-        } catch (RuntimeException e) {
-            context.logger.error("internal error; attaching again", e);
-            detach(origin.mark);
-            fail("internal error: " + e);
-            return 10 * RETRY_MILLIS_MAX;
+    public ServedOffsets served() {
+        return served;
+    }
+
+    /** Moves the table to a branch of its own, so that Tidemark's offsets cannot seem to be later than the change. */
+    @Override
+    public void beforeChange(String row) {
+        branch();
+    }
+
+    private void branch() {
+        if (!branched) {
+            context.mark.branchDetached(origin, context.newId(), context.store.id());
+            branched = true;
         }
     }
 
-    private long publish(Publisher current, Watcher changes) throws IOException {
+    /** Thread-safe. */
+    void advanceMark() {
+        branch();
+        context.mark.advance();
+    }
+
+    @Override
+    public long step() {
+        try {
+            if (lowered < 0 && !lowerOffsets()) {
+                return IDLE_MILLIS;
+            }
+            if (context.nanos() - prunedNanos >= SECOND_NANOS) {
+                prunedNanos = context.nanos();
+                served.prune();
+            }
+            long pauseMillis = publisher == null || watcher == null ? connect() : publish(publisher, watcher);
+            context.notices.send(tidemark);
+            return pauseMillis;
+        } catch (IOException e) {
+            return fail(String.valueOf(e.getMessage()));
+        } catch (RuntimeException | Error e) {
+            // The step may have been left half done, so the next merge must not rely on it.
+            detach(UNKNOWN_MARK);
+            throw e;
+        }
+    }
+
+    /** Protects consumers from a short log, with or without Tidemark. Returns false if the queues are not ready. */
+    private boolean lowerOffsets() {
+        if (!context.log.isDispatched(cut)) {
+            return false;
+        }
+        lowered = served.lowerAll(Objects.requireNonNull(baseline), cut);
+        if (lowered > 0) {
+            context.logger.warn(
+                    "positions=" + lowered + " are beyond the end of their queues; their consumers will"
+                            + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
+        }
+        return true;
+    }
+
+    private long publish(Publisher current, Environment.Watch changes) throws IOException {
         RowPage page = changes.poll();
         if (page != null && !apply(current, page)) {
             return 0;
@@ -107,12 +162,17 @@ final class MasterTerm implements Term {
     /** Applies a watch response. Returns false if all offsets must be loaded again instead. */
     private boolean apply(Publisher current, RowPage page) {
         // Revisions go back if Tidemark was restored from a backup.
-        if (page.relist || page.revision < current.seen()) {
+        if (page.revision < current.seen()) {
+            detach(UNKNOWN_MARK);
+            return false;
+        }
+        if (page.relist) {
             current.distrustRecentWrites();
-            // The lowest mark lets Tidemark's offsets win, except over the changes that have not been sent.
+            // Every offset in Tidemark counts as later, except over the changes that have not been sent.
             detach(1);
             return false;
         }
+        page.rows.forEach(row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
         current.apply(page);
         return true;
     }
@@ -120,72 +180,120 @@ final class MasterTerm implements Term {
     private long connect() throws IOException {
         Claim claim = tidemark.describeClaim();
         Publisher current = publisher;
-        if (current != null && current.isCurrent(claim)) {
+        if (current != null && claimant.holds(claim) && current.isCurrent(claim)) {
             // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
             if (apply(current, tidemark.watch(current.seen(), 0))) {
-                watcher = new Watcher(context.connect(), current.seen(), context.logger);
+                watcher = context.environment.watch(context.connect(), current.seen());
             }
             return 0;
         }
         if (current != null) {
-            // The unsent changes are dropped, because another master may have moved those positions since.
-            current.stop();
-            detach(current.durableMark());
+            // A higher token is a later master's. A lower one is from a backup.
+            detach(claim.token > status.token ? current.durableMark() - 1 : UNKNOWN_MARK);
+        }
+        Evidence evidence = new Evidence(context, claim, origin, cut);
+        if (evidence.isOfOtherCluster()) {
+            return leaveToOtherCluster(claim, evidence);
         }
         claim = claimant.claim(tidemark, claim);
         if (!claimant.holds(claim)) {
-            return fence(claim);
+            return fence(claim, evidence);
         }
-        if (!context.log.isDispatched(origin.cut)) {
-            return IDLE_MILLIS;
-        }
-        attach(new StoredOffsets(tidemark, claim));
+        // The previous holder may have written until the claim changed.
+        attach(claim, new Evidence(context, claim, origin, cut));
         return 0;
     }
 
-    private void attach(StoredOffsets stored) {
-        boolean servedOwnOffsets = firstMark != null && firstMark != context.mark.get();
-        firstMark = null;
-        Merge merge = new Merge(
-                context.offsets, context.log, stored, origin, Objects.requireNonNull(baseline), servedOwnOffsets);
-        TableCopy copy = merge.run();
-        context.mark.setComplete();
-        context.mark.advance(stored.claim.mark);
+    private void attach(Claim claim, Evidence evidence) throws IOException {
+        StoredOffsets stored = new StoredOffsets(tidemark, claim, claim.mark == 0 ? 0 : origin.seen);
+        TableCopy before = Objects.requireNonNull(baseline);
+        // The merge uses the baseline up. If it fails, the next one must keep the broker's offsets.
         baseline = null;
-        publisher = new Publisher(context, role, tidemark, stored, copy, Math.max(sequence, stored.claim.sequence));
-        watcher = new Watcher(context.connect(), stored.revision, context.logger);
-        status.token = stored.claim.token;
+        Merge merge = new Merge(context, stored, evidence, cut, before, served);
+        TableCopy copy = merge.run();
+        context.touched.stop();
+        long branch = context.newId();
+        long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
+                ? stored.revision
+                : Math.min(Math.max(origin.seen, evidence.lineage.seen), stored.revision);
+        Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), seen);
+        branched = true;
+        // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has the
+        // messages must not take that for progress.
+        List<Version> ancestors =
+                lowered > 0 ? Collections.emptyList() : evidence.ancestors(latest, merge.hasOverruled());
+        publisher = new Publisher(
+                context,
+                tidemark,
+                stored,
+                copy,
+                Math.max(sequence, claim.sequence),
+                new LineageWriter(context, claim, evidence, branch, ancestors),
+                evidence.log == Decision.Log.OTHER && !context.hasOffsets());
+        watcher = context.environment.watch(context.connect(), stored.revision);
+        status.token = claim.token;
         status.cause = "";
         status.state = Status.State.ATTACHED;
-        context.logger.info("attached " + role + " token=" + stored.claim.token + " positions=" + copy.positions()
-                + " newer=" + (merge.localIsNewer() ? "broker" : "Tidemark") + " loadMillis="
-                + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
-        // The new mark must be on disk before the record of a run without the plug-in is cleared.
+        context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
+                + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
+        // After a crash, Tidemark's offsets are taken only if they descend from the saved table.
+        long mark = context.mark.read().version.mark;
         context.offsets.persist();
-        context.broker.recordPluginRun();
+        context.store.saved(mark);
     }
 
-    /** Drops the publisher, if any. The next merge takes the broker's table to have this mark. */
+    /**
+     * Drops the publisher, if any, and prepares the next merge.
+     *
+     * @param mark a mark of the table that Tidemark's offsets have passed, or {@link #UNKNOWN_MARK}
+     */
     private void detach(long mark) {
         closeWatcher();
+        if (baseline != null) {
+            return;
+        }
         Publisher current = publisher;
+        publisher = null;
+        context.touched.restart();
+        advanceMark();
+        origin = context.mark.read();
+        cut = context.log.end();
+        baseline = TableCopy.of(context.offsets);
         if (current != null) {
-            publisher = null;
             sequence = current.sequence();
-            Map<String, Row> unsent = current.stop();
-            baseline = TableCopy.of(context.offsets);
-            unsent.values().forEach(baseline::markUnsent);
-            origin = new Merge.Origin(mark, true, context.log.end(), role.isActing());
+            current.stop().values().forEach(baseline::markUnsent);
+            if (mark > UNKNOWN_MARK) {
+                origin = origin.withMark(mark);
+            }
         }
     }
 
-    private long fence(Claim claim) {
+    private long leaveToOtherCluster(Claim claim, Evidence evidence) {
+        context.notices.raise(
+                Notice.NAME_CLASH,
+                "address=" + context.broker.address() + " cluster=" + context.broker.cluster() + " otherAddress="
+                        + claim.owner + " otherCluster=" + evidence.lineage.cluster);
+        // If the other broker's claim is forgotten, its positions must not be taken for an import.
+        context.mark.setMerged();
+        status.token = 0;
+        status.cause = "the broker name belongs to the cluster " + evidence.lineage.cluster;
+        status.state = Status.State.FENCED;
+        countBacklog();
+        return RETRY_MILLIS_MAX;
+    }
+
+    private long fence(Claim claim, Evidence evidence) {
         status.token = 0;
         status.cause = "the broker name is claimed by " + claim.owner + " with epoch=" + claim.epoch
                 + "; if that broker is not the master, stop it and run: tidemark brokers forget NAME --execute";
         // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
         if (status.state != Status.State.LOADING || context.nanos() - startedNanos >= 2 * DETACHED_NANOS) {
             status.state = Status.State.FENCED;
+            if (evidence.log == Decision.Log.OTHER) {
+                context.notices.raise(
+                        Notice.NAME_CLASH, "address=" + context.broker.address() + " otherAddress=" + claim.owner);
+                context.mark.setMerged();
+            }
         }
         countBacklog();
         return status.state == Status.State.LOADING ? 10 * IDLE_MILLIS : RETRY_MILLIS_MAX;
@@ -212,6 +320,10 @@ final class MasterTerm implements Term {
             status.backlog = publisher != null
                     ? publisher.countBacklog()
                     : Objects.requireNonNull(baseline).countChanges();
+            if (status.backlog > 0) {
+                // Pulls commit offsets even while the broker serves none.
+                branch();
+            }
         }
     }
 
@@ -231,6 +343,7 @@ final class MasterTerm implements Term {
     public void finish(boolean flush) {
         try {
             if (flush && publisher != null && watcher != null) {
+                context.store.saved(context.mark.read().version.mark);
                 publisher.flush();
             }
         } catch (IOException e) {

@@ -15,85 +15,55 @@ import org.jspecify.annotations.Nullable;
  * decides:
  *
  * <ol>
- *   <li>A reset, clone or delete made in Tidemark that has not reached the broker is applied.
+ *   <li>A reset, clone or delete made in Tidemark that the table lacks is applied, unless it was meant for another store.
  *   <li>A change that the broker made since it became master is kept.
- *   <li>The copy with the higher {@link TableMark} wins. Taking the higher offset instead would undo resets.
+ *   <li>The {@link Decision} applies.
  * </ol>
  *
- * <p>The result is clamped to the broker's log. An offset beyond the log would skip the messages that the broker stores
- * there later. Used once, by one thread.
+ * <p>Used once, by one thread.
  */
 final class Merge {
-    /** The most by which a clean stop puts the broker's mark ahead of Tidemark's, in milliseconds. */
-    private static final long CLEAN_STOP_MILLIS = 3_000;
+    /** The number of positions that may move back without a notice, unless they are most of the table. */
+    private static final int REWOUND_MAX = 100;
 
-    private final BrokerOffsets offsets;
-    private final MessageLog log;
+    private final Context context;
     private final StoredOffsets stored;
-    private final Origin local;
+    private final Evidence evidence;
+    private final long cut;
+    private final ServedOffsets served;
     private final Map<String, Row> moved;
-    private final boolean servedOwnOffsets;
-
     /** By row name, the held queues whose reset was in the broker's table when the broker became master. */
     private final Map<String, Set<Integer>> servedResets = new HashMap<>();
 
     private final TableCopy copy;
     private final HeldPositions held;
 
-    /** By topic and queue id, the highest offset found to be within the log. Many groups read the same queue. */
-    private final Map<String, Map<Integer, Long>> withinLog = new HashMap<>();
+    /** The number of positions for which Tidemark has an offset that the broker has not taken. */
+    private int declined;
 
-    private final boolean localIsNewer;
-
-    /** The log position up to which this broker's log is the log that Tidemark's offsets refer to. */
-    private final long storedCut;
-
-    /** What is known about the broker's table, apart from the changes that the broker has made as master. */
-    static final class Origin {
-        /** The table's mark: 0 if it has none, and {@link Long#MAX_VALUE} if the table is newer whatever its mark. */
-        final long mark;
-
-        /** See {@link TableMark#isComplete}. */
-        final boolean complete;
-
-        /** The end of the log when the broker became master. */
-        final long cut;
-
-        /** Whether the broker is a slave acting as master. */
-        final boolean acting;
-
-        Origin(long mark, boolean complete, long cut, boolean acting) {
-            this.mark = mark;
-            this.complete = complete;
-            this.cut = cut;
-            this.acting = acting;
-        }
-    }
+    private int rewound;
+    private boolean overruled;
 
     /**
+     * @param cut the end of the log when the broker became master
      * @param baseline the broker's table when it became master; used up by this call
-     * @param servedOwnOffsets whether the broker gave up waiting for this merge, and has served its own table since
      */
     Merge(
-            BrokerOffsets offsets,
-            MessageLog log,
+            Context context,
             StoredOffsets stored,
-            Origin local,
+            Evidence evidence,
+            long cut,
             TableCopy baseline,
-            boolean servedOwnOffsets) {
-        this.servedOwnOffsets = servedOwnOffsets;
-        this.offsets = offsets;
-        this.log = log;
+            ServedOffsets served) {
+        this.context = context;
         this.stored = stored;
-        this.local = local;
-        if (servedOwnOffsets) {
-            stored.rows.values().forEach(row -> findServedResets(row, baseline));
-        }
+        this.evidence = evidence;
+        this.cut = cut;
+        this.served = served;
+        stored.rows.values().forEach(row -> findServedResets(row, baseline));
         this.moved = baseline.takeChanges();
-        this.copy = new TableCopy(offsets);
-        this.held = new HeldPositions(offsets, copy);
-        this.localIsNewer = stored.claim.mark == 0 || local.mark > stored.claim.mark;
-        this.storedCut = Math.min(local.cut, log.endOfEpoch(stored.claim.markEpoch));
+        this.copy = new TableCopy(context.offsets);
+        this.held = new HeldPositions(context.offsets, copy);
     }
 
     private void findServedResets(Row row, TableCopy baseline) {
@@ -104,145 +74,137 @@ final class Merge {
         }
     }
 
-    boolean localIsNewer() {
-        return localIsNewer;
-    }
-
     /** Changes the broker's table, and returns Tidemark's content. Their difference remains to be sent. */
     TableCopy run() {
-        Set<String> names = new HashSet<>(offsets.rows().keySet());
+        Set<String> names = new HashSet<>(context.offsets.rows().keySet());
         names.removeIf(name -> !RowNames.isReplicated(name));
         names.addAll(stored.rows.keySet());
         for (String name : names) {
             Row row = stored.rows.get(name);
-            Row unseen = stored.unseen.get(name);
-            if (row != null && copy.putListed(row) && unseen == null && isSettled(row)) {
+            Row unseen = evidence.acceptsChanges() ? stored.unseen.get(name) : null;
+            if (row != null && copy.putListed(row) && unseen == null && !Rows.hasHeld(row)) {
                 continue;
             }
             if (unseen != null && unseen.replace()) {
-                held.replace(name, clampAll(name, row));
-            } else if (row == null && wasDeletedByEarlierMaster(name)) {
-                offsets.remove(name);
-            } else {
-                mergeRow(name, row, Rows.positions(unseen).keySet());
+                Map<Integer, Long> positions = Rows.positions(row);
+                positions.replaceAll((queueId, offset) -> resetTarget(name, queueId, offset, true, null));
+                served.removeRow(name);
+                held.replace(name, positions);
+            } else if (row != null) {
+                mergeRow(row, Rows.positions(unseen).keySet());
+            } else if (wasDeletedByEarlierMaster(name)) {
+                context.offsets.remove(name);
             }
         }
+        served.prune();
+        raiseNotices();
         return copy;
     }
 
-    /** Whether a row needs no change if both copies agree on it: no position is held or beyond the log. */
-    private boolean isSettled(Row row) {
-        String topic = RowNames.topic(row.key());
-        Map<Integer, Long> checked = withinLog.computeIfAbsent(topic, name -> new HashMap<>());
-        for (int i = 0; i < row.size(); i++) {
-            long offset = row.offset(i);
-            if (row.held(i)) {
-                return false;
-            }
-            if (offset > checked.getOrDefault(row.queueId(i), 0L)) {
-                if (log.resumeAt(topic, row.queueId(i), offset, storedCut) != offset) {
-                    return false;
-                }
-                checked.put(row.queueId(i), offset);
-            }
-        }
-        return true;
+    /** Whether the broker has kept an offset that may be older than Tidemark's, so that it does not descend from that. */
+    boolean hasOverruled() {
+        return overruled || (declined > 0 && !evidence.isTiedWithLatest());
     }
 
-    /**
-     * Whether a row that Tidemark lacks was deleted. With equal marks, the row may instead be too new to have been sent.
-     * It may also be a row that Tidemark rejected.
-     */
+    /** Whether a row that Tidemark lacks was deleted. It may instead be a row that Tidemark rejected. */
     private boolean wasDeletedByEarlierMaster(String name) {
-        return local.complete
-                && local.mark < stored.claim.mark
+        return evidence.decision == Decision.LOAD
+                && evidence.own.merged
                 && stored.claim.skipped == 0
-                && !moved.containsKey(name);
+                && !moved.containsKey(name)
+                && !context.touched.hasAnyOf(name);
     }
 
-    private void mergeRow(String name, @Nullable Row row, Set<Integer> unseen) {
-        Map<Integer, Long> live = offsets.rows().get(name);
-        Map<Integer, Long> own = live == null ? new HashMap<>() : new HashMap<>(live);
-        own.entrySet().removeIf(position -> position.getKey() < 0 || position.getValue() < 0);
+    private void mergeRow(Row row, Set<Integer> unseen) {
+        String name = row.key();
         Row move = moved.get(name);
         Set<Integer> movedQueues = Rows.positions(move).keySet();
-        boolean deletedAsMaster = move != null && move.replace();
-        boolean missingMeansDeleted = deletedAsMaster || (localIsNewer && local.complete && !stored.overflowed);
+        boolean movedAsAWhole = move != null && move.replace();
         Map<Integer, Long> resets = new TreeMap<>();
-        for (int i = 0; row != null && i < row.size(); i++) {
+        for (int i = 0; i < row.size(); i++) {
             int queueId = row.queueId(i);
-            Long ownOffset = own.remove(queueId);
+            Long own = context.ownOffset(name, queueId);
             boolean isUnseen = unseen.contains(queueId);
-            if (ownOffset == null && (isUnseen ? deletedAsMaster && !row.held(i) : missingMeansDeleted)) {
+            boolean isMoved = movedAsAWhole || movedQueues.contains(queueId) || context.touched.has(name, queueId);
+            if (row.held(i) && (isUnseen || isStillPending(name, queueId, row.offset(i), own, isMoved))) {
+                long target = resetTarget(name, queueId, row.offset(i), isUnseen || stored.overflowed, own);
+                rewound += own != null && own > target ? 1 : 0;
+                served.remove(name, queueId);
+                resets.put(queueId, target);
                 continue;
             }
-            if (row.held(i) && isUnseen) {
-                resets.put(queueId, clampToEnd(name, queueId, row.offset(i)));
-            } else if (row.held(i)
-                    && !wasPickedUp(name, queueId, row.offset(i), ownOffset, movedQueues.contains(queueId))) {
-                // After an overflow, the reset may be newer than the promotion.
-                resets.put(
-                        queueId,
-                        stored.overflowed
-                                ? clampToEnd(name, queueId, row.offset(i))
-                                : resumeAt(name, queueId, row.offset(i), storedCut));
-            } else if (!movedQueues.contains(queueId)) {
-                set(name, queueId, ownOffset, choose(name, queueId, row.offset(i), ownOffset, isUnseen));
+            if (row.held(i)) {
+                // Only a write releases the position.
+                copy.resend(name, Collections.singleton(queueId));
+            }
+            if (isMoved) {
+                overruled |= !Objects.equals(own, row.offset(i));
+            } else {
+                mergePosition(name, queueId, own, row.offset(i), isUnseen);
             }
         }
-        own.keySet().removeAll(movedQueues);
-        own.forEach((queueId, offset) -> set(name, queueId, offset, resumeAt(name, queueId, offset, local.cut)));
         held.reset(name, resets);
     }
 
-    /** Whether a consumer moved on from a reset while Tidemark was unreachable, so that the hold was never released. */
-    private boolean wasPickedUp(String name, int queueId, long resetOffset, @Nullable Long own, boolean movedAsMaster) {
-        if (stored.overflowed || own == null || own == resetOffset) {
+    /** Whether no consumer has moved on from a reset that an earlier master received. */
+    private boolean isStillPending(String name, int queueId, long target, @Nullable Long own, boolean isMoved) {
+        if (!evidence.acceptsChanges()) {
             return false;
         }
-        // A table from before the reset also moves on. Keeping its offset is safe only if that is the lower one.
-        boolean followsReset = own < resetOffset
-                || servedResets.getOrDefault(name, Collections.emptySet()).contains(queueId);
-        return (localIsNewer && stored.claim.mark != 0) || (servedOwnOffsets && movedAsMaster && followsReset);
-    }
-
-    private long choose(String name, int queueId, long storedOffset, @Nullable Long own, boolean isUnseen) {
-        if (own != null && localIsNewer) {
-            // A slave passes commits on after a clean stop. If the broker ran on detached, its offset may be a later
-            // reset.
-            boolean stoppedFirst = stored.claim.mark == 0 || local.mark - stored.claim.mark <= CLEAN_STOP_MILLIS;
-            return resumeAt(name, queueId, isUnseen && stoppedFirst ? Math.max(own, storedOffset) : own, local.cut);
+        if (Objects.equals(own, target)) {
+            // Beyond a short log, the offset is lowered only for the consumer that asks.
+            return context.log.contains(RowNames.topic(name), queueId, target, cut);
         }
-        long offset = resumeAt(name, queueId, storedOffset, storedCut);
-        if (own != null && stored.claim.logPosition > storedCut) {
-            // The log lacks a part that the offsets depend on, which may hold the retry of a message that they have
-            // passed.
-            offset = Math.min(own, offset);
+        if (stored.overflowed) {
+            return true;
         }
-        if (local.acting) {
-            // The master's log is longer than this one, so Tidemark keeps its offset for the master's return.
-            copy.update(name, Collections.singletonMap(queueId, offset));
+        if (!isMoved
+                && (evidence.table == Decision.Table.OLDER || (own == null && evidence.decision.takes(null, target)))) {
+            return true;
         }
-        return offset;
+        return evidence.lacksSomeReset()
+                && !servedResets.getOrDefault(name, Collections.emptySet()).contains(queueId);
     }
 
-    private Map<Integer, Long> clampAll(String name, @Nullable Row row) {
-        Map<Integer, Long> positions = Rows.positions(row);
-        positions.replaceAll((queueId, offset) -> clampToEnd(name, queueId, offset));
-        return positions;
+    /** @param recent whether the reset may have been made after the broker became master */
+    private long resetTarget(String name, int queueId, long offset, boolean recent, @Nullable Long own) {
+        boolean unproven = evidence.log == Decision.Log.SHORT && !Objects.equals(own, offset);
+        long bound = unproven ? evidence.provenPosition : recent ? Long.MAX_VALUE : cut;
+        return context.log.clamp(RowNames.topic(name), queueId, offset, bound);
     }
 
-    private long resumeAt(String name, int queueId, long offset, long cut) {
-        return log.resumeAt(RowNames.topic(name), queueId, offset, cut);
+    /** @param isUnseen whether a slave or a client wrote Tidemark's offset, which the lineage therefore does not cover */
+    private void mergePosition(String name, int queueId, @Nullable Long own, long offset, boolean isUnseen) {
+        boolean isNew = isUnseen && evidence.log == Decision.Log.SAME && evidence.table == Decision.Table.NEWER;
+        Long taken = evidence.offsetToTake(
+                isNew ? Decision.FILL : evidence.decision, name, queueId, own, offset, isUnseen ? cut : 0);
+        if (taken == null) {
+            declined += Objects.equals(own, offset) ? 0 : 1;
+            return;
+        }
+        rewound += own != null && own > taken ? 1 : 0;
+        context.offsets.commit(name, queueId, taken);
+        served.lower(name, queueId, taken, Long.MAX_VALUE);
     }
 
-    private long clampToEnd(String name, int queueId, long offset) {
-        return log.clamp(RowNames.topic(name), queueId, offset, Long.MAX_VALUE);
-    }
-
-    private void set(String name, int queueId, @Nullable Long from, long to) {
-        if (from == null || from != to) {
-            offsets.commit(name, queueId, to);
+    private void raiseNotices() {
+        String positions = " positions=" + copy.positions();
+        int dropped = (evidence.decision == Decision.KEEP ? stored.outdatedRows : 0)
+                + (evidence.acceptsChanges()
+                        ? 0
+                        : (int) stored.unseen.values().stream()
+                                .filter(Rows::isReset)
+                                .count());
+        if (dropped > 0 && context.hasOffsets()) {
+            context.notices.raise(Notice.DROPPED_CHANGES, "rows=" + dropped);
+        }
+        if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > copy.positions())) {
+            context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
+        }
+        Notice objection = evidence.objection();
+        if (objection != null && (declined > 0 || (evidence.log != Decision.Log.SAME && copy.positions() > 0))) {
+            context.notices.raise(
+                    objection, "declined=" + declined + positions + " address=" + context.broker.address());
         }
     }
 }

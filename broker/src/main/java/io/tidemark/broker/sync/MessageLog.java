@@ -2,20 +2,29 @@ package io.tidemark.broker.sync;
 
 /** The broker's commit log and its queues. A <i>log position</i> is a byte offset in the commit log. */
 public interface MessageLog {
-    /** Returns the log position after the last message. */
+    /** The result of {@link #digest} and {@link #replicatedEnd} if there is no value. */
+    long NONE = -1;
+
+    /** Returns the log position after the last readable message. */
     long end();
 
-    /**
-     * Whether the log up to a position would survive this broker: a slave has it, or it is on disk if there is no slave.
-     * May flush the log, so it can block on the disk.
-     */
-    boolean isSafe(long position);
+    /** Returns the log position after the last accepted message, which may still be in the memory of this process. */
+    long writtenEnd();
+
+    /** Returns the log position up to which a replica has the log, or {@link #NONE} if no replica follows it. */
+    long replicatedEnd();
+
+    /** Whether the log up to a position is on disk. May flush the log, so it can block on the disk. */
+    boolean isFlushed(long position);
 
     /** Whether the queues list every message before a log position. */
     boolean isDispatched(long position);
 
-    /** Returns the log position at which a master epoch ended, or {@link Long#MAX_VALUE} if that is not known. */
-    long endOfEpoch(long epoch);
+    /** Returns a digest of the last bytes before a position above 0, or {@link #NONE} if the log lacks those bytes. */
+    long digest(long position);
+
+    /** Whether a queue had all messages before an offset when the log ended at {@code cut}. */
+    boolean contains(String topic, int queueId, long offset, long cut);
 
     /**
      * Returns the smaller of an offset and the end that its queue had when the log ended at {@code cut}.
@@ -29,4 +38,7 @@ public interface MessageLog {
      * entries before that offset, the result is lower by their number.
      */
     long resumeAt(String topic, int queueId, long offset, long cut);
+
+    /** Whether the broker itself moves a consumer from this offset to 0, as before 4.9.4 if it is beyond the queue's end. */
+    boolean restartsQueue(String topic, int queueId, long offset);
 }

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +35,8 @@ final class Publisher {
     private static final long HEARTBEAT_NANOS = 1_500 * MILLIS;
     private static final long RETRY_SKIPPED_NANOS = 60_000 * MILLIS;
 
+    /** How old the lineage's checkpoint may get while no offset changes. It proves nothing once its file has expired. */
+    private static final long CHECKPOINT_NANOS = 60_000 * MILLIS;
     /** How long a row counts as active after it changed. Longer than the 5 s between a consumer's periodic commits. */
     private static final long ACTIVE_NANOS = 10_000 * MILLIS;
 
@@ -56,6 +57,8 @@ final class Publisher {
     private final TableCopy copy;
     private final HeldPositions held;
     private final SkippedPositions skipped;
+    private final HoldBack holdBack;
+    private final LineageWriter lineage;
 
     /** When each recently changed row last changed. */
     private final Map<String, Long> activeRows = new HashMap<>();
@@ -72,8 +75,14 @@ final class Publisher {
     private long seen;
     private long sequence;
     private long durableSequence;
+    /** The mark of the last batch that became durable; 0 before the first. */
     private long durableMark;
-    private long safeLogPosition;
+    /** Whether Tidemark's offsets are left alone, because they are another log's and this broker has none yet. */
+    private boolean dormant;
+    /** Whether the next batch depends on the current end of the log even if it has no changes. */
+    private boolean needsLogEnd = true;
+
+    private long logEndNanos;
     private long scannedMark;
     private long scannedNanos;
     private long fullScanNanos;
@@ -99,8 +108,16 @@ final class Publisher {
     /**
      * @param copy Tidemark's content at the revision {@code stored.revision}
      * @param sequence at least every sequence number that was sent under this claim
+     * @param dormant whether to send no offsets until the broker's table has one
      */
-    Publisher(Context context, Role role, Tidemark tidemark, StoredOffsets stored, TableCopy copy, long sequence) {
+    Publisher(
+            Context context,
+            Tidemark tidemark,
+            StoredOffsets stored,
+            TableCopy copy,
+            long sequence,
+            LineageWriter lineage,
+            boolean dormant) {
         this.context = context;
         this.tidemark = tidemark;
         this.token = stored.claim.token;
@@ -110,9 +127,9 @@ final class Publisher {
         this.seen = stored.revision;
         this.sequence = sequence;
         this.durableSequence = stored.claim.sequence;
-        this.durableMark = stored.claim.mark;
-        // An acting master leaves Tidemark's offsets as they are, so they still depend on its master's log.
-        this.safeLogPosition = Math.min(stored.claim.logPosition, role.isActing() ? Long.MAX_VALUE : context.log.end());
+        this.holdBack = new HoldBack(context);
+        this.lineage = lineage;
+        this.dormant = dormant;
         this.retriedNanos = context.nanos();
         this.writtenNanos = retriedNanos;
     }
@@ -179,13 +196,13 @@ final class Publisher {
     /** Sends all remaining changes, unless the log does not become safe within a second. */
     void flush() throws IOException {
         long deadlineNanos = context.nanos() + 1_000 * MILLIS;
-        for (int scans = 0; (batch != null || scans == 0) && context.nanos() - deadlineNanos < 0; ) {
+        for (int scans = 0; !isDormant() && (batch != null || scans == 0) && context.nanos() - deadlineNanos < 0; ) {
             if (batch == null) {
                 scannedMark = 0;
                 scans++;
             }
             if (!step()) {
-                LockSupport.parkNanos(MILLIS);
+                context.environment.pause(1);
             }
         }
     }
@@ -193,29 +210,36 @@ final class Publisher {
     /** Scans if a scan is due, and sends at most one write. Returns whether a write became durable. */
     boolean step() throws IOException {
         long now = context.nanos();
-        if (batch == null) {
+        if (batch == null && !isDormant()) {
             batch = scan(now);
         }
         Batch current = batch;
-        if (current != null && (current.logPosition <= safeLogPosition || context.log.isSafe(current.logPosition))) {
-            safeLogPosition = Math.max(safeLogPosition, current.logPosition);
+        if (current != null && holdBack.isSafe(current.logPosition)) {
             send(current);
             return true;
         }
         if (now - writtenNanos >= HEARTBEAT_NANOS) {
-            write(Collections.emptyList(), 0);
+            write(Collections.emptyList(), 0, lineage.durable());
+            return dormant;
         }
         return false;
     }
 
+    private boolean isDormant() {
+        dormant = dormant && !context.hasOffsets() && !context.commits.isAwaited();
+        return dormant;
+    }
+
     private @Nullable Batch scan(long now) {
-        // The mark and the commits are read before the table, and the end of the log after it.
-        long mark = context.mark.sendable();
-        if (mark == scannedMark && now - scannedNanos < SCAN_NANOS_MIN && !context.commits.isAwaited()) {
+        if (context.mark.sendable() == scannedMark
+                && now - scannedNanos < SCAN_NANOS_MIN
+                && !context.commits.isAwaited()) {
             return null;
         }
         scannedNanos = now;
+        // The order matters: the commits, the mark that their resets have advanced, the table, and the end of the log.
         Commits.Taken commits = context.commits.take();
+        long mark = context.mark.sendable();
         Set<String> names = new HashSet<>(commits.positions.keySet());
         if (now - retriedNanos >= RETRY_SKIPPED_NANOS) {
             retriedNanos = now;
@@ -237,27 +261,39 @@ final class Publisher {
         }
         scannedMark = mark;
         changes.keySet().forEach(name -> activeRows.put(name, now));
-        return new Batch(changes, commits.waiters, mark, changes.isEmpty() ? safeLogPosition : context.log.end());
+        long logPosition = holdBack.safePosition();
+        if (!changes.isEmpty() || needsLogEnd || logPosition == 0 || now - logEndNanos >= CHECKPOINT_NANOS) {
+            logPosition = context.log.writtenEnd();
+            needsLogEnd = false;
+            logEndNanos = now;
+        }
+        return new Batch(changes, commits.waiters, mark, logPosition);
     }
 
     private void send(Batch current) throws IOException {
         List<Row> rows = Rows.firstRequest(current.rows.values());
         boolean last = rows.size() == current.rows.size();
         rows.stream().filter(Row::replace).forEach(row -> replaced.add(row.key()));
-        skipped.record(rows, write(SkippedPositions.sendable(rows), last ? current.mark : 0));
+        long mark = last ? current.mark : 0;
+        skipped.record(rows, write(SkippedPositions.sendable(rows), mark, lineage.next(holdBack, mark)));
         rows.forEach(row -> current.rows.remove(row.key()));
         if (!last) {
             return;
         }
         batch = null;
+        if (durableMark == 0) {
+            context.mark.setLost(false);
+        }
         durableMark = current.mark;
         skipped.respond(current.waiters);
     }
 
     /** Sends a write under a new sequence number, which fences any earlier write that is still in flight. */
-    private List<Rejection> write(List<Row> rows, long mark) throws IOException {
-        List<Rejection> rejections =
-                tidemark.write(new Write(token, ++sequence, seen, safeLogPosition, mark, skipped.count(), rows));
+    private List<Rejection> write(List<Row> rows, long mark, String text) throws IOException {
+        // A dormant broker leaves the unseen changes to the broker that has their log.
+        List<Rejection> rejections = tidemark.write(new Write(
+                token, ++sequence, dormant ? 0 : seen, holdBack.safePosition(), mark, skipped.count(), text, rows));
+        lineage.written(text, mark);
         durableSequence = sequence;
         writtenNanos = context.nanos();
         return rejections;
@@ -265,10 +301,17 @@ final class Publisher {
 
     /** Applies a watch response, which must follow the revision {@link #seen}. */
     void apply(RowPage changes) {
+        boolean reset = false;
         for (Row change : changes.rows) {
             if (RowNames.isReplicated(change.key())) {
                 apply(change);
+                needsLogEnd = true;
+                reset |= Rows.isReset(change);
             }
+        }
+        if (reset) {
+            context.mark.setSeen(changes.revision);
+            context.mark.advance();
         }
         seen = changes.revision;
         replacedEarlier = replaced;

@@ -1,40 +1,44 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Tidemark;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates one broker's offsets. It follows the broker's role and runs a {@link Term} for each role. The public methods
- * are thread-safe, and only {@link #close} blocks.
+ * Replicates one broker's offsets. It follows the broker's role and runs a {@link Term} for each role. It has no thread:
+ * {@link ReplicatorThreads} calls {@link #tick} from one thread, and {@link #step} and {@link #finish} from another. The other
+ * methods are for the broker's threads, and do not block.
  *
- * <p>The thread {@code tidemark-sync} runs the terms and may wait for Tidemark or the disk. The thread {@code tidemark-timer}
- * never waits for Tidemark, so role changes and timeouts are on time during an outage.
+ * <p>If either thread fails, the broker serves and acknowledges offsets as a stock broker does, unless it is strict.
  */
-public final class Replicator implements AutoCloseable {
+public final class Replicator {
     private static final long POLL_MILLIS = 10;
+    private static final long RETRY_MILLIS = 5_000;
     private static final long MARK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
-    private static final long CLOSE_MILLIS = 2_000;
 
     private final Context context;
     private final Gate gate;
     private final boolean strict;
     private final long attachTimeoutNanos;
     private final Status starting = new Status(Status.State.LOADING, 0);
-    private final Thread timer = new Thread(this::runTimer, "tidemark-timer");
-    private final Thread sync = new Thread(this::runTerms, "tidemark-sync");
+    /** Terms that have been replaced and must still be finished. */
+    private final Queue<Term> ended = new ConcurrentLinkedQueue<>();
 
     /** The term for {@link #role}, or null if that role needs none. */
     private volatile @Nullable Term term;
+    /** Whether the broker has locked its store and has had a role. */
+    private volatile boolean started;
 
-    private volatile boolean closed;
+    private volatile boolean stopped;
+    /** Whether the last {@link #tick}, or the last {@link #step}, ended with an internal error. */
+    private volatile boolean tickFailed;
+
+    private volatile boolean stepFailed;
 
     // The following fields are guarded by this replicator.
     private Role role = Role.STARTING;
@@ -44,45 +48,60 @@ public final class Replicator implements AutoCloseable {
     private long reportedNanos;
     private Status.State reported = Status.State.LOADING;
 
-    /** Terms that have been replaced and must still be finished. */
-    private final Queue<Term> ended = new ConcurrentLinkedQueue<>();
-
+    /** Must be called after the broker has loaded its offsets, and before it starts. */
     public Replicator(
-            Broker broker, Supplier<Tidemark> connections, int attachTimeoutMillis, boolean strict, PluginLog logger) {
-        this.context = new Context(broker, connections, logger, System::nanoTime, System::currentTimeMillis);
+            Broker broker,
+            Supplier<Tidemark> connections,
+            int attachTimeoutMillis,
+            boolean strict,
+            Environment environment,
+            PluginLog logger) {
+        this.context = new Context(broker, connections, environment, logger);
         this.strict = strict;
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
-        this.gate = new Gate(attachTimeoutNanos, strict);
+        this.gate = new Gate(attachTimeoutNanos, strict ? Gate.Mode.CLOSED : Gate.Mode.DELAY);
         this.reportedNanos = context.nanos();
-    }
-
-    /** Starts the threads. They do nothing until the broker has started, and end when it stops. */
-    public void start() {
-        for (Thread thread : Arrays.asList(timer, sync)) {
-            thread.setDaemon(true);
-            thread.setUncaughtExceptionHandler(
-                    (dead, cause) -> context.logger.error(dead.getName() + " died; restart the broker", cause));
-            thread.start();
-        }
+        this.roleNanos = reportedNanos;
     }
 
     /**
      * Delays a request that depends on the broker's offsets, if they are still being loaded.
      *
-     * @param resume serves the request; called later unless this method returns false. Must not block
      * @return false if the caller must serve the request now
      */
-    public boolean delay(Runnable resume) {
-        return gate.delayIfClosed(resume, context.nanos());
+    public boolean delay(DelayedRequest request) {
+        return gate.delayUnlessOpen(request, context.nanos());
     }
 
     /** Like {@link #delay}, for a query of one position. A slave also delays the query while it asks Tidemark. */
-    public boolean delayQuery(String row, int queueId, Runnable resume) {
+    public boolean delayQuery(String row, int queueId, DelayedRequest request) {
         Term current = term;
-        if (current instanceof SlaveTerm && RowNames.isReplicated(row)) {
-            return gate.delayFor(done -> ((SlaveTerm) current).lookUp(row, queueId, done), resume, context.nanos());
+        if (current instanceof SlaveTerm && RowNames.isReplicated(row) && !hasFailed()) {
+            return gate.delayFor(done -> ((SlaveTerm) current).lookUp(row, queueId, done), request, context.nanos());
         }
-        return delay(resume);
+        return delay(request);
+    }
+
+    /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
+    public @Nullable Long offsetToServe(String row, int queueId) {
+        Term current = term;
+        return current == null ? null : current.served().get(row, queueId);
+    }
+
+    /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
+    public void beforePop(String row) {
+        Term current = term;
+        if (current instanceof MasterTerm) {
+            current.served().commit(row);
+        }
+    }
+
+    /** Must be called before a request commits or resets an offset. */
+    public void beforeChange(String row) {
+        Term current = term;
+        if (current != null) {
+            current.beforeChange(row);
+        }
     }
 
     /**
@@ -91,27 +110,72 @@ public final class Replicator implements AutoCloseable {
      * @param listener null for a oneway commit
      */
     public void committed(String row, int queueId, @Nullable CommitListener listener) {
-        Status.State state = status().state;
-        boolean writable = state != Status.State.DETACHED && state != Status.State.FENCED;
-        if (writable) {
+        Term current = term;
+        if (current != null) {
+            current.served().remove(row, queueId);
+        }
+        context.touched.add(row, queueId);
+        Status.State state = state();
+        if (state != Status.State.DETACHED && state != Status.State.FENCED) {
             context.commits.add(row, queueId, listener, context.nanos());
         } else if (listener != null) {
             listener.notDurable("the broker's Tidemark plug-in is " + state);
         }
     }
 
+    /** Reports that a request has reset a row, or has moved one of its offsets back on purpose. */
+    public void reset(String row) {
+        Term current = term;
+        context.touched.addRow(row);
+        if (current instanceof MasterTerm) {
+            current.served().removeRow(row);
+        }
+        deleted();
+    }
+
+    /** Reports that a request has deleted a topic, and its rows if it had any. */
+    public void deletedTopic() {
+        context.topicDeletedPosition = context.log.writtenEnd();
+        deleted();
+    }
+
+    /** Reports that a request has deleted rows. */
+    public void deleted() {
+        Term current = term;
+        if (current instanceof MasterTerm) {
+            ((MasterTerm) current).advanceMark();
+        }
+    }
+
+    public boolean isStrict() {
+        return strict;
+    }
+
+    /** Whether one of the plug-in's threads has an internal error at the moment. */
+    public boolean hasFailed() {
+        return tickFailed || stepFailed;
+    }
+
+    /** Reports an internal error in a thread of the broker. */
+    public void failed(Throwable cause) {
+        context.notices.raise(Notice.FAILED, "error=" + cause);
+        context.logger.error("internal error", cause);
+    }
+
     /** Returns the plug-in's state as names and values. Both consist of letters, digits and '-' only. */
     public Map<String, String> statusFields() {
-        return status().fields(context.nanos());
+        Map<String, String> fields = status().fields(state(), context.nanos());
+        fields.put("tidemarkNotice", context.notices.latest());
+        return fields;
     }
 
     /** Returns the token of the claim that this broker holds as master, or 0. */
     public long token() {
-        return closed ? 0 : status().token;
+        return stopped ? 0 : status().token;
     }
 
-    public boolean isClosed() {
-        return closed;
+    public boolean isStopped() {
+        return stopped;
     }
 
     private Status status() {
@@ -119,47 +183,43 @@ public final class Replicator implements AutoCloseable {
         return current == null ? starting : current.status();
     }
 
-    private void runTimer() {
-        while (!closed) {
-            long pauseMillis = POLL_MILLIS;
-            try {
-                Role now = context.broker.role();
-                if (now.equals(Role.STOPPED)) {
-                    close();
-                } else {
-                    follow(now);
-                }
-            } catch (RuntimeException e) {
-                context.logger.error("internal error; the broker serves its own offsets until the error ends", e);
-                gate.update(!strict, context.nanos());
-                pauseMillis = 1_000;
+    private Status.State state() {
+        return hasFailed() ? Status.State.DETACHED : status().state;
+    }
+
+    /** Follows the role, advances the mark and ends timeouts. Never waits. Returns the next pause in milliseconds. */
+    public long tick() {
+        try {
+            follow(context.broker.role());
+            tickFailed = false;
+        } catch (RuntimeException | Error e) {
+            boolean first = !tickFailed;
+            tickFailed = true;
+            gate.update(strict ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
+            if (first) {
+                failed(e);
             }
+        } finally {
             context.commits.expire(context.nanos());
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
         }
+        return tickFailed ? 10 * POLL_MILLIS : POLL_MILLIS;
     }
 
     private synchronized void follow(Role now) {
-        if (closed) {
+        if (stopped || now.equals(Role.STOPPED)) {
+            stop();
             return;
         }
         if (!now.equals(role)) {
             changeRole(now);
         }
         long nanos = context.nanos();
-        Status.State state = status().state;
-        if (term instanceof MasterTerm) {
-            if (!serving && state == Status.State.ATTACHED) {
-                serving = true;
-            } else if (!serving && !strict && nanos - roleNanos >= attachTimeoutNanos) {
-                serveOwnOffsets();
-            }
-            if (serving && nanos - markedNanos >= MARK_NANOS) {
-                markedNanos = nanos;
-                context.mark.advance(0);
-            }
+        Term current = term;
+        if (current instanceof MasterTerm) {
+            serve((MasterTerm) current, nanos);
         }
-        gate.update(serving, nanos);
+        gate.update(gateMode(nanos), nanos);
+        Status.State state = state();
         if (state != reported || nanos - reportedNanos >= REPORT_NANOS) {
             reported = state;
             reportedNanos = nanos;
@@ -167,32 +227,51 @@ public final class Replicator implements AutoCloseable {
         }
     }
 
+    private void serve(MasterTerm master, long nanos) {
+        if (!serving && master.status().state == Status.State.ATTACHED) {
+            serving = true;
+        } else if (!serving && !strict && (stepFailed || nanos - roleNanos >= attachTimeoutNanos)) {
+            serving = true;
+            master.advanceMark();
+            context.logger.warn(
+                    "offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving the broker's"
+                            + " own offsets meanwhile. " + master.status().cause);
+        }
+        if (serving && nanos - markedNanos >= MARK_NANOS) {
+            markedNanos = nanos;
+            master.advanceMark();
+        }
+    }
+
+    private Gate.Mode gateMode(long nanos) {
+        if (serving) {
+            return Gate.Mode.OPEN;
+        }
+        boolean waitsLongerThanRequests =
+                attachTimeoutNanos > Gate.DELAY_NANOS_MAX && nanos - roleNanos < attachTimeoutNanos;
+        return strict || waitsLongerThanRequests ? Gate.Mode.CLOSED : Gate.Mode.DELAY;
+    }
+
     private void changeRole(Role now) {
         serving = now.equals(Role.SLAVE);
-        gate.update(serving, context.nanos());
-        Term old = term;
-        term = now.equals(Role.STARTING)
-                ? null
-                : now.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, now);
-        role = now;
         roleNanos = context.nanos();
+        gate.update(gateMode(roleNanos), roleNanos);
+        Term old = term;
+        term = null;
         if (old != null) {
             old.abort();
             ended.add(old);
+            context.touched.restart();
+            context.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
         }
-        LockSupport.unpark(sync);
-    }
-
-    /** Continues as a stock broker would. The mark is saved at once, so that this table still counts as newer after a crash. */
-    private void serveOwnOffsets() {
-        serving = true;
-        gate.update(true, context.nanos());
-        context.logger.warn(
-                "offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving the broker's"
-                        + " own offsets meanwhile. " + status().cause);
-        context.mark.advance(0);
-        context.offsets.persist();
-        context.broker.recordPluginRun();
+        if (!started) {
+            context.vouchForLoadedTable();
+            started = true;
+        }
+        if (!now.equals(Role.STARTING)) {
+            term = now.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, now);
+        }
+        role = now;
     }
 
     private void report() {
@@ -200,7 +279,7 @@ public final class Replicator implements AutoCloseable {
         statusFields()
                 .forEach((name, value) ->
                         line.append(name).append('=').append(value).append(' '));
-        String cause = status().cause;
+        String cause = hasFailed() ? "internal error" : status().cause;
         if (cause.isEmpty()) {
             context.logger.info(line.toString().trim());
         } else {
@@ -208,51 +287,61 @@ public final class Replicator implements AutoCloseable {
         }
     }
 
-    /** Runs the terms. This thread must never be interrupted, because that would close the broker's files that it flushes. */
-    private void runTerms() {
-        while (!closed) {
-            long pauseMillis = POLL_MILLIS;
-            try {
-                Term current = term;
-                for (Term old = ended.poll(); old != null; old = ended.poll()) {
-                    old.finish(false);
-                }
-                if (current != null && current.equals(term)) {
-                    pauseMillis = current.step();
-                }
-            } catch (RuntimeException e) {
-                context.logger.error("internal error; retrying", e);
-                pauseMillis = 5_000;
+    /** Runs the current term, which may wait for Tidemark or the disk. Returns the next pause in milliseconds. */
+    public long step() {
+        try {
+            Term current = term;
+            for (Term old = ended.poll(); old != null; old = ended.poll()) {
+                old.finish(false);
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMillis));
+            recordSave();
+            long pauseMillis = current != null && current.equals(term) ? current.step() : POLL_MILLIS;
+            stepFailed = false;
+            return pauseMillis;
+        } catch (RuntimeException | Error e) {
+            stepFailed = true;
+            failed(e);
+            return RETRY_MILLIS;
         }
+    }
+
+    /** Updates the {@link StoreRecord}, and returns whether the broker has saved its offsets since the last call. */
+    public boolean recordSave() {
+        return started
+                && context.store.update(() -> {
+                    Term current = term;
+                    if (current instanceof SlaveTerm) {
+                        ((SlaveTerm) current).checkForCopy();
+                    }
+                });
+    }
+
+    /** Whether the broker will write its offset file once more as it stops. */
+    boolean expectsLastSave() {
+        return started && context.broker.files().hasOffsetFile();
+    }
+
+    /** Stops following the broker. It can still accept commits while it shuts down, so its table gets a last, unsent mark. */
+    public synchronized void stop() {
+        if (!stopped) {
+            stopped = true;
+            gate.update(strict && !serving ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
+            if (term instanceof MasterTerm && serving) {
+                context.mark.advanceLocally();
+            }
+        }
+    }
+
+    /** Sends the remaining changes after {@link #stop}. */
+    public void finish() {
         Term last = term;
         if (last != null) {
             last.finish(true);
         }
     }
 
-    /**
-     * Stops replicating, and waits briefly for the remaining changes to be sent. The broker can still accept commits while
-     * it shuts down, so its table gets a last mark that is not sent. The next start then prefers the broker's file.
-     */
-    @Override
-    public void close() {
-        synchronized (this) {
-            if (closed) {
-                return;
-            }
-            closed = true;
-            if (term instanceof MasterTerm && serving) {
-                context.mark.advanceLocally();
-            }
-        }
-        LockSupport.unpark(sync);
-        try {
-            sync.join(CLOSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    /** Makes a {@link #step} or {@link #finish} that is waiting for Tidemark return. */
+    void abort() {
         Term last = term;
         if (last != null) {
             last.abort();

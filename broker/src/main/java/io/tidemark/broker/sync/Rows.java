@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between {@link Row} and maps from queue id to offset. */
@@ -30,6 +31,24 @@ final class Rows {
             positions.put(row.queueId(i), row.offset(i));
         }
         return positions;
+    }
+
+    static boolean hasHeld(Row row) {
+        for (int i = 0; i < row.size(); i++) {
+            if (row.held(i)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a change from Tidemark is a reset, clone or delete, as opposed to a commit. */
+    static boolean isReset(Row change) {
+        return change.replace() || hasHeld(change);
+    }
+
+    static boolean isHeld(@Nullable Row row, int queueId) {
+        return row != null && IntStream.range(0, row.size()).anyMatch(i -> row.queueId(i) == queueId && row.held(i));
     }
 
     /** Returns the first rows, as many as fit in one request. The limits leave a margin below the protocol's. */

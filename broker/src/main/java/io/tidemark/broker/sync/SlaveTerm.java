@@ -8,10 +8,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +43,18 @@ final class SlaveTerm implements Term {
     private final List<Commits.Waiter> waiters = new ArrayList<>();
 
     private final SkippedPositions skipped;
+    private final ServedOffsets served;
+    private final MasterCopies copies;
+    /**
+     * The rows whose consumers may have started ahead of Tidemark's offsets, from this slave's old copy. Passing their commits
+     * on could undo a reset.
+     */
+    private final Set<String> unconfirmedRows = ConcurrentHashMap.newKeySet();
 
     private @Nullable Claim claim;
     private long polledNanos;
     private long claimChangedNanos;
-    private @Nullable Map<Integer, Long> markRow;
-    private long markChangedNanos;
+    private long checkedNanos;
 
     /** A request that waits until its position has been looked up. */
     private static final class Lookup {
@@ -64,6 +73,9 @@ final class SlaveTerm implements Term {
         this.context = context;
         this.tidemark = context.connect();
         this.skipped = new SkippedPositions(context.logger);
+        this.served = new ServedOffsets(context);
+        this.copies = new MasterCopies(context);
+        this.checkedNanos = context.nanos();
     }
 
     @Override
@@ -71,24 +83,52 @@ final class SlaveTerm implements Term {
         return status;
     }
 
+    @Override
+    public ServedOffsets served() {
+        return served;
+    }
+
+    @Override
+    public void beforeChange(String row) {
+        copies.beforeCommit(row);
+    }
+
+    /** Checks whether the slave has copied its master's offsets. Thread-safe. */
+    void checkForCopy() {
+        copies.check();
+    }
+
     /**
-     * Schedules copying a position from Tidemark into the slave's table. Returns false, and does not run {@code done}, if
+     * Schedules reading a position from Tidemark into {@link #served}. Returns false, and does not run {@code done}, if
      * Tidemark is unreachable or too many lookups are waiting. Thread-safe.
      */
     boolean lookUp(String row, int queueId, Runnable done) {
-        return status.cause.isEmpty() && lookups.offer(new Lookup(row, queueId, done));
+        boolean scheduled = status.cause.isEmpty() && lookups.offer(new Lookup(row, queueId, done));
+        if (!scheduled) {
+            unconfirmedRows.add(row);
+        }
+        return scheduled;
     }
 
     @Override
     public long step() {
         takeCommits();
-        checkMastersMark();
+        if (context.nanos() - checkedNanos >= POLL_NANOS) {
+            checkedNanos = context.nanos();
+            copies.check();
+            served.prune();
+        }
+        if (copies.takeVouched() && context.broker.files().hasOffsetFile()) {
+            // The slave saved the copy before it was trusted.
+            context.offsets.persist();
+        }
         try {
-            Claim current = pollClaim();
-            serveLookups(current);
+            serveLookups();
+            Claim current = pollClaim(false);
             if (context.nanos() - claimChangedNanos >= SILENCE_NANOS) {
                 passCommits(current);
             }
+            context.notices.send(tidemark);
             status.cause = "";
             return IDLE_MILLIS;
         } catch (IOException e) {
@@ -101,91 +141,105 @@ final class SlaveTerm implements Term {
         }
     }
 
-    /**
-     * Detects a master without the plug-in. Each copy from the master replaces the mark's row with a new object, and a master
-     * with the plug-in advances the mark every second.
-     */
-    @SuppressWarnings("ReferenceEquality")
-    private void checkMastersMark() {
-        Map<Integer, Long> row = context.offsets.rows().get(TableMark.ROW);
-        if (row == null || row == markRow) {
-            return;
-        }
-        if (!row.equals(markRow)) {
-            markChangedNanos = context.nanos();
-        } else if (context.nanos() - markChangedNanos >= 2 * SILENCE_NANOS) {
-            context.broker.recordMasterWithoutPlugin();
-        }
-        markRow = row;
-    }
-
     private void takeCommits() {
         Commits.Taken taken = context.commits.take();
         waiters.addAll(taken.waiters);
         taken.positions.forEach((row, queueIds) -> {
             for (int queueId : queueIds) {
-                Long offset = ownOffset(row, queueId);
-                if (offset != null && offset >= 0 && queueId >= 0) {
+                Long offset = context.ownOffset(row, queueId);
+                if (offset != null && queueId >= 0) {
                     commits.computeIfAbsent(row, name -> new TreeMap<>()).put(queueId, offset);
                 }
             }
         });
     }
 
-    private Claim pollClaim() throws IOException {
+    private Claim pollClaim(boolean now) throws IOException {
         Claim before = claim;
-        if (before != null && status.cause.isEmpty() && context.nanos() - polledNanos < POLL_NANOS) {
+        long startNanos = context.nanos();
+        if (before != null && !now && status.cause.isEmpty() && startNanos - polledNanos < POLL_NANOS) {
             return before;
         }
-        Claim now = tidemark.describeClaim();
-        claim = now;
-        polledNanos = context.nanos();
-        if (before == null) {
-            claimChangedNanos = polledNanos;
-        } else if (now.token != before.token || now.sequence != before.sequence) {
-            claimChangedNanos = polledNanos;
-            context.broker.recordPluginRun();
+        Claim current = tidemark.describeClaim();
+        boolean written = before != null && (current.token != before.token || current.sequence != before.sequence);
+        if (before != null) {
+            copies.polled(written && current.mark > before.mark, polledNanos);
+        }
+        claim = current;
+        polledNanos = startNanos;
+        if (before == null || written) {
+            claimChangedNanos = context.nanos();
+        }
+        if (written) {
             // Passing these on could undo a reset that the master has made since.
             commits.clear();
             failWaiters("this broker is a slave, and its master is alive; commit on the master");
         }
-        return now;
+        if (written && current.token != Objects.requireNonNull(before).token) {
+            unconfirmedRows.clear();
+        }
+        return current;
     }
 
-    private void serveLookups(Claim current) throws IOException {
-        boolean storedIsNewer =
-                current.mark != 0 && current.mark >= context.mark.get() && !context.broker.ranWithoutPlugin();
-        Map<String, SortedMap<Integer, Long>> read = new HashMap<>();
-        for (int waiting = lookups.size(); waiting > 0; waiting--) {
-            Lookup lookup = lookups.remove();
-            try {
-                if (storedIsNewer && !read.containsKey(lookup.row)) {
-                    read.put(lookup.row, storedRow(lookup.row));
-                }
-                Long offset = read.getOrDefault(lookup.row, new TreeMap<>()).get(lookup.queueId);
-                boolean committedHere =
-                        commits.getOrDefault(lookup.row, new TreeMap<>()).containsKey(lookup.queueId);
-                if (offset != null && !committedHere) {
-                    String topic = RowNames.topic(lookup.row);
-                    long clamped = context.log.resumeAt(topic, lookup.queueId, offset, Long.MAX_VALUE);
-                    Long own = ownOffset(lookup.row, lookup.queueId);
-                    // As in Merge: a short log may lack the retry of a message that Tidemark's offset has passed.
-                    boolean useLower =
-                            own != null && own >= 0 && own < clamped && current.logPosition > context.log.end();
-                    if (!useLower) {
-                        context.offsets.commit(lookup.row, lookup.queueId, clamped);
-                    }
-                }
-            } finally {
-                lookup.done.run();
+    private Evidence evidence(Claim current) {
+        return new Evidence(context, current, context.mark.read(), context.log.end());
+    }
+
+    private void serveLookups() throws IOException {
+        if (lookups.isEmpty()) {
+            return;
+        }
+        List<Lookup> waiting = new ArrayList<>(lookups);
+        Map<String, List<Row>> read = new HashMap<>();
+        for (Lookup lookup : waiting) {
+            if (!read.containsKey(lookup.row)) {
+                read.put(lookup.row, tidemark.row(lookup.row).rows);
             }
+        }
+        // The lineage is read after the rows, so that it covers them.
+        Claim current = pollClaim(true);
+        copies.check();
+        Evidence evidence = evidence(current);
+        for (Lookup lookup : waiting) {
+            serve(lookup, Objects.requireNonNull(read.get(lookup.row)), evidence);
+            lookups.remove(lookup);
+            lookup.done.run();
+        }
+    }
+
+    /** @param rows Tidemark's row, or none */
+    private void serve(Lookup lookup, List<Row> rows, Evidence evidence) {
+        Row row = rows.isEmpty() ? null : rows.get(0);
+        Long stored = Rows.positions(row).get(lookup.queueId);
+        Long own = context.ownOffset(lookup.row, lookup.queueId);
+        // A slave cannot release a reset, so the next master would repeat whatever a consumer replays here.
+        boolean usable = evidence.log != Decision.Log.UNCLAIMED && (own == null || !Rows.isHeld(row, lookup.queueId));
+        Long taken = stored == null || !usable
+                ? null
+                : evidence.offsetToTake(evidence.decision, lookup.row, lookup.queueId, own, stored, Long.MAX_VALUE);
+        if (taken != null) {
+            long resumed = context.log.resumeAt(RowNames.topic(lookup.row), lookup.queueId, taken, Long.MAX_VALUE);
+            served.put(lookup.row, lookup.queueId, own, resumed);
+            return;
+        }
+        served.remove(lookup.row, lookup.queueId);
+        boolean committedHere =
+                commits.getOrDefault(lookup.row, new TreeMap<>()).containsKey(lookup.queueId);
+        boolean mayBeAhead = own == null ? stored != null : stored == null || own > stored;
+        if (mayBeAhead && !committedHere) {
+            unconfirmedRows.add(lookup.row);
         }
     }
 
     private void passCommits(Claim current) throws IOException {
-        if (current.token == 0) {
+        commits.keySet().removeAll(unconfirmedRows);
+        if (commits.isEmpty() && waiters.isEmpty()) {
+            return;
+        }
+        Evidence evidence = evidence(current);
+        if (evidence.log != Decision.Log.SAME || evidence.isOfOtherCluster()) {
             commits.clear();
-            failWaiters("the master of this slave has never been attached to Tidemark");
+            failWaiters("this broker is a slave, and Tidemark has no offsets that refer to its log");
         }
         List<Row> rows = new ArrayList<>();
         commits.forEach((row, positions) -> rows.add(Rows.of(row, false, positions)));
@@ -200,7 +254,7 @@ final class SlaveTerm implements Term {
         }
         // Tidemark ignores a smaller offset and a held position without a rejection, so the result is read back.
         for (Commits.Waiter waiter : waiters) {
-            Long own = ownOffset(waiter.row, waiter.queueId);
+            Long own = context.ownOffset(waiter.row, waiter.queueId);
             if (own != null && own.equals(storedRow(waiter.row).get(waiter.queueId))) {
                 waiter.succeed();
             } else {
@@ -208,11 +262,6 @@ final class SlaveTerm implements Term {
             }
         }
         waiters.clear();
-    }
-
-    private @Nullable Long ownOffset(String row, int queueId) {
-        Map<Integer, Long> live = context.offsets.rows().get(row);
-        return live == null ? null : live.get(queueId);
     }
 
     private SortedMap<Integer, Long> storedRow(String row) throws IOException {
@@ -227,12 +276,15 @@ final class SlaveTerm implements Term {
 
     private void releaseLookups() {
         for (Lookup lookup = lookups.poll(); lookup != null; lookup = lookups.poll()) {
+            unconfirmedRows.add(lookup.row);
             lookup.done.run();
         }
     }
 
     @Override
     public void abort() {
+        // The next term reads the table's trust at once.
+        copies.check();
         tidemark.close();
     }
 

@@ -40,10 +40,10 @@ final class Status {
         this.epoch = epoch;
     }
 
-    Map<String, String> fields(long nowNanos) {
+    Map<String, String> fields(State shown, long nowNanos) {
         Long written = writtenNanos;
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("tidemarkState", state.name());
+        fields.put("tidemarkState", shown.name());
         fields.put("tidemarkEpoch", Long.toString(epoch));
         fields.put("tidemarkToken", Long.toString(token));
         fields.put("tidemarkBacklog", Integer.toString(backlog));

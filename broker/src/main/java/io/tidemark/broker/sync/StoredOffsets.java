@@ -16,22 +16,30 @@ final class StoredOffsets {
     /** All rows, by name. */
     final Map<String, Row> rows = new HashMap<>();
 
-    /** The changes that were made in Tidemark and that no master has seen yet, by row name. */
+    /** The changes that were made in Tidemark and that neither a master nor the broker's table has seen, by row name. */
     final Map<String, Row> unseen = new HashMap<>();
 
+    /** The number of rows with a change that is not in {@link #unseen}, because the table has seen its revision. */
+    final int outdatedRows;
     /** Whether {@link #unseen} is incomplete, because there were too many changes. */
     final boolean overflowed;
 
     /** The revision up to which changes are included. The rows can include later changes too. */
     final long revision;
 
-    /** Reads the changes before the rows, so that a change in between is delivered again instead of being missed. */
-    StoredOffsets(Tidemark tidemark, Claim claim) throws IOException {
+    /**
+     * Reads the changes before the rows, so that a change in between is delivered again instead of being missed.
+     *
+     * @param seen the revision up to which the broker's table has Tidemark's changes
+     */
+    StoredOffsets(Tidemark tidemark, Claim claim, long seen) throws IOException {
         this.claim = claim;
         RowPage changes = tidemark.watch(0, 0);
         overflowed = changes.relist;
         revision = changes.revision;
-        collect(changes.rows, unseen);
+        List<Row> missing = seen == 0 || changes.rows.isEmpty() ? changes.rows : tidemark.watch(seen, 0).rows;
+        outdatedRows = Math.max(0, changes.rows.size() - missing.size());
+        collect(missing, unseen);
         RowPage page = tidemark.list("");
         collect(page.rows, rows);
         while (page.more) {

@@ -109,6 +109,13 @@ final class TableCopy {
         return positions;
     }
 
+    /** Returns the content of a copy in which no position is marked as unsent. */
+    List<Row> rows() {
+        List<Row> all = new ArrayList<>(rows.size());
+        rows.forEach((name, entry) -> all.add(new Row(name, false, entry.queueIds, entry.offsets)));
+        return all;
+    }
+
     /** Compares all rows, updates the copy and returns the changes by row name. */
     Map<String, Row> takeChanges() {
         return takeChanges(differingRows());

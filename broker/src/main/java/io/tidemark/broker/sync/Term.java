@@ -19,4 +19,9 @@ interface Term {
     void finish(boolean flush);
 
     Status status();
+
+    ServedOffsets served();
+
+    /** Prepares the table for a commit or reset that a client is about to make in a row. */
+    void beforeChange(String row);
 }

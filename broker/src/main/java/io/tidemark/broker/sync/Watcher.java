@@ -8,7 +8,7 @@ import java.util.concurrent.BlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Long-polls Tidemark for changes that others make to this broker's positions, on a connection and thread of its own. */
-final class Watcher implements AutoCloseable {
+final class Watcher implements Environment.Watch {
     private static final int WAIT_MILLIS = 2_000;
     private static final long RETRY_MILLIS = 100;
     private static final long RETRY_MILLIS_MAX = 1_000;
@@ -27,9 +27,8 @@ final class Watcher implements AutoCloseable {
         thread.start();
     }
 
-    /** Returns the next response, or null if none has arrived. */
-    @Nullable
-    RowPage poll() {
+    @Override
+    public @Nullable RowPage poll() {
         return pages.poll();
     }
 
@@ -43,7 +42,7 @@ final class Watcher implements AutoCloseable {
                     pages.put(page);
                     since = page.revision;
                     retryMillis = RETRY_MILLIS;
-                } catch (IOException | RuntimeException e) {
+                } catch (IOException | RuntimeException | Error e) {
                     Thread.sleep(retryMillis);
                     if (retryMillis < RETRY_MILLIS_MAX && 2 * retryMillis >= RETRY_MILLIS_MAX) {
                         logger.warn(

@@ -34,6 +34,8 @@ public final class Claim {
 
     /** Whether the claimant is a slave acting as master. */
     public final boolean acting;
+    /** What the last writer stored about the origin of the positions; "" if it or the nodes have no lineages. */
+    public final String lineage;
 
     public Claim(
             long token,
@@ -46,7 +48,8 @@ public final class Claim {
             long logPosition,
             long skipped,
             String owner,
-            boolean acting) {
+            boolean acting,
+            String lineage) {
         this.token = token;
         this.epoch = epoch;
         this.session = session;
@@ -58,5 +61,6 @@ public final class Claim {
         this.skipped = skipped;
         this.owner = owner;
         this.acting = acting;
+        this.lineage = lineage;
     }
 }

@@ -18,6 +18,11 @@ public final class RejectedException extends IOException {
         return errorKind;
     }
 
+    /** Returns whether the same request can succeed later without an operator's help. */
+    public boolean isTransient() {
+        return errorKind.equals("UNAVAILABLE") || errorKind.equals("OUTCOME_UNKNOWN") || errorKind.equals("BUSY");
+    }
+
     /** Returns whether the broker's claim did not permit the request, which therefore changed nothing. */
     public boolean isFenced() {
         return errorKind.equals("FENCED");

@@ -85,6 +85,11 @@ final class Response {
         return value;
     }
 
+    /** Returns a field, or "" if it is absent. */
+    String optionalText(String name) {
+        return fields.getOrDefault(name, "");
+    }
+
     long number(String name) throws ProtocolException {
         try {
             return Long.parseLong(text(name));

@@ -20,6 +20,7 @@ public final class TidemarkConnection implements Tidemark {
     private static final int LIST_BROKER_OFFSETS = 11023;
     private static final int WATCH_BROKER = 11024;
     private static final int REPORT_QUEUES = 11041;
+    private static final int NOTE_BROKER = 11050;
 
     private final Cluster cluster;
     private final String brokerName;
@@ -53,7 +54,8 @@ public final class TidemarkConnection implements Tidemark {
                 .field("seen", write.seen)
                 .field("logPosition", write.logPosition)
                 .fieldIf(write.mark != 0, "mark", write.mark)
-                .fieldIf(write.skipped != 0, "skipped", write.skipped);
+                .fieldIf(write.skipped != 0, "skipped", write.skipped)
+                .fieldIf(!write.lineage.isEmpty(), "lineage", write.lineage);
         return send(request, write.rows);
     }
 
@@ -81,6 +83,11 @@ public final class TidemarkConnection implements Tidemark {
     }
 
     @Override
+    public void note(String kind, String text) throws IOException {
+        cluster.call(request(NOTE_BROKER).field("kind", kind).field("text", text), 0, response -> response);
+    }
+
+    @Override
     public void report(long token, long sequence, QueueReport report) throws IOException {
         Request request = request(REPORT_QUEUES).field("token", token).field("sequence", sequence);
         cluster.call(request.body(report.encode()), 0, response -> response);
@@ -103,7 +110,7 @@ public final class TidemarkConnection implements Tidemark {
     private static Claim decodeClaim(Response response) throws ProtocolException {
         long token = response.number("token");
         if (token == 0) {
-            return new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false);
+            return new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, "");
         }
         return new Claim(
                 token,
@@ -116,7 +123,8 @@ public final class TidemarkConnection implements Tidemark {
                 response.number("logPosition"),
                 response.number("skipped"),
                 response.text("owner"),
-                response.flag("acting"));
+                response.flag("acting"),
+                response.optionalText("lineage"));
     }
 
     private static RowPage decodePage(Response response) throws ProtocolException {

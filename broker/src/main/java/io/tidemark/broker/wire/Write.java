@@ -22,16 +22,27 @@ public final class Write {
     /** Number of the broker's positions that Tidemark rejected. Stored only with a mark. */
     public final long skipped;
 
+    /** Text that replaces the claim's {@link Claim#lineage}; "" for none. */
+    public final String lineage;
     /** The rows to write; may be empty. */
     public final List<Row> rows;
 
-    public Write(long token, long sequence, long seen, long logPosition, long mark, long skipped, List<Row> rows) {
+    public Write(
+            long token,
+            long sequence,
+            long seen,
+            long logPosition,
+            long mark,
+            long skipped,
+            String lineage,
+            List<Row> rows) {
         this.token = token;
         this.sequence = sequence;
         this.seen = seen;
         this.logPosition = logPosition;
         this.mark = mark;
         this.skipped = skipped;
+        this.lineage = lineage;
         this.rows = rows;
     }
 }

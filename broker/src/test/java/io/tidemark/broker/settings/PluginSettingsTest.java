@@ -42,7 +42,7 @@ class PluginSettingsTest {
         PluginSettings settings = load(SERVERS);
 
         assertThat(settings.strict()).isFalse();
-        assertThat(settings.attachTimeoutMillis()).isEqualTo(4_000);
+        assertThat(settings.attachTimeoutMillis()).isEqualTo(2_000);
         assertThat(settings.requestTimeoutMillis()).isEqualTo(3_000);
         assertThat(settings.account()).isNull();
         assertThat(settings.tls()).isNull();

@@ -3,9 +3,10 @@ package io.tidemark.broker.sync;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** A broker in memory, whose queues all have the same length. Its log positions count messages. */
-final class FakeBroker implements Broker, BrokerOffsets, MessageLog {
+final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles {
     final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
     volatile Role role = Role.master(0);
@@ -13,14 +14,27 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog {
     volatile long end = 1_000;
     volatile long safe = Long.MAX_VALUE;
     volatile long lostEntries;
-    volatile long endOfEarlierEpoch = Long.MAX_VALUE;
-    volatile boolean ranWithoutPlugin;
+    /** The log position after which this broker's log has other messages than the first broker's. */
+    volatile long divergesAfter = Long.MAX_VALUE;
+
+    volatile long replicatedEnd = NONE;
+    volatile String cluster = "east";
+    volatile boolean hasLocalPopRecords;
+    volatile String record = "";
+    volatile long fileDigest = MISSING;
+    volatile boolean saves;
+    /** If set, is thrown by {@link #role}. */
+    volatile @Nullable Error roleFailure;
+    /** If set, is thrown by {@link #isDispatched}. */
+    volatile @Nullable Error logFailure;
+
     volatile boolean persisted;
 
     /** Returns a broker with a copy of this table, as after loading a file that was saved now. */
     FakeBroker saved() {
         FakeBroker copy = new FakeBroker();
         table.forEach((row, offsets) -> copy.table.put(row, new ConcurrentHashMap<>(offsets)));
+        copy.record = record;
         return copy;
     }
 
@@ -30,6 +44,7 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog {
 
     @Override
     public Role role() {
+        failWith(roleFailure);
         return role;
     }
 
@@ -53,19 +68,65 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog {
         return end;
     }
 
-    @Override
-    public boolean ranWithoutPlugin() {
-        return ranWithoutPlugin;
+    private static void failWith(@Nullable Error failure) {
+        if (failure != null) {
+            throw failure;
+        }
     }
 
     @Override
-    public void recordPluginRun() {
-        ranWithoutPlugin = false;
+    public String cluster() {
+        return cluster;
     }
 
     @Override
-    public void recordMasterWithoutPlugin() {
-        ranWithoutPlugin = true;
+    public StoreFiles files() {
+        return this;
+    }
+
+    @Override
+    public boolean isReplica() {
+        return true;
+    }
+
+    @Override
+    public boolean hasLocalPopRecords() {
+        return hasLocalPopRecords;
+    }
+
+    @Override
+    public boolean hasOffsetFile() {
+        return true;
+    }
+
+    @Override
+    public long loadedDigest() {
+        return fileDigest;
+    }
+
+    @Override
+    public long backupDigest() {
+        return MISSING;
+    }
+
+    @Override
+    public long pollSaved() {
+        return saves ? 1 : MISSING;
+    }
+
+    @Override
+    public String record() {
+        return record;
+    }
+
+    @Override
+    public boolean recordFollowsLastStart() {
+        return true;
+    }
+
+    @Override
+    public void writeRecord(String text) {
+        record = text;
     }
 
     @Override
@@ -112,18 +173,39 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog {
     }
 
     @Override
-    public boolean isSafe(long position) {
+    public boolean isFlushed(long position) {
         return position <= safe;
     }
 
     @Override
     public boolean isDispatched(long position) {
+        failWith(logFailure);
         return true;
     }
 
     @Override
-    public long endOfEpoch(long epoch) {
-        return endOfEarlierEpoch;
+    public long writtenEnd() {
+        return end;
+    }
+
+    @Override
+    public long replicatedEnd() {
+        return replicatedEnd;
+    }
+
+    @Override
+    public long digest(long position) {
+        return position > end ? NONE : position > divergesAfter ? 2 : 1;
+    }
+
+    @Override
+    public boolean contains(String topic, int queueId, long offset, long cut) {
+        return clamp(topic, queueId, offset, cut) == offset;
+    }
+
+    @Override
+    public boolean restartsQueue(String topic, int queueId, long offset) {
+        return false;
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +32,17 @@ final class FakeTidemark {
     private final NavigableMap<String, SortedMap<Integer, Long>> rows = new TreeMap<>();
     private final Set<Key> held = new HashSet<>();
     private final Map<Key, Long> unseen = new HashMap<>();
-    private Claim claim = new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false);
+    private Claim claim = new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, "");
     private long revision;
     private long overflow;
 
+    final List<String> notices = new CopyOnWriteArrayList<>();
+
     volatile boolean down;
+    volatile boolean keepsLineages = true;
+    /** The number of writes that still succeed. */
+    volatile int writesLeft = Integer.MAX_VALUE;
+
     volatile long idleMillis;
     volatile String rejectedRow = "";
 
@@ -84,7 +91,7 @@ final class FakeTidemark {
     }
 
     synchronized void forget() {
-        claim = new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false);
+        claim = new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, "");
     }
 
     private void record(Key change) {
@@ -137,7 +144,8 @@ final class FakeTidemark {
                 c.logPosition,
                 c.skipped,
                 c.owner,
-                c.acting);
+                c.acting,
+                c.lineage);
     }
 
     private synchronized void take(long previous, long epoch, String owner, long session, boolean acting)
@@ -145,11 +153,23 @@ final class FakeTidemark {
         Claim c = claim;
         require(previous == c.token && epoch >= c.epoch);
         claim = new Claim(
-                ++revision, epoch, session, 0, 0, c.mark, c.markEpoch, c.logPosition, c.skipped, owner, acting);
+                ++revision,
+                epoch,
+                session,
+                0,
+                0,
+                c.mark,
+                c.markEpoch,
+                c.logPosition,
+                c.skipped,
+                owner,
+                acting,
+                c.lineage);
     }
 
     private synchronized List<Rejection> apply(Write write) throws IOException {
         Claim c = claim;
+        down |= writesLeft-- == 0;
         require(write.token == c.token && write.sequence > c.sequence);
         revision++;
         unseen.values().removeIf(changed -> changed <= write.seen);
@@ -166,7 +186,8 @@ final class FakeTidemark {
                 marked ? write.logPosition : Math.max(write.logPosition, c.logPosition),
                 marked ? write.skipped : c.skipped,
                 c.owner,
-                c.acting);
+                c.acting,
+                !keepsLineages ? "" : overflow == 0 ? write.lineage : c.lineage);
         List<Rejection> rejections = new ArrayList<>();
         for (Row row : write.rows) {
             if (row.key().equals(rejectedRow)) {
@@ -279,6 +300,12 @@ final class FakeTidemark {
                 LockSupport.parkNanos(1_000_000);
             }
             throw new IOException("closed");
+        }
+
+        @Override
+        public void note(String kind, String text) throws IOException {
+            requireUp();
+            notices.add(kind);
         }
 
         @Override

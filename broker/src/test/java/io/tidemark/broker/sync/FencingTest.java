@@ -33,7 +33,11 @@ class FencingTest extends TermFixture {
 
     @Test
     void aSecondMasterDoesNotTakeTheClaimOfALiveOne() {
-        Running second = start(rival(Role.master(0))).run(20);
+        Running second = start(rival(Role.master(0)));
+        for (int round = 0; round < 10; round++) {
+            first.run(1);
+            second.run(1);
+        }
         tidemark.idleMillis = 60_000;
         assertThat(second.run(1).state()).isEqualTo(Status.State.FENCED);
         assertThat(tidemark.owner()).isEqualTo(first.broker.address);
@@ -56,14 +60,48 @@ class FencingTest extends TermFixture {
     }
 
     @Test
+    void aMasterWithANewAddressTakesTheClaimAlthoughTidemarkFailedDuringItsObservation() {
+        Running second = start(rival(Role.master(0)));
+        tidemark.down = true;
+        second.run(30);
+        tidemark.down = false;
+        tidemark.idleMillis = 30_000;
+        assertThat(second.run(2).state()).isEqualTo(Status.State.ATTACHED);
+    }
+
+    @Test
+    void aBrokerOfAnotherClusterNeitherClaimsNorReads() {
+        FakeBroker other = new FakeBroker();
+        other.cluster = "west";
+        other.divergesAfter = 0;
+        tidemark.idleMillis = 60_000;
+        Running second = start(other).run(5);
+
+        assertThat(second.state()).isEqualTo(Status.State.FENCED);
+        assertThat(second.query()).isEqualTo(-1);
+        assertThat(tidemark.notices).containsExactly("name-clash");
+        assertThat(log.lines).anyMatch(line -> line.contains("cluster=west") && line.contains("otherCluster=east"));
+
+        tidemark.forget();
+        assertThat(second.run(2).query()).isEqualTo(-1);
+    }
+
+    @Test
+    void aBrokerWhoseClusterWasRenamedAttaches() {
+        FakeBroker renamed = first.broker.saved();
+        renamed.cluster = "west";
+        assertThat(start(renamed).state()).isEqualTo(Status.State.ATTACHED);
+    }
+
+    @Test
     void aPausedMasterTakesTheClaimBackFromAnActingSlaveAndKeepsItsProgress() {
         tidemark.idleMillis = 2_500;
         Running slave = start(rival(Role.ACTING_MASTER));
         slave.broker.commit(ROW, 0, 500);
         slave.run(1);
-
-        first.broker.commit(ROW, 0, 101);
+        first.broker.commit(ROW, 1, 101);
         first.run(2);
+        assertThat(tidemark.offset(ROW, 1)).isEqualTo(101);
         assertThat(tidemark.owner()).isEqualTo(first.broker.address);
         assertThat(first.broker.offset(ROW, 0)).isEqualTo(500);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(500);

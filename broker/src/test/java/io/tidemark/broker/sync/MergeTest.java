@@ -64,38 +64,57 @@ class MergeTest extends TermFixture {
         assertThat(start(staleCopyBefore(500)).broker.offset(OTHER, 0)).isEqualTo(7);
     }
 
-    @Test
-    void offsetsAreClampedToWhereTheLogEndedAtPromotionEvenIfItHasGrownSince() {
-        staleCopyBefore(900);
-        FakeBroker promoted = new FakeBroker();
-        promoted.end = 600;
-        tidemark.down = true;
-        Running second = start(promoted);
-        promoted.end = 2_000;
-        tidemark.down = false;
-        second.run(1);
-        assertThat(promoted.offset(ROW, 0)).isEqualTo(600);
-        assertThat(tidemark.offset(ROW, 0)).isEqualTo(600);
+    /** Lets the first master's log grow to 2,000 while its slave stays at 1,000, and publishes an offset. */
+    private void publishWithoutSlave(long offset) {
+        first.broker.replicatedEnd = 1_000;
+        first.run(2);
+        first.broker.replicatedEnd = MessageLog.NONE;
+        first.broker.end = 2_000;
+        first.broker.commit(ROW, 0, offset);
+        first.run(30);
     }
 
     @Test
-    void offsetsThatBothCopiesAgreeOnAreClampedToo() {
+    void aSlaveWithoutOffsetsTakesTidemarksUpToWhereItsLogDivergesEvenIfItHasGrownSince() {
+        publishWithoutSlave(1_900);
+        FakeBroker promoted = new FakeBroker();
+        promoted.divergesAfter = 1_000;
+        tidemark.down = true;
+        Running second = start(promoted);
+        promoted.end = 3_000;
+        tidemark.down = false;
+        second.run(1);
+
+        assertThat(promoted.offset(ROW, 0)).isEqualTo(1_000);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(1_000);
+        assertThat(tidemark.notices).containsExactly("short-log");
+    }
+
+    @Test
+    void anOffsetBeyondAShortLogIsLoweredForConsumersButNotInTheTableOrInTidemark() {
         first.broker.commit(ROW, 0, 900);
-        first.broker.commit(OTHER, 0, 500);
         first.run(2);
         FakeBroker truncated = first.broker.saved();
         truncated.end = 600;
-        start(truncated);
-        assertThat(truncated.offset(ROW, 0)).isEqualTo(600);
-        assertThat(truncated.offset(OTHER, 0)).isEqualTo(500);
+        Running second = start(truncated);
+        truncated.end = 2_000;
+
+        assertThat(second.run(2).query()).isEqualTo(600);
+        assertThat(truncated.offset(ROW, 0)).isEqualTo(900);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(900);
+
+        truncated.commit(ROW, 0, 700);
+        second.run(2);
+        truncated.commit(ROW, 0, 900);
+        assertThat(second.query()).isEqualTo(900);
     }
 
     @Test
-    void offsetsAreClampedToTheEndOfTheEpochThatWroteThem() {
-        staleCopyBefore(900);
-        FakeBroker promoted = new FakeBroker();
-        promoted.endOfEarlierEpoch = 600;
-        assertThat(start(promoted).broker.offset(ROW, 0)).isEqualTo(600);
+    void popReadsTheLoweredOffsetFromTheTable() {
+        FakeBroker truncated = first.broker.saved();
+        truncated.end = 60;
+        start(truncated).term.served().commit(ROW);
+        assertThat(truncated.offset(ROW, 0)).isEqualTo(60);
     }
 
     @Test
@@ -106,28 +125,72 @@ class MergeTest extends TermFixture {
     }
 
     @Test
-    void anActingMasterClampsItsOwnTableButNotTidemarks() {
-        FakeBroker slave = staleCopyBefore(900);
-        slave.role = Role.ACTING_MASTER;
-        slave.end = 600;
-        slave.table.remove(ROW);
-        assertThat(start(slave).broker.offset(ROW, 0)).isEqualTo(600);
-        assertThat(tidemark.offset(ROW, 0)).isEqualTo(900);
-    }
-
-    @Test
-    void anActingMasterWithAShortLogKeepsItsLowerOffsetEvenIfItIsPromotedLater() {
+    void anActingMasterWithAShortLogDoesNotRewindTheReturningMaster() {
         FakeBroker slave = staleCopyBefore(500);
         slave.role = Role.ACTING_MASTER;
         slave.end = 600;
-        Running acting = start(slave).run(4);
-        assertThat(slave.offset(ROW, 0)).isEqualTo(100);
-        assertThat(tidemark.offset(ROW, 0)).isEqualTo(500);
+        assertThat(start(slave).run(4).query()).isEqualTo(100);
+        assertThat(start(first.broker.saved()).query()).isEqualTo(500);
+    }
 
-        FakeBroker promoted = slave.saved();
-        promoted.end = 600;
-        acting.run(2);
-        assertThat(start(promoted).broker.offset(ROW, 0)).isEqualTo(100);
+    @Test
+    void anEmptyStoreLeavesTidemarksOffsetsAloneUntilItHasOneOfItsOwn() {
+        FakeBroker empty = new FakeBroker();
+        empty.end = 0;
+        tidemark.reset(ROW, 1, 10);
+        Running second = start(empty).run(5);
+
+        assertThat(second.state()).isEqualTo(Status.State.ATTACHED);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
+        assertThat(tidemark.hasUnseenChanges()).isTrue();
+        assertThat(tidemark.notices).containsExactly("other-log");
+
+        empty.commit(OTHER, 0, 0);
+        second.run(1);
+        assertThat(tidemark.rowNames()).containsExactly(OTHER);
+    }
+
+    @Test
+    void offsetsOfTwoLogsAreNotTakenIfTidemarkFailedHalfwayThroughReplacingThem() {
+        FakeBroker other = new FakeBroker();
+        other.divergesAfter = 0;
+        for (int group = 0; group < 12_000; group++) {
+            other.commit("orders@group" + group, 0, 1);
+        }
+        tidemark.writesLeft = 1;
+        start(other);
+        tidemark.down = false;
+        assertThat(tidemark.rowNames()).hasSizeBetween(2, 11_999);
+
+        assertThat(start(new FakeBroker()).context.hasOffsets()).isFalse();
+    }
+
+    @Test
+    void offsetsThatDependOnLocalPopRecordsAreTakenOnlyByTheSameStore() {
+        first.broker.hasLocalPopRecords = true;
+        FakeBroker stale = staleCopyBefore(500);
+        assertThat(start(stale).query()).isEqualTo(500);
+
+        stale.hasLocalPopRecords = true;
+        start(stale);
+        assertThat(start(new FakeBroker()).query()).isEqualTo(-1);
+        assertThat(tidemark.notices).containsExactly("pop-records");
+    }
+
+    @Test
+    void nodesWithoutLineagesStillRestoreTheLatestOffset() {
+        tidemark.keepsLineages = false;
+        assertThat(start(staleCopyBefore(500)).query()).isEqualTo(500);
+    }
+
+    @Test
+    void aCommitOfTheLoadedOffsetBeforeAttachingIsKept() {
+        FakeBroker stale = staleCopyBefore(500);
+        tidemark.down = true;
+        Running second = start(stale);
+        second.context.touched.add(ROW, 0);
+        tidemark.down = false;
+        assertThat(second.run(1).query()).isEqualTo(100);
     }
 
     @Test
@@ -143,16 +206,17 @@ class MergeTest extends TermFixture {
 
     @Test
     void aPendingResetIsClampedToWhereTheLogEndedAtPromotion() {
-        tidemark.reset(ROW, 0, 900);
+        publishWithoutSlave(500);
+        tidemark.reset(ROW, 0, 1_900);
         first.receiveChanges();
         FakeBroker promoted = new FakeBroker();
-        promoted.end = 600;
+        promoted.divergesAfter = 1_000;
         tidemark.down = true;
         Running second = start(promoted);
         promoted.end = 2_000;
         tidemark.down = false;
         second.run(1);
-        assertThat(promoted.offset(ROW, 0)).isEqualTo(600);
+        assertThat(promoted.offset(ROW, 0)).isEqualTo(1_000);
     }
 
     @Test
@@ -203,11 +267,11 @@ class MergeTest extends TermFixture {
         FakeBroker shifted = staleCopyBefore(500);
         shifted.lostEntries = 20;
         Running second = start(shifted);
-        assertThat(shifted.offset(ROW, 0)).isEqualTo(480);
+        assertThat(second.query()).isEqualTo(480);
 
         tidemark.reset(ROW, 0, 300);
         second.receiveChanges();
-        assertThat(shifted.offset(ROW, 0)).isEqualTo(300);
+        assertThat(second.query()).isEqualTo(300);
     }
 
     @Test
@@ -296,7 +360,7 @@ class MergeTest extends TermFixture {
     void aBrokerThatRanWithoutThePluginIsNotRewound() {
         FakeBroker broker = first.broker.saved();
         broker.commit(ROW, 0, 800);
-        broker.ranWithoutPlugin = true;
+        broker.fileDigest = 2;
         start(broker);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(800);
     }

@@ -58,6 +58,26 @@ class PublishingTest extends TermFixture {
     }
 
     @Test
+    void aSlaveThatMakesNoProgressDelaysOffsetsOnlyBrieflyAndIsReported() {
+        broker.replicatedEnd = broker.end;
+        broker.end = 1_010;
+        broker.commit(ROW, 0, 200);
+        master.run(1);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
+
+        master.run(6);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(200);
+        assertThat(tidemark.notices).containsExactly("stalled-slave");
+
+        broker.replicatedEnd = broker.end;
+        master.run(2);
+        broker.end = 1_020;
+        broker.commit(ROW, 0, 300);
+        master.run(1);
+        assertThat(tidemark.offset(ROW, 0)).as("waits for the slave again").isEqualTo(200);
+    }
+
+    @Test
     void aCommitThatDoesNotBecomeDurableTimesOut() {
         tidemark.down = true;
         CommitResult result = master.commitAndWait(ROW, 200);

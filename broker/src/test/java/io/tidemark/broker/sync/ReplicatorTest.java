@@ -5,10 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReplicatorTest {
     private static final String ROW = "orders@billing";
@@ -16,13 +18,40 @@ class ReplicatorTest {
     private final FakeTidemark tidemark = new FakeTidemark();
     private final FakeBroker broker = new FakeBroker();
     private final RecordedLog log = new RecordedLog();
-    private final List<Replicator> replicators = new ArrayList<>();
+    private final List<ReplicatorThreads> threads = new ArrayList<>();
 
     private Replicator start(int attachTimeoutMillis, boolean strict) {
-        Replicator replicator = new Replicator(broker, tidemark::connect, attachTimeoutMillis, strict, log);
-        replicators.add(replicator);
-        replicator.start();
+        Replicator replicator =
+                new Replicator(broker, tidemark::connect, attachTimeoutMillis, strict, new SystemEnvironment(log), log);
+        ReplicatorThreads started = new ReplicatorThreads(replicator, log);
+        threads.add(started);
+        started.start();
         return replicator;
+    }
+
+    /** Sends a query, and returns "served" with the offset that it got, or "rejected". */
+    private CompletableFuture<String> query(Replicator replicator) {
+        CompletableFuture<String> result = new CompletableFuture<>();
+        DelayedRequest request = new DelayedRequest() {
+            @Override
+            public void serve() {
+                result.complete("served " + broker.offset(ROW, 0));
+            }
+
+            @Override
+            public void reject() {
+                result.complete("rejected");
+            }
+        };
+        if (!replicator.delayQuery(ROW, 0, request)) {
+            request.serve();
+        }
+        return result.orTimeout(30, TimeUnit.SECONDS);
+    }
+
+    private void stop() {
+        broker.saves = true;
+        threads.forEach(ReplicatorThreads::close);
     }
 
     private static void awaitState(Replicator replicator, String state) {
@@ -31,7 +60,7 @@ class ReplicatorTest {
 
     @AfterEach
     void close() {
-        replicators.forEach(Replicator::close);
+        stop();
         assertThat(log.errors).isEmpty();
     }
 
@@ -40,39 +69,68 @@ class ReplicatorTest {
         tidemark.set(ROW, 0, 100);
         broker.role = Role.STARTING;
         Replicator replicator = start(60_000, false);
-        AtomicLong served = new AtomicLong();
-        assertThat(replicator.delayQuery(ROW, 0, () -> served.set(broker.offset(ROW, 0))))
-                .isTrue();
+        CompletableFuture<String> first = query(replicator);
+        assertThat(first).isNotDone();
         assertThat(tidemark.owner()).isEmpty();
 
         broker.role = Role.master(1);
-        await().until(() -> served.get() != 0);
-        assertThat(served).hasValue(100);
-        assertThat(replicator.delay(() -> {})).isFalse();
+        await().until(() -> query(replicator).isDone());
+        assertThat(query(replicator).join()).isEqualTo("served 100");
     }
 
     @Test
     void withoutTidemarkTheBrokerServesItsOwnOffsetsAfterTheTimeout() {
         tidemark.down = true;
-        Replicator replicator = start(50, false);
-        await().until(() -> !replicator.delay(() -> {}) && broker.persisted);
-        assertThat(broker.table).containsKey(TableMark.ROW);
+        broker.commit(ROW, 0, 7);
+        assertThat(query(start(50, false)).join()).isEqualTo("served 7");
     }
 
     @Test
-    void strictModeServesNothingUntilTidemarkReturns() {
+    void aQueryIsRejectedInTimeIfTheAttachTimeoutIsLongerThanClientsWait() {
+        tidemark.down = true;
+        assertThat(query(start(600_000, false)).join()).isEqualTo("rejected");
+    }
+
+    @Test
+    void strictModeRejectsQueriesUntilTidemarkReturns() {
         tidemark.down = true;
         Replicator replicator = start(50, true);
-        AtomicBoolean served = new AtomicBoolean();
-        assertThat(replicator.delay(() -> served.set(true))).isTrue();
+        assertThat(query(replicator).join()).isEqualTo("rejected");
         awaitState(replicator, "DETACHED");
-        assertThat(served).isFalse();
         CommitResult result = new CommitResult();
         replicator.committed(ROW, 0, result);
         assertThat(result.text).contains("DETACHED");
 
         tidemark.down = false;
-        await().until(() -> !replicator.delay(() -> {}));
+        await().until(() -> query(replicator).join().startsWith("served"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, served 7", "true, rejected"})
+    void anErrorInTheTimerLeavesNoQueryUnansweredAndIsSurvived(boolean strict, String result) {
+        broker.commit(ROW, 0, 7);
+        broker.roleFailure = new OutOfMemoryError("injected");
+        Replicator replicator = start(60_000, strict);
+        assertThat(query(replicator).join()).isEqualTo(result);
+        awaitState(replicator, "DETACHED");
+
+        broker.roleFailure = null;
+        await().until(() -> tidemark.notices.contains("failed"));
+        awaitState(replicator, "ATTACHED");
+        assertThat(log.errors).hasSize(1);
+        log.errors.clear();
+    }
+
+    @Test
+    void anErrorInTheSyncThreadMakesTheBrokerServeItsOwnOffsets() {
+        broker.commit(ROW, 0, 7);
+        broker.logFailure = new NoSuchMethodError("injected");
+        Replicator replicator = start(60_000, false);
+        await().until(() -> query(replicator).join().equals("served 7"));
+        assertThat(replicator.hasFailed()).isTrue();
+        await().until(() -> !log.errors.isEmpty());
+        stop();
+        log.errors.clear();
     }
 
     @Test
@@ -90,8 +148,9 @@ class ReplicatorTest {
     void aCommitDuringShutdownSurvivesTheNextStart() {
         broker.commit(ROW, 0, 100);
         Replicator first = start(60_000, false);
-        await().until(() -> !first.delay(() -> {}));
-        first.close();
+        awaitState(first, "ATTACHED");
+        await().until(() -> query(first).isDone());
+        stop();
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
 
         broker.commit(ROW, 0, 110);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SlaveTermTest extends TermFixture {
     private final Running master = attachedMaster();
@@ -24,17 +26,13 @@ class SlaveTermTest extends TermFixture {
     }
 
     @Test
-    void aQueryGetsTidemarksOffsetClampedToTheSlavesLog() {
+    void aQueryGetsTidemarksOffsetWithoutChangingTheTable() {
         master.broker.commit(ROW, 0, 900);
         master.run(1);
         slave.run(1);
         lookUp();
-        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(900);
-
-        slave.broker.table.remove(ROW);
-        slave.broker.end = 600;
-        lookUp();
-        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(600);
+        assertThat(slave.query()).isEqualTo(900);
+        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(100);
     }
 
     @Test
@@ -44,7 +42,7 @@ class SlaveTermTest extends TermFixture {
         slave.broker.end = 600;
         slave.run(1);
         lookUp();
-        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(100);
+        assertThat(slave.query()).isEqualTo(100);
     }
 
     @Test
@@ -55,7 +53,7 @@ class SlaveTermTest extends TermFixture {
         slave.broker.table.putAll(master.broker.saved().table);
         tidemark.down = false;
         lookUp();
-        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(900);
+        assertThat(slave.query()).isEqualTo(900);
     }
 
     @Test
@@ -73,16 +71,18 @@ class SlaveTermTest extends TermFixture {
         assertThat(result.text).contains("only move a position forward");
     }
 
-    @Test
-    void aSlaveOfAMasterWithoutThePluginKeepsItsOwnOffsetsWhenPromoted() {
-        FakeBroker stockMaster = slave.broker.saved();
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSlaveOfAMasterWithoutThePluginKeepsItsOwnOffsetsWhenPromoted(boolean masterHasMark) {
+        FakeBroker stockMaster = masterHasMark ? slave.broker.saved() : new FakeBroker();
         master.run(2);
+        slave.run(5);
         stockMaster.commit(ROW, 0, 800);
         stockMaster.commit(OTHER, 0, 7);
-        for (int copy = 0; copy < 2; copy++) {
-            slave.broker.table.putAll(stockMaster.saved().table);
-            slave.run(10);
-        }
+        slave.broker.table.putAll(stockMaster.saved().table);
+        slave.run(10);
+        assertThat(log.lines).anyMatch(line -> line.contains("master does not write to Tidemark"));
+
         slave.broker.role = Role.master(3);
         start(slave.broker);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(800);

@@ -3,9 +3,11 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.wire.Tidemark;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 
 /** Runs terms step by step on a simulated clock. */
@@ -18,6 +20,35 @@ abstract class TermFixture {
     private final List<Running> started = new ArrayList<>();
     private long millis = 1_000_000;
 
+    private final Environment environment = new Environment() {
+        private final Environment system = new SystemEnvironment(log);
+
+        @Override
+        public long nanos() {
+            return millis * 1_000_000;
+        }
+
+        @Override
+        public long wallMillis() {
+            return millis;
+        }
+
+        @Override
+        public long random() {
+            return system.random();
+        }
+
+        @Override
+        public void pause(long pauseMillis) {
+            millis += pauseMillis;
+        }
+
+        @Override
+        public Watch watch(Tidemark connection, long since) {
+            return system.watch(connection, since);
+        }
+    };
+
     /** A term of one broker. A test crashes the broker by not running it any more. */
     final class Running {
         final FakeBroker broker;
@@ -26,7 +57,8 @@ abstract class TermFixture {
 
         Running(FakeBroker broker) {
             this.broker = broker;
-            this.context = new Context(broker, tidemark::connect, log, () -> millis * 1_000_000, () -> millis);
+            this.context = new Context(broker, tidemark::connect, environment, log);
+            context.vouchForLoadedTable();
             this.term = broker.role.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, broker.role);
             started.add(this);
         }
@@ -34,11 +66,12 @@ abstract class TermFixture {
         /** Runs for some simulated seconds. A master's mark advances at the start of each, as it does in a replicator. */
         Running run(int seconds) {
             for (int second = 0; second < seconds; second++) {
-                if (term instanceof MasterTerm) {
-                    context.mark.advance(0);
+                if (term instanceof MasterTerm master) {
+                    master.advanceMark();
                 }
                 for (int step = 0; step < 10; step++) {
                     millis += 100;
+                    context.store.update(() -> {});
                     term.step();
                 }
             }
@@ -66,9 +99,15 @@ abstract class TermFixture {
 
         CommitResult commitAndWait(String row, long offset) {
             CommitResult result = new CommitResult();
+            term.beforeChange(row);
             broker.commit(row, 0, offset);
             context.commits.add(row, 0, result, context.nanos());
             return result;
+        }
+
+        /** Returns what a consumer's query for position 0 of {@link #ROW} gets. */
+        long query() {
+            return Objects.requireNonNullElse(term.served().get(ROW, 0), broker.offset(ROW, 0));
         }
 
         Status.State state() {

@@ -28,6 +28,7 @@ class GoldenFramesTest {
             5_000_000_100L,
             1_700_000_001_000L,
             2,
+            "",
             List.of(
                     new Row("orders@billing", false, new int[] {0, 300, 70_000}, new long[] {100, 5_000_000_000L, 1}),
                     new Row("orders@audit", true, new int[] {1}, new long[] {7}),
@@ -55,7 +56,7 @@ class GoldenFramesTest {
         assertThat(tidemark.describeClaim())
                 .usingRecursiveComparison()
                 .isEqualTo(new Claim(
-                        700, 3, 4242, 17, 250, 1_700_000_000_000L, 2, 5_000_000_000L, 4, "10.0.0.1:10911", true));
+                        700, 3, 4242, 17, 250, 1_700_000_000_000L, 2, 5_000_000_000L, 4, "10.0.0.1:10911", true, ""));
         assertSent("describe-request");
     }
 
@@ -65,7 +66,7 @@ class GoldenFramesTest {
 
         assertThat(tidemark.describeClaim())
                 .usingRecursiveComparison()
-                .isEqualTo(new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false));
+                .isEqualTo(new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, ""));
     }
 
     @Test

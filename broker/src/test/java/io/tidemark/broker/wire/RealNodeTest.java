@@ -51,11 +51,14 @@ class RealNodeTest {
 
             tidemark.claim(0, 3, "127.0.0.1:10911", 42, false);
             long token = tidemark.describeClaim().token;
-            Write write = new Write(token, 1, token, 500, 7, 0, List.of(row("orders@billing", 10), row("a b@c", 1)));
+            Write write = new Write(
+                    token, 1, token, 500, 7, 0, "1 log=a:b,", List.of(row("orders@billing", 10), row("a b@c", 1)));
 
             assertThat(tidemark.write(write))
                     .extracting(rejection -> rejection.row)
                     .containsExactly("a b@c");
+            tidemark.note("other-log", "the cause");
+            assertThat(tidemark.describeClaim().lineage).isEqualTo("1 log=a:b,");
             assertThat(tidemark.list("").rows).containsExactly(row("orders@billing", 10));
             assertThat(tidemark.advance(token, 1, List.of(row("orders@billing", 20))))
                     .isEmpty();

@@ -1,0 +1,155 @@
+package io.tidemark.broker.host;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.tidemark.broker.sync.DelayedRequest;
+import io.tidemark.broker.sync.PluginLog;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.RowNames;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Pattern;
+import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/** One request to the broker, with the stock processor and executor for its code. Used by one thread at a time. */
+final class Exchange {
+    static final int SUCCESS = 0;
+    static final int SYSTEM_ERROR = 1;
+
+    private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,18}");
+
+    final ChannelHandlerContext connection;
+    final RemotingCommand request;
+
+    private final NettyRequestProcessor processor;
+    private final Executor executor;
+    private final Replicator replicator;
+    private final PluginLog logger;
+
+    private boolean processing;
+    private boolean processed;
+    private @Nullable RemotingCommand stockResponse;
+
+    /** Handles a request and returns its response, or returns null if the response is written later. */
+    interface Handler {
+        @Nullable
+        RemotingCommand handle(Exchange exchange) throws Exception;
+    }
+
+    Exchange(
+            ChannelHandlerContext connection,
+            RemotingCommand request,
+            NettyRequestProcessor processor,
+            Executor executor,
+            Replicator replicator,
+            PluginLog logger) {
+        this.connection = connection;
+        this.request = request;
+        this.processor = processor;
+        this.executor = executor;
+        this.replicator = replicator;
+        this.logger = logger;
+    }
+
+    static boolean succeeded(@Nullable RemotingCommand response) {
+        return response != null && response.getCode() == SUCCESS;
+    }
+
+    /** Runs the stock processor. */
+    @Nullable
+    RemotingCommand process() throws Exception {
+        processing = true;
+        stockResponse = processor.processRequest(connection, request);
+        processing = false;
+        processed = true;
+        return stockResponse;
+    }
+
+    /** Runs a handler. If the plug-in's part fails, the request is served as on a stock broker, unless that is strict. */
+    @Nullable
+    RemotingCommand handle(Handler handler) throws Exception {
+        try {
+            return handler.handle(this);
+        } catch (RuntimeException | Error e) {
+            if (processing) {
+                throw e;
+            }
+            replicator.failed(e);
+            if (replicator.isStrict()) {
+                throw e;
+            }
+            return processed ? stockResponse : process();
+        }
+    }
+
+    /** Returns the request in a form that can wait. */
+    DelayedRequest delayed(Handler serve, Handler reject) {
+        return new DelayedRequest() {
+            @Override
+            public void serve() {
+                schedule(serve);
+            }
+
+            @Override
+            public void reject() {
+                schedule(reject);
+            }
+        };
+    }
+
+    private void schedule(Handler handler) {
+        try {
+            executor.execute(() -> handleAndRespond(handler));
+        } catch (RejectedExecutionException e) {
+            logger.error("dropped a delayed request with code=" + request.getCode() + "; the client will retry", e);
+        }
+    }
+
+    private void handleAndRespond(Handler handler) {
+        try {
+            respond(handle(handler));
+        } catch (Exception e) {
+            logger.error("a delayed request with code=" + request.getCode() + " failed", e);
+            respond(RemotingCommand.createResponseCommand(SYSTEM_ERROR, e.toString()));
+        }
+    }
+
+    /** Writes a response. Thread-safe. */
+    void respond(@Nullable RemotingCommand response) {
+        if (response != null && !request.isOnewayRPC() && connection.channel().isActive()) {
+            response.setOpaque(request.getOpaque());
+            response.markResponseType();
+            connection.writeAndFlush(response).addListener(written -> {
+                if (!written.isSuccess()) {
+                    logger.warn("cannot respond to " + connection.channel().remoteAddress() + ": " + written.cause());
+                }
+            });
+        }
+    }
+
+    /** Returns an ext field, or "" if the request lacks it. */
+    String field(String name) {
+        Map<String, String> fields = request.getExtFields();
+        String value = fields == null ? null : fields.get(name);
+        return value == null ? "" : value;
+    }
+
+    /** Returns the name of the request's row, or null if the request does not name a position. */
+    @Nullable
+    String row() {
+        String topic = field("topic");
+        String group = field("consumerGroup");
+        return topic.isEmpty()
+                        || group.isEmpty()
+                        || !NUMBER.matcher(field("queueId")).matches()
+                ? null
+                : RowNames.of(topic, group);
+    }
+
+    /** Returns the queue id of a request that has a {@link #row}. */
+    int queueId() {
+        return (int) Long.parseLong(field("queueId"));
+    }
+}

@@ -1,0 +1,38 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.sync.PluginLog;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.apache.rocketmq.common.MQVersion;
+
+/** A release of RocketMQ. Immutable. */
+final class RocketMqVersion {
+    /** The releases that the scenarios run. */
+    private static final List<String> TESTED = Arrays.asList("4.9.3", "4.9.7", "5.1.4", "5.3.3", "5.5.0");
+
+    private static final Pattern BEFORE_4_9_4 = Pattern.compile("4\\.([0-8]\\..*|9\\.[0-3])");
+
+    private final String name;
+
+    /** @param description the name of a constant of {@code MQVersion.Version}, such as V5_3_3 */
+    RocketMqVersion(String description) {
+        this.name = description.replaceFirst("^V", "").replace('_', '.');
+    }
+
+    static RocketMqVersion current() {
+        return new RocketMqVersion(MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
+    }
+
+    /** Whether the broker sends a consumer that pulls beyond the end of a complete queue to its start, not to its end. */
+    boolean restartsQueues() {
+        return BEFORE_4_9_4.matcher(name).matches();
+    }
+
+    void warnIfUntested(PluginLog logger) {
+        if (!TESTED.contains(name)) {
+            logger.warn("the plug-in has not been tested with RocketMQ " + name + ", only with "
+                    + String.join(", ", TESTED) + "; try a restart and a failover on a test broker first");
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package io.tidemark.broker.sync;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.StringTokenizer;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a master stores with its offsets in Tidemark: the log that they refer to, and the tables that they descend from.
+ * Tidemark keeps it as text, whose syntax is in docs/internals/broker-plugin.md. Immutable.
+ */
+final class Lineage {
+    /** Proves nothing. Stands for text that this plug-in cannot read. */
+    static final Lineage EMPTY = new Lineage("", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList());
+
+    private static final int VERSIONS_MAX = 6;
+    private static final int CLUSTER_LENGTH_MAX = 127;
+    private static final int RADIX = Character.MAX_RADIX;
+    private static final String NUMBER = "-?[0-9a-z]{1,12}";
+    private static final String PAIRS = "((?:" + NUMBER + ":" + NUMBER + ",){0,16})";
+    private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
+            + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: .*)?");
+
+    /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
+    final String cluster;
+    /** The {@linkplain StoreRecord#id id} of the master's store. */
+    final long store;
+    /** See {@link StoreRecord#saves}. */
+    final long saves;
+    /** See {@link TableMark.State#seen}. */
+    final long seen;
+    /** Whether the offsets also depend on POP records that only the master's store has. */
+    final boolean localPopRecords;
+    /** The prefix of the log that the offsets depend on, and then shorter ones. Empty if the log is unknown. */
+    final List<Checkpoint> checkpoints;
+    /** The version of the offsets, and then the last version of each earlier branch that they include. */
+    final List<Version> versions;
+
+    Lineage(
+            String cluster,
+            long store,
+            long saves,
+            long seen,
+            boolean localPopRecords,
+            List<Checkpoint> checkpoints,
+            List<Version> versions) {
+        this.cluster = cluster;
+        this.store = store;
+        this.saves = saves;
+        this.seen = seen;
+        this.localPopRecords = localPopRecords;
+        this.checkpoints = checkpoints;
+        this.versions = versions.subList(0, Math.min(versions.size(), VERSIONS_MAX));
+    }
+
+    Lineage withCheckpoints(List<Checkpoint> others) {
+        return new Lineage(cluster, store, saves, seen, localPopRecords, others, versions);
+    }
+
+    Lineage withVersions(List<Version> others) {
+        return new Lineage(cluster, store, saves, seen, localPopRecords, checkpoints, others);
+    }
+
+    /** Returns a cluster's name in printable ASCII without blanks. */
+    static String clusterName(String name) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < name.length() && text.length() < CLUSTER_LENGTH_MAX; i++) {
+            char c = name.charAt(i);
+            text.append(c > ' ' && c <= '~' ? String.valueOf(c) : "%" + Integer.toHexString(c));
+        }
+        return text.toString();
+    }
+
+    static Lineage parse(String text) {
+        Matcher fields = TEXT.matcher(text);
+        if (!fields.matches()) {
+            return EMPTY;
+        }
+        return new Lineage(
+                fields.group(1),
+                Long.parseLong(fields.group(2), RADIX),
+                Long.parseLong(fields.group(3), RADIX),
+                Long.parseLong(fields.group(4), RADIX),
+                fields.group(5).equals("1"),
+                pairs(fields.group(6), Checkpoint::new),
+                pairs(fields.group(7), Version::new));
+    }
+
+    private static <T> List<T> pairs(String text, BiFunction<Long, Long, T> pair) {
+        List<T> pairs = new ArrayList<>();
+        for (StringTokenizer numbers = new StringTokenizer(text, ":,"); numbers.hasMoreTokens(); ) {
+            pairs.add(pair.apply(Long.valueOf(numbers.nextToken(), RADIX), Long.valueOf(numbers.nextToken(), RADIX)));
+        }
+        return pairs;
+    }
+
+    String format() {
+        StringBuilder text = new StringBuilder(256).append("1 cluster=").append(cluster);
+        appendPair(text.append(" store="), store, saves);
+        text.append(" seen=").append(Long.toString(seen, RADIX));
+        text.append(" pop=").append(localPopRecords ? 1 : 0).append(" log=");
+        checkpoints.forEach(
+                prefix -> appendPair(text, prefix.position, prefix.digest).append(','));
+        text.append(" table=");
+        versions.forEach(
+                version -> appendPair(text, version.branch, version.mark).append(','));
+        return text.toString();
+    }
+
+    private static StringBuilder appendPair(StringBuilder text, long first, long second) {
+        return text.append(Long.toString(first, RADIX)).append(':').append(Long.toString(second, RADIX));
+    }
+
+    /** Returns the index in {@link #versions} of a branch, or -1. */
+    int indexOf(long branch) {
+        for (int i = 0; i < versions.size(); i++) {
+            if (versions.get(i).branch == branch) {
+                return i;
+            }
+        }
+        return -1;
+    }
+}

@@ -1,0 +1,108 @@
+package io.tidemark.broker.sync;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a slave may trust the mark of the offsets that it copies from its master. A master without the plug-in
+ * changes its offsets under an old mark, or has none, and Tidemark's outdated offsets would then seem to be later. So a copy
+ * is trusted only if some master has written to Tidemark just before it, or at any time after it. Thread-safe.
+ */
+final class MasterCopies {
+    /** How long before a copy a write still counts. A master writes every second, and takes longer to restart. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** How long a copy may stay unconfirmed while Tidemark is reachable, before the slave logs that. */
+    private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Context context;
+    /** The table's row objects. A copy replaces them, and a commit does not. */
+    private final Map<String, Object> rows = new HashMap<>();
+    /** The rows that clients have committed to on this slave, which may thereby be created. */
+    private final Set<String> committedRows = new HashSet<>();
+
+    private boolean hasOwnId;
+    /** Whether the table's row has changed since {@link #takeVouched}. */
+    private boolean vouched;
+
+    private @Nullable Long writtenNanos;
+    /** When the latest copy arrived, unless a write has confirmed it. */
+    private @Nullable Long unconfirmedNanos;
+
+    private boolean warned;
+
+    MasterCopies(Context context) {
+        this.context = context;
+        rows.putAll(context.offsets.rows());
+    }
+
+    /** Must be called before a client's commit changes the table. */
+    synchronized void beforeCommit(String row) {
+        if (!rows.containsKey(row)) {
+            committedRows.add(row);
+        }
+        context.mark.setChangedOnSlave();
+    }
+
+    /** Checks for a new copy. */
+    @SuppressWarnings("ReferenceEquality")
+    synchronized void check() {
+        boolean copied = false;
+        for (Map.Entry<String, ? extends Map<Integer, Long>> row :
+                context.offsets.rows().entrySet()) {
+            String name = row.getKey();
+            Object before = rows.put(name, row.getValue());
+            if (before != row.getValue()) {
+                copied |= before != null || (RowNames.isReplicated(name) && !committedRows.remove(name));
+            }
+        }
+        if (!copied) {
+            return;
+        }
+        rows.keySet().retainAll(context.offsets.rows().keySet());
+        long now = context.nanos();
+        boolean confirmed = writtenNanos != null && now - writtenNanos < RECENT_NANOS;
+        // A slave whose store began as a copy of its master's has the master's id.
+        if (!confirmed || !hasOwnId) {
+            context.store.disown();
+            hasOwnId = true;
+        }
+        if (confirmed) {
+            vouch();
+        }
+        unconfirmedNanos = confirmed ? null : now;
+    }
+
+    private void vouch() {
+        context.mark.vouch(context.store.id());
+        vouched = true;
+    }
+
+    /** Returns whether a copy has become trusted since the last call. */
+    synchronized boolean takeVouched() {
+        boolean result = vouched;
+        vouched = false;
+        return result;
+    }
+
+    /** Reports a poll of Tidemark, and whether a master has written since the previous poll, which began at this time. */
+    synchronized void polled(boolean written, long previousPollNanos) {
+        if (written) {
+            writtenNanos = previousPollNanos;
+        }
+        if (written && (unconfirmedNanos == null || previousPollNanos - unconfirmedNanos > -RECENT_NANOS)) {
+            if (unconfirmedNanos != null) {
+                vouch();
+            }
+            unconfirmedNanos = null;
+            warned = false;
+        } else if (!warned && unconfirmedNanos != null && previousPollNanos - unconfirmedNanos >= WARN_NANOS) {
+            warned = true;
+            context.logger.warn("this slave's master does not write to Tidemark, so a failover will use the slave's own"
+                    + " offsets; check that the master has the plug-in and is attached");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+package io.tidemark.broker.sync;
+
+import java.util.Arrays;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/**
+ * The threads of a {@link Replicator}. The thread {@code tidemark-sync} may wait for Tidemark or the disk. The thread {@code
+ * tidemark-timer} never waits, so role changes and timeouts are on time during an outage. Thread-safe.
+ */
+public final class ReplicatorThreads implements AutoCloseable {
+    private static final long POLL_MILLIS = 10;
+    private static final long FLUSH_MILLIS = 2_000;
+    /** How long a stopping broker may take to write its offset file for the last time. */
+    private static final long LAST_SAVE_MILLIS = 15_000;
+
+    private final Replicator replicator;
+    private final PluginLog logger;
+    private final Thread timer = new Thread(this::runTimer, "tidemark-timer");
+    /** Must never be interrupted, because that would close the broker's files that it flushes. */
+    private final Thread sync = new Thread(this::runSync, "tidemark-sync");
+
+    private final CountDownLatch finished = new CountDownLatch(1);
+    private final CountDownLatch lastSave = new CountDownLatch(1);
+
+    public ReplicatorThreads(Replicator replicator, PluginLog logger) {
+        this.replicator = replicator;
+        this.logger = logger;
+    }
+
+    /** Starts the threads. They do nothing until the broker has started, and end when it stops. */
+    public void start() {
+        for (Thread thread : Arrays.asList(timer, sync)) {
+            thread.setDaemon(true);
+            thread.setUncaughtExceptionHandler((dead, cause) -> logger.error(dead.getName() + " failed", cause));
+            thread.start();
+        }
+    }
+
+    private void runTimer() {
+        repeat(replicator::tick);
+        LockSupport.unpark(sync);
+    }
+
+    private void runSync() {
+        try {
+            repeat(replicator::step);
+            replicator.finish();
+            finished.countDown();
+            // A file that the plug-in has not seen the broker write counts as replaced at the next start.
+            for (long waited = 0; waited < LAST_SAVE_MILLIS; waited += POLL_MILLIS) {
+                if (replicator.recordSave()) {
+                    lastSave.countDown();
+                }
+                if (!replicator.expectsLastSave()) {
+                    break;
+                }
+                pause(POLL_MILLIS);
+            }
+        } finally {
+            finished.countDown();
+            lastSave.countDown();
+        }
+    }
+
+    /** The replicator handles its own errors, but logging one can fail too, as when the JVM is out of memory. */
+    private void repeat(LongSupplier work) {
+        Throwable unreported = null;
+        while (!replicator.isStopped()) {
+            long pauseMillis = POLL_MILLIS;
+            try {
+                pauseMillis = work.getAsLong();
+                if (unreported != null) {
+                    logger.error("an internal error could not be logged when it occurred", unreported);
+                    unreported = null;
+                }
+            } catch (RuntimeException | Error e) {
+                unreported = e;
+            }
+            pause(pauseMillis);
+        }
+    }
+
+    private static void pause(long millis) {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    /** Stops replicating. Waits briefly for the remaining changes to be sent, and for the broker's last save. */
+    @Override
+    public void close() {
+        replicator.stop();
+        LockSupport.unpark(sync);
+        try {
+            if (!finished.await(FLUSH_MILLIS, TimeUnit.MILLISECONDS)) {
+                replicator.abort();
+            }
+            if (!lastSave.await(LAST_SAVE_MILLIS, TimeUnit.MILLISECONDS)) {
+                logger.info("the broker has not written its offset file; the next start may keep its own offsets");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,19 @@
+package io.tidemark.broker.sync;
+
+/**
+ * Names a state of a broker's offset table. A master starts a new <i>branch</i> before it changes a table that it took over,
+ * and counts the table's states on that branch with the <i>mark</i>. Marks of different branches are not comparable.
+ */
+final class Version {
+    /** The branch of a table that a plug-in without lineages has marked. */
+    static final long UNKNOWN_BRANCH = 0;
+
+    final long branch;
+    /** 0 if the table has never been marked. */
+    final long mark;
+
+    Version(long branch, long mark) {
+        this.branch = branch;
+        this.mark = mark;
+    }
+}

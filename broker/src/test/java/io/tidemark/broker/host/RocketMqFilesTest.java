@@ -1,0 +1,96 @@
+package io.tidemark.broker.host;
+
+import static io.tidemark.broker.sync.StoreFiles.MISSING;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RocketMqFilesTest {
+    @TempDir
+    Path store;
+
+    private Path file() {
+        return store.resolve("consumerOffset.json");
+    }
+
+    private RocketMqFiles start() throws IOException {
+        return new RocketMqFiles(store, file());
+    }
+
+    private void saveAsBroker(String json) throws IOException {
+        if (Files.exists(file())) {
+            Files.write(store.resolve("consumerOffset.json.bak"), Files.readAllBytes(file()));
+        }
+        Files.writeString(file(), json);
+    }
+
+    @Test
+    void theNextStartLoadsTheDigestsOfTheLastTwoSaves() throws IOException {
+        RocketMqFiles files = start();
+        saveAsBroker("{}");
+        long first = files.pollSaved();
+        saveAsBroker("{1}\n");
+        long second = files.pollSaved();
+
+        assertThat(List.of(first, second, MISSING)).doesNotHaveDuplicates();
+        assertThat(files.pollSaved()).isEqualTo(MISSING);
+        assertThat(start().loadedDigest()).isEqualTo(second);
+        assertThat(start().backupDigest()).isEqualTo(first);
+    }
+
+    @Test
+    void anEditWhileTheBrokerRunsIsNoSave() throws IOException {
+        saveAsBroker("{}");
+        RocketMqFiles files = start();
+        Files.writeString(file(), "{edited}");
+        assertThat(files.pollSaved()).isEqualTo(MISSING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{\"offsetTable\":{", "\0\0\0\0"})
+    void aSaveCountsOnlyOnceItIsComplete(String start) throws IOException {
+        saveAsBroker("{}");
+        RocketMqFiles files = start();
+        saveAsBroker(start);
+        assertThat(files.pollSaved()).isEqualTo(MISSING);
+        assertThat(start().loadedDigest()).isEqualTo(MISSING);
+
+        Files.writeString(file(), "{complete}");
+        assertThat(files.pollSaved()).isEqualTo(start().loadedDigest());
+    }
+
+    @Test
+    void withRocksDbAStartWithoutThePluginChangesTheDigest() throws IOException {
+        Path lock = Files.createFile(store.resolve("lock"));
+        RocketMqFiles files = new RocketMqFiles(store, null);
+        Files.writeString(lock, "lock");
+        long started = files.pollSaved();
+        assertThat(new RocketMqFiles(store, null).loadedDigest()).isEqualTo(started);
+
+        Files.setLastModifiedTime(lock, FileTime.from(Instant.now().minusSeconds(3_600)));
+        assertThat(new RocketMqFiles(store, null).loadedDigest()).isNotEqualTo(started);
+    }
+
+    @Test
+    void theRecordOfTheEarlierReleaseIsReadAndReplaced() throws IOException {
+        Path lock = Files.writeString(store.resolve("lock"), "lock");
+        Files.writeString(store.resolve("tidemark.started"), "The Tidemark plug-in compares this file's time.\n");
+        assertThat(start().record()).startsWith("The Tidemark plug-in compares");
+        assertThat(start().recordFollowsLastStart()).isTrue();
+
+        start().writeRecord("version=1");
+        assertThat(start().record().trim()).isEqualTo("version=1");
+
+        Files.setLastModifiedTime(lock, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(start().recordFollowsLastStart()).isFalse();
+    }
+}

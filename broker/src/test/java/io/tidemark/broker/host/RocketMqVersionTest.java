@@ -1,0 +1,27 @@
+package io.tidemark.broker.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.sync.RecordedLog;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class RocketMqVersionTest {
+    private final RecordedLog log = new RecordedLog();
+
+    @Test
+    void warnsOnlyOfAnUntestedRelease() {
+        RocketMqVersion.current().warnIfUntested(log);
+        assertThat(log.lines).isEmpty();
+
+        new RocketMqVersion("V5_6_0").warnIfUntested(log);
+        assertThat(log.lines).singleElement().asString().contains("not been tested with RocketMQ 5.6.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V4_8_0, true", "V4_9_3, true", "V4_9_4, false", "V5_0_0, false"})
+    void releasesBefore494RestartQueues(String version, boolean restarts) {
+        assertThat(new RocketMqVersion(version).restartsQueues()).isEqualTo(restarts);
+    }
+}

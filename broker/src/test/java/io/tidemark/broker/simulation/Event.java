@@ -1,0 +1,105 @@
+package io.tidemark.broker.simulation;
+
+/**
+ * One thing that happens in a simulation. An event that is impossible at its time does nothing, so any part of a list of
+ * events is a valid list.
+ *
+ * @param target the host, by its role at the time
+ * @param group an index into {@link Position#GROUPS}
+ * @param amount the meaning is given at each kind
+ */
+record Event(Kind kind, Target target, int group, int amount) {
+
+    enum Target {
+        MASTER,
+        SLAVE,
+        /** The broker of the same name in another RocketMQ cluster. */
+        OTHER
+    }
+
+    /** How much harm an event does. */
+    enum Severity {
+        /** After it, only commits that were not sent yet may be repeated. */
+        ROUTINE,
+        /** A fault that a plug-in without lineages also survives. */
+        FAULT,
+        /** A fault that only a lineage reveals. */
+        MISTAKE
+    }
+
+    enum Kind {
+        /** The amount is in slices of 100 ms. */
+        PASS(Severity.ROUTINE, 30),
+        /** The amount is the number of messages per queue. */
+        PRODUCE(Severity.ROUTINE, 12),
+        /** The amount is the backlog that the consumer leaves. Its offsets travel with pulls. */
+        CONSUME(Severity.ROUTINE, 12),
+        CONSUME_AND_COMMIT(Severity.ROUTINE, 8),
+        CONSUME_AND_FAIL(Severity.ROUTINE, 8),
+        /** The amount is the target, in percent of each queue. */
+        RESET(Severity.ROUTINE, 3),
+        RESET_IN_TIDEMARK(Severity.ROUTINE, 3),
+        DELETE_GROUP(Severity.FAULT, 1),
+        DELETE_GROUP_IN_TIDEMARK(Severity.FAULT, 1),
+        RECREATE_TOPIC(Severity.FAULT, 1),
+
+        START(Severity.ROUTINE, 6),
+        STOP(Severity.ROUTINE, 2),
+        CRASH(Severity.ROUTINE, 6),
+        POWER_CUT(Severity.ROUTINE, 3),
+        PROMOTE(Severity.ROUTINE, 4),
+        NEW_ADDRESS(Severity.FAULT, 1),
+        /** The amount selects a {@link Host.Link}. */
+        SET_LINK(Severity.FAULT, 3),
+        /** The amount selects a clock that is an hour behind, right, or an hour ahead. */
+        SET_CLOCK(Severity.MISTAKE, 3),
+        /** The amount selects a {@link Host.Jar}. */
+        SET_JAR(Severity.FAULT, 3),
+
+        COPY_STORE(Severity.ROUTINE, 3),
+        USE_EMPTY_STORE(Severity.MISTAKE, 2),
+        USE_COPY_OF_STORE(Severity.MISTAKE, 2),
+        USE_EMPTY_LOG(Severity.MISTAKE, 2),
+        USE_COPY_OF_LOG(Severity.MISTAKE, 2),
+        USE_RIGHT_STORE(Severity.MISTAKE, 5),
+        PUT_BACK_FILE(Severity.MISTAKE, 2),
+        /** The amount is the new offset, in percent of each queue. */
+        EDIT_FILE(Severity.MISTAKE, 2),
+        /** An odd amount also loses the backup. */
+        LOSE_FILE(Severity.FAULT, 2),
+
+        TIDEMARK_UP(Severity.ROUTINE, 5),
+        /** The amount is the number of requests that still succeed. */
+        TIDEMARK_DOWN(Severity.FAULT, 3),
+        TIDEMARK_FROZEN(Severity.FAULT, 2),
+        BACK_UP_TIDEMARK(Severity.ROUTINE, 2),
+        RESTORE_TIDEMARK(Severity.MISTAKE, 2),
+        WIPE_TIDEMARK(Severity.MISTAKE, 1);
+
+        final Severity severity;
+        /** How often the kind is drawn. */
+        final int weight;
+
+        Kind(Severity severity, int weight) {
+            this.severity = severity;
+            this.weight = weight;
+        }
+
+        Event with(int amount) {
+            return new Event(this, Target.MASTER, 0, amount);
+        }
+
+        Event on(Target target) {
+            return new Event(this, target, 0, 0);
+        }
+    }
+
+    Event on(Target other) {
+        return new Event(kind, other, group, amount);
+    }
+
+    @Override
+    public String toString() {
+        return kind + " target=" + target + " group=" + Position.GROUPS.get(group) + " amount=" + amount;
+    }
+}

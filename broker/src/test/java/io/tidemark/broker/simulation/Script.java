@@ -1,0 +1,141 @@
+package io.tidemark.broker.simulation;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
+
+/** The setup and the events of one simulation. */
+record Script(Setup setup, List<Event> events) {
+    private static final int EVENTS = 80;
+
+    /** Draws a script. Each seed uses only some kinds of event, so that rare combinations of them occur together. */
+    static Script of(long seed, Setup.Bug bug) {
+        SplittableRandom random = new SplittableRandom(seed);
+        Event.Severity worst = List.of(Event.Severity.values()).get(Math.min(random.nextInt(5), 2));
+        // Without lineages, the plug-in is only as safe as the release that has none.
+        boolean mixesReleases = worst == Event.Severity.FAULT && random.nextBoolean();
+        Setup setup = new Setup(
+                List.of(Setup.Replication.values()).get(random.nextInt(4)),
+                random.nextInt(8) == 0,
+                random.nextInt(4) == 0,
+                random.nextInt(4) == 0,
+                mixesReleases && random.nextBoolean(),
+                random.nextBoolean(),
+                bug);
+        List<Event.Kind> kinds = new ArrayList<>();
+        for (Event.Kind kind : Event.Kind.values()) {
+            boolean allowed = kind.severity.compareTo(worst) <= 0
+                    || (kind == Event.Kind.SET_CLOCK && worst == Event.Severity.ROUTINE);
+            if (allowed && (kind.severity == Event.Severity.ROUTINE || random.nextBoolean())) {
+                kinds.addAll(Collections.nCopies(kind.weight, kind));
+            }
+        }
+        boolean clashes = worst == Event.Severity.MISTAKE && random.nextInt(3) == 0;
+        List<Event> events = new ArrayList<>();
+        if (clashes) {
+            events.add(Event.Kind.START.on(Event.Target.OTHER));
+            addTraffic(events, Event.Target.OTHER, random);
+        }
+        addTraffic(events, Event.Target.MASTER, random);
+        while (events.size() < EVENTS) {
+            Event.Kind kind = kinds.get(random.nextInt(kinds.size()));
+            int draw = random.nextInt(8);
+            Event.Target target = clashes && draw < 3
+                    ? Event.Target.OTHER
+                    : draw == 7 && setup.replication() != Setup.Replication.NONE
+                            ? Event.Target.SLAVE
+                            : Event.Target.MASTER;
+            int amount = kind == Event.Kind.SET_JAR && !mixesReleases ? 2 * random.nextInt(2) : amount(kind, random);
+            add(events, new Event(kind, target, random.nextInt(Position.GROUPS.size()), amount), random);
+        }
+        events.add(Event.Kind.TIDEMARK_UP.with(0));
+        events.add(Event.Kind.START.with(0));
+        for (int group = 0; group < Position.GROUPS.size(); group++) {
+            events.add(new Event(Event.Kind.CONSUME, Event.Target.MASTER, group, 0));
+        }
+        return new Script(setup, events);
+    }
+
+    private static int amount(Event.Kind kind, SplittableRandom random) {
+        return switch (kind) {
+            case PASS -> 1 + random.nextInt(random.nextBoolean() ? 10 : 70);
+            case PRODUCE -> 1 + random.nextInt(5);
+            case RESET, RESET_IN_TIDEMARK, EDIT_FILE -> 25 * random.nextInt(5);
+            default -> random.nextInt(6);
+        };
+    }
+
+    /** Adds an event, with the stop that it needs, and usually with the start that follows a stop. */
+    private static void add(List<Event> events, Event event, SplittableRandom random) {
+        boolean needsStop = switch (event.kind()) {
+            case NEW_ADDRESS, SET_JAR, PUT_BACK_FILE, EDIT_FILE, LOSE_FILE -> true;
+            default -> event.kind().name().startsWith("USE_");
+        };
+        boolean crashesFirst = event.kind() == Event.Kind.PROMOTE && random.nextBoolean();
+        if (needsStop || crashesFirst) {
+            events.add((needsStop && random.nextBoolean() ? Event.Kind.STOP : Event.Kind.CRASH).on(event.target()));
+        }
+        events.add(event);
+        boolean stops = EnumSet.of(Event.Kind.STOP, Event.Kind.CRASH, Event.Kind.POWER_CUT)
+                .contains(event.kind());
+        if ((needsStop || stops || event.kind() == Event.Kind.PROMOTE) && random.nextInt(4) != 0) {
+            events.add(Event.Kind.START.on(event.kind() == Event.Kind.PROMOTE ? Event.Target.SLAVE : event.target()));
+            if (random.nextBoolean()) {
+                addTraffic(events, event.target() == Event.Target.OTHER ? event.target() : Event.Target.MASTER, random);
+            }
+        }
+        if (event.kind().name().startsWith("USE_")
+                && event.kind() != Event.Kind.USE_RIGHT_STORE
+                && random.nextBoolean()) {
+            add(events, Event.Kind.USE_RIGHT_STORE.on(event.target()), random);
+        }
+    }
+
+    private static void addTraffic(List<Event> events, Event.Target target, SplittableRandom random) {
+        List<Event.Kind> kinds =
+                List.of(Event.Kind.PRODUCE, Event.Kind.CONSUME, Event.Kind.CONSUME_AND_FAIL, Event.Kind.PASS);
+        for (Event.Kind kind : kinds) {
+            if (random.nextInt(4) != 0) {
+                events.add(new Event(kind, target, random.nextInt(Position.GROUPS.size()), amount(kind, random)));
+            }
+        }
+    }
+
+    /** Plays the script, and returns its violation, if any. */
+    Optional<String> violation(@Nullable List<String> trace) {
+        try {
+            new Simulation(setup, trace).play(events);
+            return Optional.empty();
+        } catch (Oracle.Violation e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+
+    /** Returns a part of this failing script that still fails, and from which no single event can be removed. */
+    Script minimize() {
+        List<Event> kept = events;
+        for (boolean shrunk = true; shrunk; ) {
+            shrunk = false;
+            for (int at = kept.size() - 1; at >= 0; at--) {
+                List<Event> fewer = new ArrayList<>(kept);
+                fewer.remove(at);
+                if (new Script(setup, fewer).violation(null).isPresent()) {
+                    kept = fewer;
+                    shrunk = true;
+                }
+            }
+        }
+        return new Script(setup, kept);
+    }
+
+    /** Returns the setup, the events with the plug-in's log, and the violation. */
+    String describe() {
+        List<String> trace = new ArrayList<>(List.of(setup.toString()));
+        violation(trace).ifPresent(trace::add);
+        return String.join("\n", trace);
+    }
+}

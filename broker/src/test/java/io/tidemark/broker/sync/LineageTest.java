@@ -1,0 +1,37 @@
+package io.tidemark.broker.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LineageTest {
+    private static final String TEXT = "1 cluster=east store=a:3 seen=c pop=0 log=rs:1z,2s:-1, table=b:5,0:2,";
+
+    @Test
+    void readsWhatItWrites() {
+        Lineage lineage = Lineage.parse(TEXT);
+
+        assertThat(lineage.checkpoints).extracting(prefix -> prefix.position).containsExactly(1_000L, 100L);
+        assertThat(lineage.indexOf(Version.UNKNOWN_BRANCH)).isEqualTo(1);
+        assertThat(lineage.format()).isEqualTo(TEXT);
+    }
+
+    @Test
+    void ignoresFieldsOfALaterRelease() {
+        assertThat(Lineage.parse(TEXT + " delay=1").format()).isEqualTo(TEXT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2 cluster=east", "1 cluster=east store=zzzzzzzzzzzzz:3 seen=c pop=0 log= table=", "x"})
+    void textThatItCannotReadProvesNothing(String text) {
+        assertThat(Lineage.parse(text)).isSameAs(Lineage.EMPTY);
+    }
+
+    @Test
+    void clusterNamesBecomePrintableAndShort() {
+        assertThat(Lineage.clusterName("a b\u4e1c")).isEqualTo("a%20b%4e1c");
+        assertThat(Lineage.clusterName("x".repeat(5_000))).hasSize(127);
+    }
+}
