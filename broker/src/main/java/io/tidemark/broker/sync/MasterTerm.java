@@ -344,6 +344,7 @@ final class MasterTerm implements Term {
         try {
             if (flush && publisher != null && watcher != null) {
                 context.store.saved(context.mark.read().version.mark);
+                context.store.recordStop();
                 publisher.flush();
             }
         } catch (IOException e) {

@@ -171,6 +171,7 @@ final class SlaveTerm implements Term {
             claimChangedNanos = context.nanos();
         }
         if (written) {
+            copies.written(evidence(current));
             // Passing these on could undo a reset that the master has made since.
             commits.clear();
             failWaiters("this broker is a slave, and its master is alive; commit on the master");

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * one that a crash or a stop left behind, or whether an operator or a run without the plug-in has changed it.
  *
  * <p>A table is <i>trusted</i> while its {@link TableMark} names this store's {@link #id}. Drawing a new id therefore withdraws
- * the trust from every copy of the table, saved or not. Only the thread {@code tidemark-sync} may call {@link #update}.
+ * the trust from every copy of the table, saved or not. Only the thread {@code tidemark-sync} may write the record.
  */
 final class StoreRecord {
     private static final String NUMBER = "=([0-9]{1,18})";
@@ -34,7 +34,7 @@ final class StoreRecord {
     private final Source source;
 
     private volatile long id;
-    /** The number of times that the broker has saved its offsets, as far as the record on disk shows. */
+    /** The number of times that the broker has saved its offsets or has stopped, as far as the record on disk shows. */
     private volatile long saves;
     /** The value of {@link #saves} at the start; the maximum once this process has written to Tidemark. */
     private volatile long savesAtStart;
@@ -116,6 +116,15 @@ final class StoreRecord {
         savedMark = files.hasOffsetFile() ? 0 : mark;
     }
 
+    /** Records a clean stop, so that a copy of the store from before it does not pass for the result of a crash. */
+    void recordStop() {
+        try {
+            write(saves + 1);
+        } catch (IOException e) {
+            report(e);
+        }
+    }
+
     /**
      * Brings the record on disk up to date, and returns whether the broker has saved its offsets since the last call. Must be
      * called only once the broker has locked its store.
@@ -134,11 +143,15 @@ final class StoreRecord {
             failing = false;
             return saved != StoreFiles.MISSING;
         } catch (IOException e) {
-            if (!failing) {
-                failing = true;
-                logger.error("cannot record the broker's saved offsets; after a crash it will keep its own offsets", e);
-            }
+            report(e);
             return false;
+        }
+    }
+
+    private void report(IOException e) {
+        if (!failing) {
+            failing = true;
+            logger.error("cannot record the broker's saved offsets; after a crash it will keep its own offsets", e);
         }
     }
 

@@ -148,6 +148,13 @@ final class TableMark {
         set(BRANCH_MARK, mark);
     }
 
+    /** Declares the table to be older than every other state of a branch. */
+    synchronized void precede(long branch) {
+        set(BRANCH, branch);
+        setMark(1);
+        set(FLAGS, 0);
+    }
+
     synchronized void vouch(long store) {
         set(STORE, store);
     }

@@ -167,6 +167,12 @@ class KnownFaultsTest {
         assertResumesAt(20, "replaced-file");
     }
 
+    @Test
+    void aCopyFromJustBeforeTheStopIsRestored() {
+        play(COPY_STORE.on(MASTER), CONSUME.with(10), PASS.with(2), STOPS, USE_COPY_OF_STORE.on(MASTER), STARTS);
+        assertResumesAt(80, "replaced-file");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void theOffsetFileIsLost(int withBackup) {

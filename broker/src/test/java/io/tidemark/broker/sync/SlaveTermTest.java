@@ -90,6 +90,22 @@ class SlaveTermTest extends TermFixture {
     }
 
     @Test
+    void aSlaveThatGetsNoCopiesStillTakesTidemarksOffsetsAfterManyRestartsOfItsMaster() {
+        Running latest = master;
+        for (int restart = 0; restart < 8; restart++) {
+            latest = start(latest.broker.saved());
+        }
+        latest.broker.commit(ROW, 0, 900);
+        for (int round = 0; round < 40; round++) {
+            latest.run(1);
+            slave.run(1);
+        }
+
+        slave.broker.role = Role.master(3);
+        assertThat(start(slave.broker).query()).isEqualTo(900);
+    }
+
+    @Test
     void commitsAreNotPassedOnWhileTheMasterIsAlive() {
         master.run(1);
         CommitResult result = slave.commitAndWait(ROW, 300);
