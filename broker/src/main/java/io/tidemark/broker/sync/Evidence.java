@@ -96,7 +96,7 @@ final class Evidence {
     /**
      * Returns the offset that replaces the broker's own under a decision, or null if the broker keeps its own.
      *
-     * @param dependency a log position that Tidemark's offset may depend on although the lineage does not say so, or 0
+     * @param dependency a log position that the offset may depend on although the lineage does not say so, or 0
      */
     @Nullable
     Long offsetToTake(Decision rule, String row, int queueId, @Nullable Long ownOffset, long stored, long dependency) {

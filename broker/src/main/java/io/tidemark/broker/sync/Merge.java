@@ -43,6 +43,8 @@ final class Merge {
 
     private int rewound;
     private boolean overruled;
+    /** Whether Tidemark has positions that the broker lacks and has not taken. */
+    private boolean dropsPositions;
 
     /**
      * @param cut the end of the log when the broker became master
@@ -176,10 +178,14 @@ final class Merge {
     /** @param isUnseen whether a slave or a client wrote Tidemark's offset, which the lineage therefore does not cover */
     private void mergePosition(String name, int queueId, @Nullable Long own, long offset, boolean isUnseen) {
         boolean isNew = isUnseen && evidence.log == Decision.Log.SAME && evidence.table == Decision.Table.NEWER;
-        Long taken = evidence.offsetToTake(
-                isNew ? Decision.FILL : evidence.decision, name, queueId, own, offset, isUnseen ? cut : 0);
+        Decision rule = isNew ? Decision.FILL : evidence.decision;
+        Long taken = evidence.offsetToTake(rule, name, queueId, own, offset, 0);
+        if (taken == null && (isUnseen || stored.overflowed) && rule.takes(own, offset)) {
+            taken = context.log.clamp(RowNames.topic(name), queueId, offset, cut);
+        }
         if (taken == null) {
             declined += Objects.equals(own, offset) ? 0 : 1;
+            dropsPositions |= own == null;
             return;
         }
         rewound += own != null && own > taken ? 1 : 0;
@@ -201,7 +207,8 @@ final class Merge {
         if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > copy.positions())) {
             context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
         }
-        Notice objection = evidence.objection();
+        boolean dropsImport = evidence.log == Decision.Log.UNCLAIMED && dropsPositions;
+        Notice objection = dropsImport ? Notice.OTHER_LOG : evidence.objection();
         if (objection != null && (declined > 0 || (evidence.log != Decision.Log.SAME && copy.positions() > 0))) {
             context.notices.raise(
                     objection, "declined=" + declined + positions + " address=" + context.broker.address());

@@ -30,6 +30,15 @@ class MergeTest extends TermFixture {
         assertThat(broker.offset(OTHER, 0)).isEqualTo(7);
     }
 
+    @Test
+    void theFirstStartReportsImportedOffsetsThatItsQueuesDoNotHave() {
+        tidemark.forget();
+        tidemark.set(OTHER, 0, 5_000);
+
+        assertThat(start(new FakeBroker()).broker.table).doesNotContainKey(OTHER);
+        assertThat(tidemark.notices).containsExactly("other-log");
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {500, 10})
     void tidemarksOffsetReplacesAStaleOneInBothDirections(long newer) {

@@ -207,6 +207,20 @@ class PublishingTest extends TermFixture {
     }
 
     @Test
+    void anImportThatOverflowsIsTakenEvenIfItIsAheadOfTheLastCheckpoint() {
+        master.run(20);
+        tidemark.watchDelayed = true;
+        broker.end = 2_000;
+        tidemark.set(ROW, 0, 1_500);
+        tidemark.set(OTHER, 0, 5_000);
+        tidemark.overflow();
+        master.receiveChanges();
+
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(1_500);
+        assertThat(tidemark.offset(OTHER, 0)).isEqualTo(2_000);
+    }
+
+    @Test
     void finishingSendsTheLastChanges() {
         broker.commit(OTHER, 0, 5);
         master.term.finish(true);
