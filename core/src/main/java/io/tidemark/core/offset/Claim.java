@@ -75,6 +75,14 @@ public record Claim(
         this(broker, token, claimant, sequence, activeMillis, progress, unseenChanges, overflow, "", null);
     }
 
+    /**
+     * Returns whether this is only the remainder of a forgotten claim. Such a record keeps the lineage, because the positions
+     * stay too, and the next claimant must not take them for an import.
+     */
+    boolean isForgotten() {
+        return token == 0;
+    }
+
     /** Returns the lowest {@link FormatLevel} that can store this claim. */
     int formatLevel() {
         return lineage.isEmpty() && notice == null ? FormatLevel.CLAIMS : FormatLevel.LINEAGE;

@@ -60,7 +60,7 @@ final class ClaimDirectory implements ClaimView {
     @Override
     public @Nullable Claim claim(String broker) {
         Slot slot = slots.get(broker);
-        return slot == null ? null : slot.claim;
+        return slot == null || slot.claim.isForgotten() ? null : slot.claim;
     }
 
     @Override
@@ -82,6 +82,7 @@ final class ClaimDirectory implements ClaimView {
     List<Claim> list() {
         return slots.values().stream()
                 .map(slot -> slot.claim)
+                .filter(claim -> !claim.isForgotten())
                 .sorted(Comparator.comparing(Claim::broker))
                 .toList();
     }
@@ -130,7 +131,7 @@ final class ClaimDirectory implements ClaimView {
             lastSlot = slots.get(RowKey.broker(row));
         }
         Slot slot = lastSlot;
-        if (slot != null) {
+        if (slot != null && !slot.claim.isForgotten()) {
             markRecorded(slot);
             slot.unseen.record(row, queueId, revision);
         }
@@ -183,7 +184,8 @@ final class ClaimDirectory implements ClaimView {
 
     /** Creates a claim whose token is the current entry's revision. It inherits from the broker's previous claim. */
     void put(String broker, Claimant claimant, long timeMillis) {
-        Claim before = claim(broker);
+        Slot slot = slots.get(broker);
+        Claim before = slot == null ? null : slot.claim;
         Claim claim = before == null
                 ? new Claim(broker, revision, claimant, 0, timeMillis, Claim.Progress.NONE, 0, 0)
                 : new Claim(
@@ -214,15 +216,22 @@ final class ClaimDirectory implements ClaimView {
         update(slot, slot.claim.overflow(), notice);
     }
 
-    /** Removes a claim, and returns whether it existed. */
+    /** Removes a claim, and returns whether it existed. Its lineage stays, unless that could crowd out claims. */
     boolean remove(String broker) {
-        Slot slot = slots.remove(broker);
-        if (slot != null) {
-            hash -= slot.hash;
-            heapBytes -= slot.heapBytes;
-            unseenCount -= slot.unseenCount;
+        Claim claim = claim(broker);
+        if (claim == null) {
+            return false;
         }
-        return slot != null;
+        Slot slot = Objects.requireNonNull(slots.remove(broker));
+        hash -= slot.hash;
+        heapBytes -= slot.heapBytes;
+        unseenCount -= slot.unseenCount;
+        if (!claim.lineage().isEmpty() && slots.size() < Claim.COUNT_MAX / 2) {
+            load(
+                    new Claim(broker, 0, claim.claimant(), 0, 0, Claim.Progress.NONE, 0, 0, claim.lineage(), null),
+                    List.of());
+        }
+        return true;
     }
 
     /**

@@ -12,7 +12,10 @@ public final class LevelFourView implements FrozenOffsets {
     public LevelFourView(FrozenOffsets table) {
         this.table = table;
         List<FrozenClaim> whole = table.claims();
-        this.claims = whole.stream().map(FrozenClaim::atLevelFour).toList();
+        this.claims = whole.stream()
+                .filter(frozen -> !frozen.claim().isForgotten())
+                .map(FrozenClaim::atLevelFour)
+                .toList();
         TableSummary of = table.summary();
         this.summary = new TableSummary(
                 of.index(),

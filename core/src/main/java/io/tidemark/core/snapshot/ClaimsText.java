@@ -112,7 +112,6 @@ final class ClaimsText {
         RowKey.requireBroker(broker);
         json.startObject("a claim");
         long token = members.number("token");
-        Claim.requireAtLeast("token", token, 1);
         long epoch = members.number("epoch");
         String owner = members.text("owner");
         long session = members.number("session");
@@ -130,6 +129,7 @@ final class ClaimsText {
                 members.number("skipped"));
         long overflow = members.number("overflow");
         String lineage = members.has("lineage") ? Claim.requireLineage(members.text("lineage")) : "";
+        Claim.requireAtLeast("token", token, lineage.isEmpty() ? 1 : 0);
         Notice notice = members.has("noticeKind")
                 ? new Notice(members.text("noticeKind"), members.text("notice"), members.number("noticeTime"))
                 : null;

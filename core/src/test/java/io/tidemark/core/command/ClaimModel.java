@@ -62,8 +62,8 @@ final class ClaimModel {
         }
     }
 
+    /** The lineage stays for the next claim. */
     void forget() {
-        lineage = "";
         notice = null;
         claimant = null;
         token = 0;

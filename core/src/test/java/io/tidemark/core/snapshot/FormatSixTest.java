@@ -2,7 +2,10 @@ package io.tidemark.core.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.LevelFourView;
 import io.tidemark.core.offset.OffsetTable;
@@ -36,6 +39,29 @@ class FormatSixTest {
         OffsetTable loaded = new OffsetFileLoader().load(GOLDEN).table();
         assertThat(loaded.summary()).isEqualTo(table.summary());
         assertThat(loaded.claims()).isEqualTo(table.claims());
+    }
+
+    @Test
+    void aForgottenClaimKeepsOnlyItsLineageForTheNextClaimant() throws IOException {
+        OffsetTable table = Tables.withLineages();
+        Claim forgotten = table.claims().stream()
+                .filter(claim -> !claim.lineage().isEmpty())
+                .findFirst()
+                .orElseThrow();
+        String broker = forgotten.broker();
+        table.apply(1_000, 9, 0, editor -> editor.removeClaim(broker));
+
+        OffsetTable loaded = new OffsetSnapshotLoader().load(write(table)).table();
+        assertThat(loaded.claims()).extracting(Claim::broker).doesNotContain(broker);
+        Path converted = directory.resolve("converted.json");
+        new OffsetSnapshotWriter().write(new LevelFourView(loaded.freeze()), Tables.ORIGIN, converted);
+        assertThat(new OffsetSnapshotLoader().load(converted).table().claims()).hasSameSizeAs(loaded.claims());
+
+        loaded.apply(1_001, 9, 0, editor -> editor.putClaim(broker, new Claimant(0, "host:1", 1, false), 0));
+        assertThat(loaded.claims())
+                .filteredOn(claim -> claim.broker().equals(broker))
+                .extracting(Claim::lineage, Claim::progress)
+                .containsExactly(tuple(forgotten.lineage(), Claim.Progress.NONE));
     }
 
     @Test
