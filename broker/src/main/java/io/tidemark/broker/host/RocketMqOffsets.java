@@ -89,6 +89,11 @@ final class RocketMqOffsets implements BrokerOffsets {
                 }
             });
         }
+        flush();
+    }
+
+    @Override
+    public void flush() {
         manager.persist();
     }
 }

@@ -24,4 +24,7 @@ public interface BrokerOffsets {
 
     /** Writes the table to the broker's disk now. */
     void persist();
+
+    /** Writes the commits that have been made on this broker to its disk now. */
+    void flush();
 }

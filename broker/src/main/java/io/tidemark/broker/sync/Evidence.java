@@ -166,7 +166,9 @@ final class Evidence {
         if (log == Decision.Log.SHORT) {
             return Notice.SHORT_LOG;
         }
-        if (log == Decision.Log.UNCLAIMED || decision != Decision.KEEP || table == Decision.Table.NEWER) {
+        // While Tidemark hangs, the plug-in is slow to record saves. Such a table is untrusted, but plainly later.
+        boolean isAhead = order() == Decision.Table.NEWER && (table == Decision.Table.NEWER || !own.isDetached());
+        if (log == Decision.Log.UNCLAIMED || decision != Decision.KEEP || isAhead) {
             return null;
         }
         return table == Decision.Table.REPLACED

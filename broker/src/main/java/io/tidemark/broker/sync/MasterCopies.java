@@ -73,13 +73,10 @@ final class MasterCopies {
         rows.keySet().retainAll(context.offsets.rows().keySet());
         long now = context.nanos();
         boolean confirmed = writtenNanos != null && now - writtenNanos < RECENT_NANOS;
-        // A slave whose store began as a copy of its master's has the master's id.
-        if (!confirmed || !hasOwnId) {
-            context.store.disown();
-            hasOwnId = true;
-        }
         if (confirmed) {
             vouch();
+        } else {
+            context.store.disown();
         }
         unconfirmedNanos = confirmed ? null : now;
     }
@@ -107,6 +104,11 @@ final class MasterCopies {
     }
 
     private void vouch() {
+        if (!hasOwnId) {
+            // A slave whose store began as a copy of its master's has the master's id.
+            context.store.disown();
+            hasOwnId = true;
+        }
         context.mark.vouch(context.store.id());
         vouched = true;
     }

@@ -22,6 +22,9 @@ final class MasterTerm implements Term {
     private static final long RETRY_MILLIS_MAX = 500;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** How often the plug-in saves a table in RocksDB, because it cannot see when the broker does. */
+    private static final long SAVE_NANOS = 5 * SECOND_NANOS;
+
     /** How long requests may fail before the state is DETACHED. Longer than an election in Tidemark. */
     private static final long DETACHED_NANOS = 3 * SECOND_NANOS;
 
@@ -57,6 +60,7 @@ final class MasterTerm implements Term {
     private long retryMillis = RETRY_MILLIS_MIN;
     private long countedNanos;
     private long prunedNanos;
+    private long savedNanos;
 
     /** Must be called as soon as the broker has the role. */
     MasterTerm(Context context, Role role) {
@@ -144,6 +148,9 @@ final class MasterTerm implements Term {
         if (page != null && !apply(current, page)) {
             return 0;
         }
+        if (!context.broker.files().hasOffsetFile() && context.nanos() - savedNanos >= SAVE_NANOS) {
+            save(context.offsets::flush);
+        }
         boolean written = current.step();
         status.backlog = current.batchSize();
         if (written) {
@@ -192,7 +199,7 @@ final class MasterTerm implements Term {
             detach(claim.token > status.token ? current.durableMark() - 1 : UNKNOWN_MARK);
         }
         Evidence evidence = new Evidence(context, claim, origin, cut);
-        if (evidence.isOfOtherCluster()) {
+        if (evidence.isOfOtherCluster() && !claimant.holds(claim)) {
             return leaveToOtherCluster(claim, evidence);
         }
         claim = claimant.claim(tidemark, claim);
@@ -237,9 +244,14 @@ final class MasterTerm implements Term {
         context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
                 + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
         // After a crash, Tidemark's offsets are taken only if they descend from the saved table.
+        save(context.offsets::persist);
+    }
+
+    private void save(Runnable write) {
+        savedNanos = context.nanos();
         long mark = context.mark.read().version.mark;
-        context.offsets.persist();
-        context.store.saved(mark);
+        write.run();
+        context.store.recordSave(mark);
     }
 
     /**
@@ -343,8 +355,8 @@ final class MasterTerm implements Term {
     public void finish(boolean flush) {
         try {
             if (flush && publisher != null && watcher != null) {
-                context.store.saved(context.mark.read().version.mark);
-                context.store.recordStop();
+                // A copy of the store from before the stop must not pass for the result of a crash.
+                context.store.recordSave(context.mark.read().version.mark);
                 publisher.flush();
             }
         } catch (IOException e) {

@@ -196,6 +196,7 @@ final class Publisher {
     /** Sends all remaining changes, unless the log does not become safe within a second. */
     void flush() throws IOException {
         long deadlineNanos = context.nanos() + 1_000 * MILLIS;
+        needsLogEnd = true;
         for (int scans = 0; !isDormant() && (batch != null || scans == 0) && context.nanos() - deadlineNanos < 0; ) {
             if (batch == null) {
                 scannedMark = 0;

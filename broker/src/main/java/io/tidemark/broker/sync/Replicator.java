@@ -307,7 +307,7 @@ public final class Replicator {
 
     /** Updates the {@link StoreRecord}, and returns whether the broker has saved its offsets since the last call. */
     public boolean recordSave() {
-        return started
+        return recordsSaves()
                 && context.store.update(() -> {
                     Term current = term;
                     if (current instanceof SlaveTerm) {
@@ -318,7 +318,12 @@ public final class Replicator {
 
     /** Whether the broker will write its offset file once more as it stops. */
     boolean expectsLastSave() {
-        return started && context.broker.files().hasOffsetFile();
+        return recordsSaves() && context.broker.files().hasOffsetFile();
+    }
+
+    /** A broker that fails to start also rewrites its file, with the offsets that it loaded. */
+    private boolean recordsSaves() {
+        return started || (stopped && context.store.source() == StoreRecord.Source.RECORDED);
     }
 
     /** Stops following the broker. It can still accept commits while it shuts down, so its table gets a last, unsent mark. */

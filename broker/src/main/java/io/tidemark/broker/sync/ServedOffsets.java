@@ -48,7 +48,8 @@ final class ServedOffsets {
         for (Row row : table.rows()) {
             Map<Integer, Long> checked = within.computeIfAbsent(RowNames.topic(row.key()), topic -> new HashMap<>());
             for (int i = 0; i < row.size(); i++) {
-                if (row.offset(i) <= checked.getOrDefault(row.queueId(i), 0L)) {
+                if (row.offset(i) <= checked.getOrDefault(row.queueId(i), 0L)
+                        || context.touched.has(row.key(), row.queueId(i))) {
                     continue;
                 }
                 if (lower(row.key(), row.queueId(i), row.offset(i), cut)) {

@@ -110,14 +110,10 @@ final class StoreRecord {
         return lineage.store == id && lineage.saves > savesAtStart;
     }
 
-    /** Records that the broker has merged, and has saved a table with this mark or will do so as it stops. */
-    void saved(long mark) {
+    /** Records that a master that has merged has saved a table with this mark, or will do so as it stops. */
+    void recordSave(long mark) {
         savesAtStart = Long.MAX_VALUE;
         savedMark = files.hasOffsetFile() ? 0 : mark;
-    }
-
-    /** Records a clean stop, so that a copy of the store from before it does not pass for the result of a crash. */
-    void recordStop() {
         try {
             write(saves + 1);
         } catch (IOException e) {
@@ -126,8 +122,8 @@ final class StoreRecord {
     }
 
     /**
-     * Brings the record on disk up to date, and returns whether the broker has saved its offsets since the last call. Must be
-     * called only once the broker has locked its store.
+     * Brings the record on disk up to date, and returns whether the broker has saved its offsets since the last call. Must
+     * not be called while a starting broker may still fail to lock its store.
      *
      * @param beforeRecording runs before a save is recorded, and may still {@link #disown} the saved table
      */

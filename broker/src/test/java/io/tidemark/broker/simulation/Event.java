@@ -74,6 +74,7 @@ record Event(Kind kind, Target target, int group, int amount) {
         TIDEMARK_FROZEN(Severity.FAULT, 2),
         BACK_UP_TIDEMARK(Severity.ROUTINE, 2),
         RESTORE_TIDEMARK(Severity.MISTAKE, 2),
+        FORGET_BROKER(Severity.MISTAKE, 1),
         WIPE_TIDEMARK(Severity.MISTAKE, 1);
 
         final Severity severity;

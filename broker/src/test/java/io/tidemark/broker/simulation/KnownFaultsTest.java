@@ -6,6 +6,7 @@ import static io.tidemark.broker.simulation.Event.Kind.CONSUME_AND_FAIL;
 import static io.tidemark.broker.simulation.Event.Kind.COPY_STORE;
 import static io.tidemark.broker.simulation.Event.Kind.CRASH;
 import static io.tidemark.broker.simulation.Event.Kind.EDIT_FILE;
+import static io.tidemark.broker.simulation.Event.Kind.FORGET_BROKER;
 import static io.tidemark.broker.simulation.Event.Kind.LOSE_FILE;
 import static io.tidemark.broker.simulation.Event.Kind.NEW_ADDRESS;
 import static io.tidemark.broker.simulation.Event.Kind.PASS;
@@ -191,6 +192,13 @@ class KnownFaultsTest {
         simulation = consumed(Setup.PLAIN.with(Setup.Replication.MANUAL));
         play(PROMOTE.on(MASTER), START.on(SLAVE), ATTACH, CONSUME.with(10), PASS.with(2), PROMOTE.on(MASTER));
         assertResumesAt(90, "");
+    }
+
+    @Test
+    void theJarIsInstalledOnANewStoreAfterTheBrokerWasForgotten() {
+        play(STOPS, FORGET_BROKER.on(MASTER), USE_EMPTY_STORE.on(MASTER), SET_JAR.with(2), STARTS, PRODUCE.with(100));
+        play(STOPS, SET_JAR.with(0), STARTS);
+        assertResumesAt(80, "other-log");
     }
 
     @Test

@@ -251,6 +251,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     }
 
     @Override
+    public void flush() {
+        persist();
+    }
+
+    @Override
     public void persist() {
         store.save(tables);
     }

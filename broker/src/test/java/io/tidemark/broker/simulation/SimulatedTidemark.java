@@ -16,6 +16,7 @@ import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommandFormatException;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.command.DeleteOffsets;
+import io.tidemark.core.command.ForgetBroker;
 import io.tidemark.core.command.NoteBroker;
 import io.tidemark.core.command.ResetOffsets;
 import io.tidemark.core.command.WriteBrokerOffsets;
@@ -139,6 +140,10 @@ final class SimulatedTidemark {
     void delete(String group, int id) {
         apply(new DeleteOffsets(millis.getAsLong(), new RowSelection(Position.TOPIC, group, BROKER)));
         Position.ofGroup(group).forEach(position -> changes.put(position, change(id)));
+    }
+
+    void forget() {
+        apply(new ForgetBroker(millis.getAsLong(), BROKER));
     }
 
     private Change change(int id) {

@@ -85,6 +85,7 @@ final class Simulation {
             case TIDEMARK_FROZEN -> tidemark.enter(SimulatedTidemark.State.FROZEN, event.amount());
             case BACK_UP_TIDEMARK -> tidemark.backUp();
             case RESTORE_TIDEMARK -> tidemark.restore();
+            case FORGET_BROKER -> tidemark.forget();
             case WIPE_TIDEMARK -> tidemark.wipe();
             default -> {
                 if (host.broker == null) {

@@ -23,6 +23,7 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles 
     volatile String record = "";
     volatile long fileDigest = MISSING;
     volatile boolean saves;
+    volatile boolean usesRocksDb;
     /** If set, is thrown by {@link #role}. */
     volatile @Nullable Error roleFailure;
     /** If set, is thrown by {@link #isDispatched}. */
@@ -96,7 +97,7 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles 
 
     @Override
     public boolean hasOffsetFile() {
-        return true;
+        return !usesRocksDb;
     }
 
     @Override
@@ -111,7 +112,7 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles 
 
     @Override
     public long pollSaved() {
-        return saves ? 1 : MISSING;
+        return saves ? 1 : usesRocksDb && record.isEmpty() ? fileDigest : MISSING;
     }
 
     @Override
@@ -160,6 +161,11 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles 
     @Override
     public void cancelReset(String row, int queueId) {
         pendingResets.remove(row + "/" + queueId);
+    }
+
+    @Override
+    public void flush() {
+        persist();
     }
 
     @Override

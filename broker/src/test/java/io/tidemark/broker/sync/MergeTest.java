@@ -187,6 +187,36 @@ class MergeTest extends TermFixture {
     }
 
     @Test
+    void anOlderRocksDbThatIsPutBackAfterACrashIsFollowed() {
+        FakeBroker broker = first.broker.saved();
+        broker.usesRocksDb = true;
+        broker.fileDigest = 7;
+        Running second = start(broker).run(1);
+        FakeBroker copy = broker.saved();
+        broker.commit(ROW, 0, 500);
+        second.run(7);
+
+        copy.usesRocksDb = true;
+        copy.fileDigest = 7;
+        copy.record = broker.record;
+        tidemark.notices.clear();
+        assertThat(start(copy).query()).isEqualTo(100);
+        assertThat(tidemark.notices).containsExactly("replaced-file");
+    }
+
+    @Test
+    void aSaveThatWasNotRecordedDuringAnOutageRaisesNoNotice() {
+        tidemark.down = true;
+        first.broker.commit(ROW, 0, 500);
+        FakeBroker restarted = first.run(3).broker.saved();
+        restarted.fileDigest = 2;
+        tidemark.down = false;
+
+        assertThat(start(restarted).query()).isEqualTo(500);
+        assertThat(tidemark.notices).isEmpty();
+    }
+
+    @Test
     void nodesWithoutLineagesStillRestoreTheLatestOffset() {
         tidemark.keepsLineages = false;
         assertThat(start(staleCopyBefore(500)).query()).isEqualTo(500);

@@ -145,6 +145,16 @@ class ReplicatorTest {
     }
 
     @Test
+    void theSaveOfABrokerThatFailsToStartIsRecorded() {
+        broker.record = "version=1 id=5 saves=3 mark=0 file=9 backup=8";
+        broker.fileDigest = 9;
+        broker.role = Role.STARTING;
+        start(60_000, false);
+        stop();
+        assertThat(broker.record).startsWith("version=1 id=5 ").contains(" file=1 ");
+    }
+
+    @Test
     void aCommitDuringShutdownSurvivesTheNextStart() {
         broker.commit(ROW, 0, 100);
         Replicator first = start(60_000, false);

@@ -157,6 +157,10 @@ public final class Side {
                 master.awaitPluginState("ATTACHED");
                 stage.tidemark().awaitOffsets(master, traffic.topic(), traffic.group(), ends);
             });
+            String notice = master.admin().runtimeInfo().getOrDefault("tidemarkNotice", "none");
+            if (!notice.equals("none")) {
+                stage.report().note("the broker's latest notice is " + notice);
+            }
         }
         return tally;
     }
