@@ -94,13 +94,13 @@ final class Evidence {
     }
 
     /**
-     * Returns the offset that replaces the broker's own under a decision, or null if the broker keeps its own.
+     * Returns the offset that replaces the broker's own, or null if the broker keeps its own.
      *
      * @param dependency a log position that the offset may depend on although the lineage does not say so, or 0
      */
     @Nullable
-    Long offsetToTake(Decision rule, String row, int queueId, @Nullable Long ownOffset, long stored, long dependency) {
-        if (!rule.takes(ownOffset, stored)) {
+    Long offsetToTake(String row, int queueId, @Nullable Long ownOffset, long stored, long dependency) {
+        if (!decision.takes(ownOffset, stored)) {
             return null;
         }
         String topic = RowNames.topic(row);
@@ -118,10 +118,14 @@ final class Evidence {
         return table == Decision.Table.EQUAL && !own.isChangedOnSlave() && lineage.indexOf(own.version.branch) <= 0;
     }
 
-    /** Whether Tidemark's offsets descend from the table, and the table is known to lack one of their resets. */
+    /** Whether Tidemark's offsets descend from the table, and the table may lack one of their resets. */
     boolean lacksSomeReset() {
         boolean descends =
                 table == Decision.Table.OLDER || table == Decision.Table.EQUAL || table == Decision.Table.LOST;
+        if (claim.mark == 0) {
+            // Without a claim, Tidemark did not record who had seen a reset.
+            return descends || decision == Decision.FILL;
+        }
         return descends && (!hasLineage() || own.seen < lineage.seen);
     }
 

@@ -145,6 +145,11 @@ final class MasterTerm implements Term {
 
     private long publish(Publisher current, Environment.Watch changes) throws IOException {
         RowPage page = changes.poll();
+        // A watch needs no claim, so a reset may be meant for a master that has replaced this one.
+        if (page != null && page.rows.stream().anyMatch(Rows::isReset) && !claimant.holds(tidemark.describeClaim())) {
+            closeWatcher();
+            return 0;
+        }
         if (page != null && !apply(current, page)) {
             return 0;
         }

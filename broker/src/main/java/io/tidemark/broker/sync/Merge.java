@@ -42,6 +42,7 @@ final class Merge {
     private int declined;
 
     private int rewound;
+    private int droppedChanges;
     private boolean overruled;
     /** Whether Tidemark has positions that the broker lacks and has not taken. */
     private boolean dropsPositions;
@@ -177,15 +178,14 @@ final class Merge {
 
     /** @param isUnseen whether a slave or a client wrote Tidemark's offset, which the lineage therefore does not cover */
     private void mergePosition(String name, int queueId, @Nullable Long own, long offset, boolean isUnseen) {
-        boolean isNew = isUnseen && evidence.log == Decision.Log.SAME && evidence.table == Decision.Table.NEWER;
-        Decision rule = isNew ? Decision.FILL : evidence.decision;
-        Long taken = evidence.offsetToTake(rule, name, queueId, own, offset, 0);
-        if (taken == null && (isUnseen || stored.overflowed) && rule.takes(own, offset)) {
+        Long taken = evidence.offsetToTake(name, queueId, own, offset, 0);
+        if (taken == null && (isUnseen || stored.overflowed) && evidence.decision.takes(own, offset)) {
             taken = context.log.clamp(RowNames.topic(name), queueId, offset, cut);
         }
         if (taken == null) {
             declined += Objects.equals(own, offset) ? 0 : 1;
             dropsPositions |= own == null;
+            droppedChanges += own == null && isUnseen ? 1 : 0;
             return;
         }
         rewound += own != null && own > taken ? 1 : 0;
@@ -195,14 +195,15 @@ final class Merge {
 
     private void raiseNotices() {
         String positions = " positions=" + copy.positions();
-        int dropped = (evidence.decision == Decision.KEEP ? stored.outdatedRows : 0)
-                + (evidence.acceptsChanges()
-                        ? 0
-                        : (int) stored.unseen.values().stream()
-                                .filter(Rows::isReset)
-                                .count());
-        if (dropped > 0 && context.hasOffsets()) {
-            context.notices.raise(Notice.DROPPED_CHANGES, "rows=" + dropped);
+        if (evidence.decision == Decision.KEEP) {
+            droppedChanges += stored.outdatedRows;
+        }
+        if (!evidence.acceptsChanges()) {
+            droppedChanges +=
+                    (int) stored.unseen.values().stream().filter(Rows::isReset).count();
+        }
+        if (droppedChanges > 0 && context.hasOffsets()) {
+            context.notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
         }
         if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > copy.positions())) {
             context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);

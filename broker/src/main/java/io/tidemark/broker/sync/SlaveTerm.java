@@ -217,7 +217,7 @@ final class SlaveTerm implements Term {
         boolean usable = evidence.log != Decision.Log.UNCLAIMED && (own == null || !Rows.isHeld(row, lookup.queueId));
         Long taken = stored == null || !usable
                 ? null
-                : evidence.offsetToTake(evidence.decision, lookup.row, lookup.queueId, own, stored, Long.MAX_VALUE);
+                : evidence.offsetToTake(lookup.row, lookup.queueId, own, stored, Long.MAX_VALUE);
         if (taken != null) {
             long resumed = context.log.resumeAt(RowNames.topic(lookup.row), lookup.queueId, taken, Long.MAX_VALUE);
             served.put(lookup.row, lookup.queueId, own, resumed);

@@ -119,7 +119,7 @@ final class Oracle {
                 boolean twinKnows = doneAt.getOrDefault(key, 0) <= tables.committedAt.getOrDefault(position, 0);
                 if (mustNotRepeat && offset < twinStart && twinKnows) {
                     fault = "repeats";
-                } else if (expectsProgress && settled.contains(key)) {
+                } else if (expectsProgress && settled.contains(key) && !isBeyondQueue(tables, store, position)) {
                     fault = "needlessly repeats";
                 }
             }
@@ -143,10 +143,14 @@ final class Oracle {
                         && (twinLacksRow || !misfit.store.equals(store)));
     }
 
+    private static boolean isBeyondQueue(Tables tables, Store store, Position position) {
+        return Objects.requireNonNullElse(Tables.get(tables.twin, position), 0L)
+                > store.queue(position).size();
+    }
+
     /** Sets a position in both tables, for a consumer or an operator. */
     void commit(Tables tables, Store store, Position position, long offset) {
-        if (Objects.requireNonNullElse(Tables.get(tables.twin, position), 0L)
-                > store.queue(position).size()) {
+        if (isBeyondQueue(tables, store, position)) {
             store.movedBack.add(position);
             misfits.stream()
                     .filter(misfit -> misfit.row.equals(position.row()))

@@ -176,7 +176,7 @@ final class Simulation {
     /** A file that is put back is a reset to its offsets. */
     private void putBackFile(Host host) {
         Tables old = host.snapshot.file;
-        if (old == null || old.digest() == host.store.load().digest()) {
+        if (old == null || host.store.file == null || old.digest() == host.store.file.digest()) {
             return;
         }
         Tables file = old.copy();

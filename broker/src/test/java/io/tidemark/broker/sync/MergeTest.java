@@ -31,6 +31,15 @@ class MergeTest extends TermFixture {
     }
 
     @Test
+    void theFirstStartAppliesAResetThatNoConsumerHasPickedUp() {
+        tidemark.forget();
+        tidemark.reset(ROW, 0, 5);
+        FakeBroker broker = new FakeBroker();
+        broker.commit(ROW, 0, 50);
+        assertThat(start(broker).query()).isEqualTo(5);
+    }
+
+    @Test
     void theFirstStartReportsImportedOffsetsThatItsQueuesDoNotHave() {
         tidemark.forget();
         tidemark.set(OTHER, 0, 5_000);
