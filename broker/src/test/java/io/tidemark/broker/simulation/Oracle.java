@@ -151,6 +151,7 @@ final class Oracle {
     /** Sets a position in both tables, for a consumer or an operator. */
     void commit(Tables tables, Store store, Position position, long offset) {
         if (isBeyondQueue(tables, store, position)) {
+            expectsProgress = false;
             store.movedBack.add(position);
             misfits.stream()
                     .filter(misfit -> misfit.row.equals(position.row()))
