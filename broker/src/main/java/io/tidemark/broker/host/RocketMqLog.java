@@ -113,16 +113,17 @@ final class RocketMqLog implements MessageLog {
     }
 
     @Override
+    public boolean hasReplica() {
+        return isWrittenByOthers() || (slaves.get() > 0 && end() - slavePosition.get() < SLAVE_LAG_BYTES_MAX);
+    }
+
+    @Override
     public long replicatedEnd() {
         if (isWrittenByOthers()) {
             return end();
         }
-        long position = slavePosition.get();
-        if (slaves.get() == 0 || end() - position >= SLAVE_LAG_BYTES_MAX) {
-            return NONE;
-        }
         // In controller mode with allAckInSyncStateSet, the confirmed position is what every electable slave has.
-        return Math.min(position, epochEntries == null ? end() : Math.max(0, store.getConfirmOffset()));
+        return Math.min(slavePosition.get(), epochEntries == null ? end() : Math.max(0, store.getConfirmOffset()));
     }
 
     @Override

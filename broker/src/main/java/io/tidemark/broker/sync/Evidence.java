@@ -118,13 +118,12 @@ final class Evidence {
         return table == Decision.Table.EQUAL && !own.isChangedOnSlave() && lineage.indexOf(own.version.branch) <= 0;
     }
 
-    /** Whether Tidemark's offsets descend from the table, and the table may lack one of their resets. */
+    /** Whether the table precedes one of the resets that Tidemark holds, as far as that can be shown. */
     boolean lacksSomeReset() {
         boolean descends =
                 table == Decision.Table.OLDER || table == Decision.Table.EQUAL || table == Decision.Table.LOST;
-        if (claim.mark == 0) {
-            // Without a claim, Tidemark did not record who had seen a reset.
-            return descends || decision == Decision.FILL;
+        if (log == Decision.Log.UNCLAIMED) {
+            return decision == Decision.FILL;
         }
         return descends && (!hasLineage() || own.seen < lineage.seen);
     }

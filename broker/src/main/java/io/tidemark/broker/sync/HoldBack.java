@@ -37,19 +37,21 @@ final class HoldBack {
     /** May flush the log, so it can block on the disk. */
     boolean isSafe(long position) {
         long replicated = context.log.replicatedEnd();
+        boolean hasReplica = context.log.hasReplica();
         // After a stall, the replica has caught up once it has all that was sent without it.
         boolean caughtUp = replicated >= position || (replicated >= safePosition && safePosition > replicatedPosition);
-        if (replicated == MessageLog.NONE || caughtUp) {
+        if (!hasReplica || caughtUp) {
             behindNanos = null;
         }
-        boolean waitsForReplica = replicated != MessageLog.NONE && replicated < position && !isStalled(replicated);
-        if (position > safePosition && replicated < position && (waitsForReplica || !context.log.isFlushed(position))) {
-            replicatedPosition = Math.max(replicatedPosition, Math.min(replicated, safePosition));
-            return false;
+        boolean isReplicated = hasReplica && replicated >= position;
+        boolean waitsForReplica = hasReplica && !isReplicated && !isStalled(replicated);
+        boolean safe =
+                position <= safePosition || isReplicated || (!waitsForReplica && context.log.isFlushed(position));
+        if (safe) {
+            safePosition = Math.max(safePosition, position);
         }
-        safePosition = Math.max(safePosition, position);
         replicatedPosition = Math.max(replicatedPosition, Math.min(replicated, safePosition));
-        return true;
+        return safe;
     }
 
     private boolean isStalled(long replicated) {

@@ -139,8 +139,9 @@ final class Merge {
             if (row.held(i)) {
                 // Only a write releases the position.
                 copy.resend(name, Collections.singleton(queueId));
-            }
-            if (isMoved) {
+                // Without a claim, Tidemark has not recorded whether any master saw the reset.
+                droppedChanges += stored.claim.mark == 0 ? 1 : 0;
+            } else if (isMoved) {
                 overruled |= !Objects.equals(own, row.offset(i));
             } else {
                 mergePosition(name, queueId, own, row.offset(i), isUnseen);

@@ -2,7 +2,7 @@ package io.tidemark.broker.sync;
 
 /** The broker's commit log and its queues. A <i>log position</i> is a byte offset in the commit log. */
 public interface MessageLog {
-    /** The result of {@link #digest} and {@link #replicatedEnd} if there is no value. */
+    /** The result of {@link #digest} for bytes that the log lacks. */
     long NONE = -1;
 
     /** Returns the log position after the last readable message. */
@@ -11,7 +11,10 @@ public interface MessageLog {
     /** Returns the log position after the last accepted message, which may still be in the memory of this process. */
     long writtenEnd();
 
-    /** Returns the log position up to which a replica has the log, or {@link #NONE} if no replica follows it. */
+    /** Whether a replica follows the log at the moment. */
+    boolean hasReplica();
+
+    /** Returns the log position up to which a replica has the log, or had it when it was last connected. */
     long replicatedEnd();
 
     /** Whether the log up to a position is on disk. May flush the log, so it can block on the disk. */

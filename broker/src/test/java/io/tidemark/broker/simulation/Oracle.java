@@ -62,6 +62,7 @@ final class Oracle {
     /** The logical time at which each message was last processed or skipped by a reset. */
     private final Map<Key, Integer> doneAt = new HashMap<>();
 
+    private final Set<List<Object>> appliedResets = new HashSet<>();
     private int time;
     /** The offsets that clients have committed. */
     private final Map<Position, Set<Long>> committed = new HashMap<>();
@@ -195,10 +196,12 @@ final class Oracle {
             commit(tables, store, position, offset);
         }
         tables.addReset(position, id);
+        // A group need not follow one reset twice because two brokers have received it.
+        boolean isRepeated = !appliedResets.add(List.of(position, id));
         List<Message> queue = store.queue(position);
         for (int at = 0; at < queue.size(); at++) {
             Key key = new Key(position.group(), queue.get(at));
-            Need wanted = offset == null ? Need.OPTIONAL : at >= offset ? Need.NEEDED : Need.DONE;
+            Need wanted = offset == null || isRepeated ? Need.OPTIONAL : at >= offset ? Need.NEEDED : Need.DONE;
             State before = states.getOrDefault(key, NEW);
             if (!before.equals(wanted == Need.NEEDED ? NEW : PROCESSED) || offset == null) {
                 states.put(key, new State(wanted, id, null));

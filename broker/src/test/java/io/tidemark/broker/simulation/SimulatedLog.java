@@ -7,7 +7,10 @@ import java.util.function.LongSupplier;
 final class SimulatedLog implements MessageLog {
     private final Store store;
     private final Setup setup;
+    /** Supplies {@link #NONE} while no replica is connected. */
     private final LongSupplier replicatedEnd;
+
+    private long lastReplicatedEnd;
 
     SimulatedLog(Store store, Setup setup, LongSupplier replicatedEnd) {
         this.store = store;
@@ -26,8 +29,14 @@ final class SimulatedLog implements MessageLog {
     }
 
     @Override
+    public boolean hasReplica() {
+        return replicatedEnd.getAsLong() != NONE;
+    }
+
+    @Override
     public long replicatedEnd() {
-        return replicatedEnd.getAsLong();
+        lastReplicatedEnd = hasReplica() ? replicatedEnd.getAsLong() : Math.min(lastReplicatedEnd, end());
+        return lastReplicatedEnd;
     }
 
     @Override

@@ -17,7 +17,8 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles 
     /** The log position after which this broker's log has other messages than the first broker's. */
     volatile long divergesAfter = Long.MAX_VALUE;
 
-    volatile long replicatedEnd = NONE;
+    volatile boolean hasReplica;
+    volatile long replicatedEnd;
     volatile String cluster = "east";
     volatile boolean hasLocalPopRecords;
     volatile String record = "";
@@ -192,6 +193,11 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles 
     @Override
     public long writtenEnd() {
         return end;
+    }
+
+    @Override
+    public boolean hasReplica() {
+        return hasReplica;
     }
 
     @Override

@@ -85,8 +85,6 @@ class MergeTest extends TermFixture {
     /** Lets the first master's log grow to 2,000 while its slave stays at 1,000, and publishes an offset. */
     private void publishWithoutSlave(long offset) {
         first.broker.replicatedEnd = 1_000;
-        first.run(2);
-        first.broker.replicatedEnd = MessageLog.NONE;
         first.broker.end = 2_000;
         first.broker.commit(ROW, 0, offset);
         first.run(30);

@@ -59,6 +59,7 @@ class PublishingTest extends TermFixture {
 
     @Test
     void aSlaveThatMakesNoProgressDelaysOffsetsOnlyBrieflyAndIsReported() {
+        broker.hasReplica = true;
         broker.replicatedEnd = broker.end;
         broker.end = 1_010;
         broker.commit(ROW, 0, 200);
