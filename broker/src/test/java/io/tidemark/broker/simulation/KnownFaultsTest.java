@@ -211,6 +211,6 @@ class KnownFaultsTest {
     void aResetInARestoredBackupIsNotAppliedAgain() {
         play(STOPS, RESET_IN_TIDEMARK.with(0), BACK_UP_TIDEMARK.on(MASTER), STARTS, ATTACH, CONSUME.with(10), SAVE);
         play(RESTORE_TIDEMARK.on(MASTER));
-        assertResumesAt(90, "diverged");
+        assertResumesAt(90, "dropped-changes");
     }
 }
