@@ -49,8 +49,4 @@ record Setup(
     Setup with(Replication other) {
         return new Setup(other, strict, restartsQueues, transientPool, releasedNodes, sameClusterName, bug);
     }
-
-    Setup with(Bug other) {
-        return new Setup(replication, strict, restartsQueues, transientPool, releasedNodes, sameClusterName, other);
-    }
 }

@@ -81,7 +81,7 @@ final class WaitingClients {
         replicas.awaitElected(List.of(slave));
 
         trial.check(
-                "a C++ client is told to ask again",
+                "a C++ client gets offset=-2",
                 () -> Report.requireEqual(
                         "offset",
                         RawGroup.offsetIn(query(trial, LanguageCode.CPP, slave)),
