@@ -3,6 +3,7 @@ package io.tidemark.broker.host;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
 import io.tidemark.broker.settings.PluginSettings;
+import io.tidemark.broker.sync.Mode;
 import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.ReplicatorThreads;
@@ -75,19 +76,15 @@ public final class Installation {
         String brokerName = controller.getBrokerConfig().getBrokerName();
         RocketMqVersion version = RocketMqVersion.current();
         version.warnIfUntested(logger);
+        Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
         ConsumerResets resets = new ConfiguredResets(controller, logger);
-        RocketMqBroker broker = new RocketMqBroker(controller, new RocketMqOffsets(controller, resets), version);
+        RocketMqBroker broker = new RocketMqBroker(controller, new RocketMqOffsets(controller, resets), version, mode);
         Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName);
         if (settings.strict()) {
             requireReachable(connections, settings);
         }
         Replicator replicator = new Replicator(
-                broker,
-                connections,
-                settings.attachTimeoutMillis(),
-                settings.strict(),
-                new SystemEnvironment(logger),
-                logger);
+                broker, connections, settings.attachTimeoutMillis(), mode, new SystemEnvironment(logger), logger);
         LagTracker lag = new LagTracker(
                 broker.offsets()::rows,
                 new RocketMqQueues(controller, broker.log()),
@@ -99,7 +96,8 @@ public final class Installation {
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
                 .start(replicator::isStopped);
         Runtime.getRuntime().addShutdownHook(new Thread(threads::close, "tidemark-shutdown"));
-        logger.info("installed for brokerName=" + brokerName + " strict=" + settings.strict() + " version="
+        logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
+                + settings.strict() + " version="
                 + Installation.class.getPackage().getImplementationVersion());
     }
 

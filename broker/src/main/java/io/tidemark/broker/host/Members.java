@@ -1,10 +1,12 @@
 package io.tidemark.broker.host;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,19 +82,52 @@ final class Members {
 
     /** Reads the first of these fields that exists. */
     static Object field(Object target, String... names) {
+        Field field = findField(target, names);
+        if (field == null) {
+            throw missing(target, names[0]);
+        }
+        return Objects.requireNonNull(read(field, target), field.getName());
+    }
+
+    /** Returns a reader of a field. It returns null if this version of RocketMQ lacks the field. */
+    static Supplier<@Nullable Object> optionalField(Object target, String name) {
+        Field field = findField(target, name);
+        return () -> field == null ? null : read(field, target);
+    }
+
+    private static @Nullable Field findField(Object target, String... names) {
         for (Class<?> type = target.getClass(); type != null; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (Arrays.asList(names).contains(field.getName())) {
                     field.setAccessible(true);
-                    try {
-                        return Objects.requireNonNull(field.get(target), field.getName());
-                    } catch (IllegalAccessException e) {
-                        throw new IllegalStateException("cannot read " + field, e);
-                    }
+                    return field;
                 }
             }
         }
-        throw missing(target, names[0]);
+        return null;
+    }
+
+    private static @Nullable Object read(Field field, Object target) {
+        try {
+            return field.get(target);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot read " + field, e);
+        }
+    }
+
+    /** Returns a constructor of an inner class, which takes the outer object before these parameters. */
+    static Constructor<?> innerConstructor(Object outer, String name, Class<?>... parameters) {
+        for (Class<?> inner : outer.getClass().getDeclaredClasses()) {
+            for (Constructor<?> constructor : inner.getDeclaredConstructors()) {
+                Class<?>[] types = constructor.getParameterTypes();
+                if (inner.getSimpleName().equals(name)
+                        && Arrays.equals(Arrays.copyOfRange(types, 1, types.length), parameters)) {
+                    constructor.setAccessible(true);
+                    return constructor;
+                }
+            }
+        }
+        throw missing(outer, name);
     }
 
     private static IllegalStateException missing(Object target, String member) {

@@ -171,6 +171,10 @@ final class RequestHooks {
         if (movedBack || byAdmin) {
             replicator.reset(row);
         }
+        if (replicator.observes()) {
+            replicator.committed(row, queueId, null);
+            return response;
+        }
         replicator.committed(row, queueId, new CommitListener() {
             @Override
             public void durable() {
@@ -234,7 +238,9 @@ final class RequestHooks {
     private @Nullable RemotingCommand deleteTopic(Exchange exchange) throws Exception {
         RemotingCommand response = exchange.process();
         if (Exchange.succeeded(response)) {
-            rows(row -> RowNames.topic(row).equals(exchange.field("topic"))).forEach(offsets::remove);
+            if (!replicator.observes()) {
+                rows(row -> RowNames.topic(row).equals(exchange.field("topic"))).forEach(offsets::remove);
+            }
             replicator.deletedTopic();
         }
         return response;

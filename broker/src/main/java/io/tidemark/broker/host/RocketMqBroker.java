@@ -2,6 +2,8 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.Broker;
 import io.tidemark.broker.sync.BrokerOffsets;
+import io.tidemark.broker.sync.DelayLevels;
+import io.tidemark.broker.sync.Mode;
 import io.tidemark.broker.sync.Role;
 import io.tidemark.broker.sync.StoreFiles;
 import java.io.IOException;
@@ -18,6 +20,7 @@ final class RocketMqBroker implements Broker {
     private final RocketMqOffsets offsets;
     private final RocketMqLog log;
     private final StoreFiles files;
+    private final RocketMqDelayLevels delayLevels;
     private final boolean controllerMode;
     private final boolean slaveMayAct;
     private final Members.@Nullable Call isIsolated;
@@ -38,12 +41,19 @@ final class RocketMqBroker implements Broker {
     /** The end of the log before the ports opened; -1 once the log may have changed since, other than by this master. */
     private long endAtStart;
 
-    RocketMqBroker(BrokerController controller, RocketMqOffsets offsets, RocketMqVersion version) throws IOException {
+    RocketMqBroker(BrokerController controller, RocketMqOffsets offsets, RocketMqVersion version, Mode mode)
+            throws IOException {
         this.controller = controller;
         this.offsets = offsets;
         this.log = new RocketMqLog(controller, version);
-        this.files =
-                new RocketMqFiles(Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()), offsets.file());
+        Object scheduler = Members.getIfPresent(controller, "getScheduleMessageService");
+        this.delayLevels = new RocketMqDelayLevels(
+                scheduler != null ? scheduler : Members.get(log.store(), "getScheduleMessageService"));
+        this.files = new RocketMqFiles(
+                Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()),
+                offsets.file(),
+                delayLevels.file(),
+                mode != Mode.OBSERVE);
         this.controllerMode = Members.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
         this.slaveMayAct = Members.isTrue(controller.getBrokerConfig(), "isEnableSlaveActingMaster");
         this.isIsolated = Members.optionalMethod(controller, "isIsolated");
@@ -136,6 +146,11 @@ final class RocketMqBroker implements Broker {
     @Override
     public StoreFiles files() {
         return files;
+    }
+
+    @Override
+    public DelayLevels delayLevels() {
+        return delayLevels;
     }
 
     @Override

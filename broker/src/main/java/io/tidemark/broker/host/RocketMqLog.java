@@ -176,6 +176,11 @@ final class RocketMqLog implements MessageLog {
     }
 
     @Override
+    public long start(String topic, int queueId) {
+        return Math.max(0, store.getMinOffsetInQueue(topic, queueId));
+    }
+
+    @Override
     public boolean contains(String topic, int queueId, long offset, long cut) {
         long end = clamp(topic, queueId, offset, cut);
         // A DLedger member's queue may have lost entries; see resumeAt.
@@ -225,7 +230,7 @@ final class RocketMqLog implements MessageLog {
         if (high <= 0 || passed == null || passed.test(store.getCommitLogOffsetInQueue(topic, queueId, high - 1))) {
             return high;
         }
-        long low = Math.min(high, Math.max(0, store.getMinOffsetInQueue(topic, queueId)));
+        long low = Math.min(high, start(topic, queueId));
         while (low < high) {
             long middle = (low + high) >>> 1;
             if (passed.test(store.getCommitLogOffsetInQueue(topic, queueId, middle))) {

@@ -25,6 +25,7 @@ public final class PluginSettings {
             "(?:([A-Za-z0-9._-]{1,255})|\\[([0-9A-Fa-f.:]{2,45}(?:%[A-Za-z0-9._-]{1,64})?)]):([0-9]{1,5})");
 
     private final List<InetSocketAddress> servers;
+    private final boolean observes;
     private final boolean strict;
     private final int attachTimeoutMillis;
     private final int requestTimeoutMillis;
@@ -33,7 +34,8 @@ public final class PluginSettings {
 
     private PluginSettings(SettingValues values) {
         servers = parseServers(values);
-        strict = values.flag(Setting.STRICT, false);
+        observes = parseObserves(values);
+        strict = values.flag(Setting.STRICT, false) && !observes;
         attachTimeoutMillis = values.millis(Setting.ATTACH_TIMEOUT_MILLIS, 2_000, 0, TIMEOUT_MILLIS_MAX);
         requestTimeoutMillis = values.millis(Setting.REQUEST_TIMEOUT_MILLIS, 3_000, 100, TIMEOUT_MILLIS_MAX);
         account = Account.of(values);
@@ -83,6 +85,14 @@ public final class PluginSettings {
         return properties;
     }
 
+    private static boolean parseObserves(SettingValues values) {
+        String mode = values.text(Setting.MODE);
+        if (!mode.isEmpty() && !mode.equalsIgnoreCase("full") && !mode.equalsIgnoreCase("observe")) {
+            throw values.invalid(Setting.MODE, mode, "full or observe");
+        }
+        return mode.equalsIgnoreCase("observe");
+    }
+
     private static List<InetSocketAddress> parseServers(SettingValues values) {
         String expected = "host:port, or several separated by commas, with an IPv6 address in brackets and a port "
                 + "from 1 to " + PORT_MAX;
@@ -113,6 +123,11 @@ public final class PluginSettings {
     /** Returns whether the broker must load its offsets from Tidemark before it serves them. */
     public boolean strict() {
         return strict;
+    }
+
+    /** Whether the plug-in only publishes. Such a plug-in is never strict. */
+    public boolean observes() {
+        return observes;
     }
 
     /** Returns how long a new master waits for Tidemark's offsets. */

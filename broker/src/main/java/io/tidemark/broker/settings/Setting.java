@@ -7,6 +7,7 @@ import java.util.Locale;
 /** The names of the settings. docs/reference/broker-settings.md describes each. */
 enum Setting {
     SERVERS("servers"),
+    MODE("mode"),
     STRICT("strict"),
     ATTACH_TIMEOUT_MILLIS("attachTimeoutMillis"),
     REQUEST_TIMEOUT_MILLIS("requestTimeoutMillis"),

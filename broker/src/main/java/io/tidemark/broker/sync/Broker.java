@@ -17,6 +17,8 @@ public interface Broker {
 
     StoreFiles files();
 
+    DelayLevels delayLevels();
+
     /**
      * Returns where the log ended when the broker got its current role as master. Must be called once for each such role,
      * as soon as {@link #role} returns it.

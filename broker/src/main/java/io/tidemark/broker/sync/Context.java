@@ -2,6 +2,7 @@ package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Tidemark;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +15,16 @@ final class Context {
     final TableMark mark;
     final StoreRecord store;
     final Notices notices;
+    final DelayedDelivery delivery;
     final Commits commits = new Commits();
     final PluginLog logger;
+
+    /** Whether the mode is {@link Mode#OBSERVE}. */
+    final boolean observes;
+
+    /** How long a new master waits for Tidemark's offsets. */
+    final long attachTimeoutNanos;
+
     final TouchedPositions touched = new TouchedPositions();
     /** The end of the log when a topic was last deleted. Offsets mean something else on a log that ends earlier. */
     volatile long topicDeletedPosition;
@@ -25,7 +34,13 @@ final class Context {
     private final boolean startedBlank;
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
-    Context(Broker broker, Supplier<Tidemark> connections, Environment environment, PluginLog logger) {
+    Context(
+            Broker broker,
+            Supplier<Tidemark> connections,
+            int attachTimeoutMillis,
+            Mode mode,
+            Environment environment,
+            PluginLog logger) {
         this.broker = broker;
         this.offsets = broker.offsets();
         this.log = broker.log();
@@ -34,6 +49,9 @@ final class Context {
         this.store = new StoreRecord(broker.files(), this::newId, mark.read().version.mark, logger);
         this.notices = new Notices(logger, environment::nanos);
         this.logger = logger;
+        this.observes = mode == Mode.OBSERVE;
+        this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
+        this.delivery = new DelayedDelivery(broker.delayLevels(), !observes);
         this.connections = connections;
         this.startedBlank = !hasOffsets() && !store.loadedUnknownFile();
     }

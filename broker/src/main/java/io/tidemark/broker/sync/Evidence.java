@@ -3,7 +3,9 @@ package io.tidemark.broker.sync;
 import io.tidemark.broker.wire.Claim;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,9 @@ final class Evidence {
     final Decision.Log log;
     final Decision.Table table;
     final Decision decision;
+
+    /** What the broker does: the decision, or {@link Decision#KEEP} if it only observes. */
+    final Decision action;
     /** The log position up to which the broker's log is known to be the log of Tidemark's offsets. */
     final long provenPosition;
     /** The lineage, without the checkpoints that the broker's log lacks. */
@@ -26,6 +31,7 @@ final class Evidence {
     private final Claim claim;
     private final MessageLog messages;
     private final String cluster;
+    private final boolean observes;
     /** Whether Tidemark's offsets depend on POP records in another store. */
     private final boolean lacksPopRecords;
 
@@ -59,6 +65,8 @@ final class Evidence {
         boolean trusted = own.store == context.store.id() && !context.store.isOlderThan(lineage);
         table = !trusted ? Decision.Table.REPLACED : lacksPopRecords ? Decision.Table.DIVERGED : order();
         decision = Decision.of(log, table, context.mark.read().merged);
+        observes = context.observes;
+        action = observes ? Decision.KEEP : decision;
     }
 
     private static Decision.Log compareLengths(Claim claim, long cut) {
@@ -113,6 +121,19 @@ final class Evidence {
         return isShort && ownOffset == null ? messages.clamp(topic, queueId, stored, provenPosition) : null;
     }
 
+    /** Returns Tidemark's delay offsets as far as they are proven. They only move forward, so the higher one is later. */
+    DelayOffsets delaysToTake() {
+        Map<Integer, Long> taken = new HashMap<>();
+        if (log == Decision.Log.SAME && decision != Decision.KEEP) {
+            lineage.delays.byLevel.forEach((level, offset) -> {
+                if (messages.contains(DelayLevels.TOPIC, level - 1, offset, provenPosition)) {
+                    taken.put(level, messages.resumeAt(DelayLevels.TOPIC, level - 1, offset, provenPosition));
+                }
+            });
+        }
+        return new DelayOffsets(taken);
+    }
+
     /** Whether the table has the mark of Tidemark's offsets themselves, so that a higher offset in it is later progress. */
     boolean isTiedWithLatest() {
         return table == Decision.Table.EQUAL && !own.isChangedOnSlave() && lineage.indexOf(own.version.branch) <= 0;
@@ -128,9 +149,9 @@ final class Evidence {
         return descends && (!hasLineage() || own.seen < lineage.seen);
     }
 
-    /** Whether the resets and deletes that Tidemark holds for the broker can be meant for this log and table. */
+    /** Whether the broker follows the resets and deletes that Tidemark holds. They must be meant for this log and table. */
     boolean acceptsChanges() {
-        return log != Decision.Log.OTHER && (table != Decision.Table.DIVERGED || lacksPopRecords);
+        return !observes && log != Decision.Log.OTHER && (table != Decision.Table.DIVERGED || lacksPopRecords);
     }
 
     /**
@@ -148,7 +169,7 @@ final class Evidence {
         if (branched) {
             ancestors.add(latest);
         }
-        if (decision != Decision.KEEP && log == Decision.Log.SAME && !overruled) {
+        if (action != Decision.KEEP && log == Decision.Log.SAME && !overruled) {
             ancestors.addAll(lineage.versions);
         } else if (own.version.mark != 0) {
             ancestors.add(branched ? own.version : latest);
@@ -160,9 +181,12 @@ final class Evidence {
         return ancestors;
     }
 
-    /** Returns why the broker declines offsets that Tidemark has, or null if it has merely overtaken them. */
+    /** Returns why the broker declines offsets that Tidemark has, or null if it has overtaken them or only observes. */
     @Nullable
     Notice objection() {
+        if (observes) {
+            return null;
+        }
         if (log == Decision.Log.OTHER) {
             return Notice.OTHER_LOG;
         }

@@ -45,13 +45,17 @@ final class HoldBack {
         }
         boolean isReplicated = hasReplica && replicated >= position;
         boolean waitsForReplica = hasReplica && !isReplicated && !isStalled(replicated);
-        boolean safe =
-                position <= safePosition || isReplicated || (!waitsForReplica && context.log.isFlushed(position));
+        boolean safe = position <= safePosition || isReplicated || (!waitsForReplica && isLocallySafe(position));
         if (safe) {
             safePosition = Math.max(safePosition, position);
         }
         replicatedPosition = Math.max(replicatedPosition, Math.min(replicated, safePosition));
         return safe;
+    }
+
+    /** An observer may not flush the log. If a power cut takes its checkpoint, the next master keeps its own offsets. */
+    private boolean isLocallySafe(long position) {
+        return context.observes ? context.log.end() >= position : context.log.isFlushed(position);
     }
 
     private boolean isStalled(long replicated) {

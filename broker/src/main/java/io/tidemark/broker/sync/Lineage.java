@@ -1,8 +1,11 @@
 package io.tidemark.broker.sync;
 
+import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringTokenizer;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
@@ -14,15 +17,18 @@ import java.util.regex.Pattern;
  */
 final class Lineage {
     /** Proves nothing. Stands for text that this plug-in cannot read. */
-    static final Lineage EMPTY = new Lineage("", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList());
+    static final Lineage EMPTY =
+            new Lineage("", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), DelayOffsets.NONE);
 
+    private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
     private static final int CLUSTER_LENGTH_MAX = 127;
     private static final int RADIX = Character.MAX_RADIX;
     private static final String NUMBER = "-?[0-9a-z]{1,12}";
     private static final String PAIRS = "((?:" + NUMBER + ":" + NUMBER + ",){0,16})";
-    private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
-            + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: .*)?");
+    private static final Pattern TEXT = Pattern.compile(
+            "1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS
+                    + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:" + NUMBER + ",)*+))?(?: .*)?");
 
     /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
     final String cluster;
@@ -39,6 +45,9 @@ final class Lineage {
     /** The version of the offsets, and then the last version of each earlier branch that they include. */
     final List<Version> versions;
 
+    /** The delayed messages whose copies the first checkpoint covers. The text has the lowest levels, as many as fit. */
+    final DelayOffsets delays;
+
     Lineage(
             String cluster,
             long store,
@@ -46,7 +55,9 @@ final class Lineage {
             long seen,
             boolean localPopRecords,
             List<Checkpoint> checkpoints,
-            List<Version> versions) {
+            List<Version> versions,
+            DelayOffsets delays) {
+        this.delays = delays;
         this.cluster = cluster;
         this.store = store;
         this.saves = saves;
@@ -57,11 +68,11 @@ final class Lineage {
     }
 
     Lineage withCheckpoints(List<Checkpoint> others) {
-        return new Lineage(cluster, store, saves, seen, localPopRecords, others, versions);
+        return new Lineage(cluster, store, saves, seen, localPopRecords, others, versions, delays);
     }
 
     Lineage withVersions(List<Version> others) {
-        return new Lineage(cluster, store, saves, seen, localPopRecords, checkpoints, others);
+        return new Lineage(cluster, store, saves, seen, localPopRecords, checkpoints, others, delays);
     }
 
     /** Returns a cluster's name in printable ASCII without blanks. */
@@ -79,6 +90,11 @@ final class Lineage {
         if (!fields.matches()) {
             return EMPTY;
         }
+        Map<Integer, Long> delays = new HashMap<>();
+        if (fields.group(8) != null) {
+            pairs(fields.group(8), AbstractMap.SimpleEntry::new)
+                    .forEach(level -> delays.put(level.getKey().intValue(), level.getValue()));
+        }
         return new Lineage(
                 fields.group(1),
                 Long.parseLong(fields.group(2), RADIX),
@@ -86,7 +102,8 @@ final class Lineage {
                 Long.parseLong(fields.group(4), RADIX),
                 fields.group(5).equals("1"),
                 pairs(fields.group(6), Checkpoint::new),
-                pairs(fields.group(7), Version::new));
+                pairs(fields.group(7), Version::new),
+                new DelayOffsets(delays));
     }
 
     private static <T> List<T> pairs(String text, BiFunction<Long, Long, T> pair) {
@@ -107,6 +124,16 @@ final class Lineage {
         text.append(" table=");
         versions.forEach(
                 version -> appendPair(text, version.branch, version.mark).append(','));
+        String separator = " delay=";
+        for (Map.Entry<Integer, Long> level : delays.byLevel.entrySet()) {
+            StringBuilder item = appendPair(new StringBuilder(separator), level.getKey(), level.getValue())
+                    .append(',');
+            if (text.length() + item.length() > LENGTH_MAX) {
+                break;
+            }
+            text.append(item);
+            separator = "";
+        }
         return text.toString();
     }
 

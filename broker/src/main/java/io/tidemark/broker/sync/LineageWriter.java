@@ -41,10 +41,10 @@ final class LineageWriter {
         this.ancestors = ancestors;
         this.durable = claim.lineage;
         this.ownsAll = evidence.log == Decision.Log.SAME;
-        this.versions = evidence.decision == Decision.LOAD ? evidence.lineage.versions : Collections.emptyList();
+        this.versions = evidence.action == Decision.LOAD ? evidence.lineage.versions : Collections.emptyList();
         // A table of unknown history may have seen a topic's deletion.
         List<Checkpoint> proven =
-                evidence.decision == Decision.KEEP ? Collections.emptyList() : evidence.lineage.checkpoints;
+                evidence.action == Decision.KEEP ? Collections.emptyList() : evidence.lineage.checkpoints;
         older.addAll(proven.subList(Math.max(0, proven.size() - OLDER_CHECKPOINTS), proven.size()));
     }
 
@@ -54,7 +54,7 @@ final class LineageWriter {
     }
 
     /** @param mark the mark that the write completes, or 0 if more writes of its batch follow */
-    String next(HoldBack holdBack, long mark) {
+    String next(HoldBack holdBack, long mark, DelayOffsets delays) {
         latest = at(holdBack.safePosition(), latest);
         replicated = at(
                 holdBack.replicatedPosition(), holdBack.replicatedPosition() == latest.position ? latest : replicated);
@@ -80,7 +80,8 @@ final class LineageWriter {
                         context.mark.read().seen,
                         context.broker.hasLocalPopRecords(),
                         checkpoints,
-                        mark == 0 ? versions : versionsAt(mark))
+                        mark == 0 ? versions : versionsAt(mark),
+                        delays)
                 .format();
     }
 

@@ -36,6 +36,7 @@ final class MasterTerm implements Term {
     private final long startedNanos;
 
     private final ServedOffsets served;
+    private final MasterDelays delays;
 
     /** The table's row when the term began, or as Tidemark last had it. */
     private volatile TableMark.State origin;
@@ -53,6 +54,9 @@ final class MasterTerm implements Term {
 
     /** Null after a failure, until the claim has been checked again. */
     private Environment.@Nullable Watch watcher;
+
+    /** The mark at the last {@link #save}. */
+    private long savedMark;
 
     /** The last sequence number that an earlier publisher of this term used. */
     private long sequence;
@@ -73,6 +77,7 @@ final class MasterTerm implements Term {
         this.countedNanos = startedNanos;
         this.prunedNanos = startedNanos;
         this.served = new ServedOffsets(context);
+        this.delays = new MasterDelays(context, role);
         this.origin = context.mark.read();
         this.cut = context.broker.takeCut();
         this.baseline = TableCopy.of(context.offsets);
@@ -107,6 +112,11 @@ final class MasterTerm implements Term {
         context.mark.advance();
     }
 
+    /** Thread-safe. */
+    DelayOffsets takenDelays() {
+        return delays.taken();
+    }
+
     @Override
     public long step() {
         try {
@@ -118,6 +128,7 @@ final class MasterTerm implements Term {
                 served.prune();
             }
             long pauseMillis = publisher == null || watcher == null ? connect() : publish(publisher, watcher);
+            delays.report();
             context.notices.send(tidemark);
             return pauseMillis;
         } catch (IOException e) {
@@ -135,7 +146,7 @@ final class MasterTerm implements Term {
             return false;
         }
         lowered = served.lowerAll(Objects.requireNonNull(baseline), cut);
-        if (lowered > 0) {
+        if (lowered > 0 && !context.observes) {
             context.logger.warn(
                     "positions=" + lowered + " are beyond the end of their queues; their consumers will"
                             + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
@@ -207,6 +218,13 @@ final class MasterTerm implements Term {
         if (evidence.isOfOtherCluster() && !claimant.holds(claim)) {
             return leaveToOtherCluster(claim, evidence);
         }
+        if (context.observes
+                && claim.token == 0
+                && evidence.log == Decision.Log.UNCLAIMED
+                && !tidemark.list("").rows.isEmpty()) {
+            context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + context.broker.address());
+            return stayOut("Tidemark has positions of this broker from another source");
+        }
         claim = claimant.claim(tidemark, claim);
         if (!claimant.holds(claim)) {
             return fence(claim, evidence);
@@ -221,6 +239,12 @@ final class MasterTerm implements Term {
         TableCopy before = Objects.requireNonNull(baseline);
         // The merge uses the baseline up. If it fails, the next one must keep the broker's offsets.
         baseline = null;
+        if (!context.observes) {
+            delays.take(evidence);
+        } else if (status.writtenNanos == null) {
+            boolean late = context.nanos() - startedNanos >= context.attachTimeoutNanos;
+            delays.observe(new Observation(context, stored, evidence, before, late));
+        }
         Merge merge = new Merge(context, stored, evidence, cut, before, served);
         TableCopy copy = merge.run();
         context.touched.stop();
@@ -241,6 +265,7 @@ final class MasterTerm implements Term {
                 copy,
                 Math.max(sequence, claim.sequence),
                 new LineageWriter(context, claim, evidence, branch, ancestors),
+                delays::toPublish,
                 evidence.log == Decision.Log.OTHER && !context.hasOffsets());
         watcher = context.environment.watch(context.connect(), stored.revision);
         status.token = claim.token;
@@ -252,11 +277,15 @@ final class MasterTerm implements Term {
         save(context.offsets::persist);
     }
 
+    /** An observer leaves saving to the broker's timer, which has by now saved the mark of the previous call. */
     private void save(Runnable write) {
         savedNanos = context.nanos();
-        long mark = context.mark.read().version.mark;
-        write.run();
-        context.store.recordSave(mark);
+        long previous = savedMark;
+        savedMark = context.mark.read().version.mark;
+        if (!context.observes) {
+            write.run();
+        }
+        context.store.recordSave(context.observes ? previous : savedMark);
     }
 
     /**
@@ -292,8 +321,12 @@ final class MasterTerm implements Term {
                         + claim.owner + " otherCluster=" + evidence.lineage.cluster);
         // If the other broker's claim is forgotten, its positions must not be taken for an import.
         context.mark.setMerged();
+        return stayOut("the broker name belongs to the cluster " + evidence.lineage.cluster);
+    }
+
+    private long stayOut(String cause) {
         status.token = 0;
-        status.cause = "the broker name belongs to the cluster " + evidence.lineage.cluster;
+        status.cause = cause;
         status.state = Status.State.FENCED;
         countBacklog();
         return RETRY_MILLIS_MAX;

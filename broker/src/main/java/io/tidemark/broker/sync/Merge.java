@@ -111,7 +111,7 @@ final class Merge {
 
     /** Whether a row that Tidemark lacks was deleted. It may instead be a row that Tidemark rejected. */
     private boolean wasDeletedByEarlierMaster(String name) {
-        return evidence.decision == Decision.LOAD
+        return evidence.action == Decision.LOAD
                 && evidence.own.merged
                 && stored.claim.skipped == 0
                 && !moved.containsKey(name)
@@ -163,7 +163,7 @@ final class Merge {
             return true;
         }
         if (!isMoved
-                && (evidence.table == Decision.Table.OLDER || (own == null && evidence.decision.takes(null, target)))) {
+                && (evidence.table == Decision.Table.OLDER || (own == null && evidence.action.takes(null, target)))) {
             return true;
         }
         return evidence.lacksSomeReset()
@@ -179,8 +179,8 @@ final class Merge {
 
     /** @param isUnseen whether a slave or a client wrote Tidemark's offset, which the lineage therefore does not cover */
     private void mergePosition(String name, int queueId, @Nullable Long own, long offset, boolean isUnseen) {
-        Long taken = evidence.offsetToTake(name, queueId, own, offset, 0);
-        if (taken == null && (isUnseen || stored.overflowed) && evidence.decision.takes(own, offset)) {
+        Long taken = evidence.action == Decision.KEEP ? null : evidence.offsetToTake(name, queueId, own, offset, 0);
+        if (taken == null && (isUnseen || stored.overflowed) && evidence.action.takes(own, offset)) {
             taken = context.log.clamp(RowNames.topic(name), queueId, offset, cut);
         }
         if (taken == null) {
@@ -196,7 +196,7 @@ final class Merge {
 
     private void raiseNotices() {
         String positions = " positions=" + copy.positions();
-        if (evidence.decision == Decision.KEEP) {
+        if (evidence.action == Decision.KEEP) {
             droppedChanges += stored.outdatedRows;
         }
         if (!evidence.acceptsChanges()) {

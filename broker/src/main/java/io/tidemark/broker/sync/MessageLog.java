@@ -26,6 +26,9 @@ public interface MessageLog {
     /** Returns a digest of the last bytes before a position above 0, or {@link #NONE} if the log lacks those bytes. */
     long digest(long position);
 
+    /** Returns the offset of a queue's oldest message. */
+    long start(String topic, int queueId);
+
     /** Whether a queue had all messages before an offset when the log ended at {@code cut}. */
     boolean contains(String topic, int queueId, long offset, long cut);
 

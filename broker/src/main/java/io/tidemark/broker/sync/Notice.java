@@ -25,8 +25,13 @@ enum Notice {
                     + " good, run: tidemark brokers forget NAME --execute"),
     REWOUND("the broker moved many offsets back, because they had been reset. Check the resets with: tidemark offsets"
             + " history"),
-    DROPPED_CHANGES("the broker did not apply changes made in Tidemark, because they were meant for another store"
-            + " or are older than its own offsets. Repeat them if they are still wanted"),
+    DROPPED_CHANGES(
+            "the broker did not apply changes made in Tidemark, because they were meant for another store, are older than its own offsets, or it has tidemarkMode=observe."
+                    + " Repeat them if they are still wanted"),
+    FOREIGN_OFFSETS(
+            "the broker does not use Tidemark, because tidemarkMode=observe would overwrite positions that come from an"
+                    + " import or the consumer plug-in. Set tidemarkMode=full, which keeps the positions that the broker lacks, or"
+                    + " remove them with: tidemark offsets delete"),
     STALLED_SLAVE("a connected slave does not keep up, so offsets are sent once the log is on this broker's disk, and a"
             + " failover to that slave will use its own offsets. Check the slave and its network"),
     FAILED("the plug-in has an internal error, and the broker uses its own offsets meanwhile. The broker's log has the"

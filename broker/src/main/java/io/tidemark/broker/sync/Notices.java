@@ -26,6 +26,9 @@ final class Notices {
     /** The texts that Tidemark does not have yet, oldest first. */
     private final Map<Notice, String> unsent = new LinkedHashMap<>();
 
+    /** The observation that Tidemark's history does not have yet. Only for the thread {@code tidemark-sync}. */
+    private @Nullable String unsentObservation;
+
     private volatile String latest = "none";
 
     Notices(PluginLog logger, LongSupplier nanoClock) {
@@ -55,20 +58,34 @@ final class Notices {
         return latest;
     }
 
-    /** Sends the notices that Tidemark does not have yet. */
+    /** Logs an {@link Observation}, and schedules it for Tidemark's history. It raises no alert. */
+    void observed(String text) {
+        logger.info("observed: " + text);
+        unsentObservation = text;
+    }
+
+    /** Sends what Tidemark does not have yet. */
     void send(Tidemark tidemark) throws IOException {
         for (Map.Entry<Notice, String> notice = oldest(); notice != null; notice = oldest()) {
-            try {
-                tidemark.note(notice.getKey().kind(), notice.getValue());
-            } catch (RejectedException e) {
-                if (e.isTransient()) {
-                    throw e;
-                }
-                logger.info("the notice " + notice.getKey().kind() + " is only in this log: " + e.getMessage());
-            }
+            send(tidemark, notice.getKey().kind(), notice.getValue(), false);
             synchronized (this) {
                 unsent.remove(notice.getKey());
             }
+        }
+        if (unsentObservation != null) {
+            send(tidemark, "observed", unsentObservation, true);
+            unsentObservation = null;
+        }
+    }
+
+    private void send(Tidemark tidemark, String kind, String text, boolean informational) throws IOException {
+        try {
+            tidemark.note(kind, text, informational);
+        } catch (RejectedException e) {
+            if (e.isTransient()) {
+                throw e;
+            }
+            logger.info("the notice " + kind + " is only in this log: " + e.getMessage());
         }
     }
 

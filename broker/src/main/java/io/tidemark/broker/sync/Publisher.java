@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Changes are sent in batches. A batch is held back until the log is safe up to where it ended when the batch was read.
  * An offset can pass a message that is still unconsumed: only a later message of the log, such as a POP checkpoint or a
- * retry, brings that message back.
+ * retry, brings that message back. Likewise, a delay offset is right only for a log that has the delivered copies.
  */
 final class Publisher {
     private static final long MILLIS = 1_000_000;
@@ -60,6 +61,9 @@ final class Publisher {
     private final HoldBack holdBack;
     private final LineageWriter lineage;
 
+    /** Supplies the delay offsets to publish. */
+    private final Supplier<DelayOffsets> delays;
+
     /** When each recently changed row last changed. */
     private final Map<String, Long> activeRows = new HashMap<>();
 
@@ -84,6 +88,7 @@ final class Publisher {
 
     private long logEndNanos;
     private long scannedMark;
+    private DelayOffsets scannedDelays = DelayOffsets.NONE;
     private long scannedNanos;
     private long fullScanNanos;
     private long activeScanNanos;
@@ -94,10 +99,12 @@ final class Publisher {
     private static final class Batch {
         final Map<String, Row> rows;
         final List<Commits.Waiter> waiters;
+        final DelayOffsets delays;
         final long mark;
         final long logPosition;
 
-        Batch(Map<String, Row> rows, List<Commits.Waiter> waiters, long mark, long logPosition) {
+        Batch(Map<String, Row> rows, List<Commits.Waiter> waiters, DelayOffsets delays, long mark, long logPosition) {
+            this.delays = delays;
             this.rows = rows;
             this.waiters = waiters;
             this.mark = mark;
@@ -117,6 +124,7 @@ final class Publisher {
             TableCopy copy,
             long sequence,
             LineageWriter lineage,
+            Supplier<DelayOffsets> delays,
             boolean dormant) {
         this.context = context;
         this.tidemark = tidemark;
@@ -129,6 +137,7 @@ final class Publisher {
         this.durableSequence = stored.claim.sequence;
         this.holdBack = new HoldBack(context);
         this.lineage = lineage;
+        this.delays = delays;
         this.dormant = dormant;
         this.retriedNanos = context.nanos();
         this.writtenNanos = retriedNanos;
@@ -257,18 +266,21 @@ final class Publisher {
             names.addAll(held.releasePickedUp());
         }
         Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
-        if (changes.isEmpty() && commits.waiters.isEmpty() && mark == scannedMark) {
+        DelayOffsets delivered = delays.get();
+        boolean moved = !changes.isEmpty() || !delivered.equals(scannedDelays);
+        if (!moved && commits.waiters.isEmpty() && mark == scannedMark) {
             return null;
         }
+        scannedDelays = delivered;
         scannedMark = mark;
         changes.keySet().forEach(name -> activeRows.put(name, now));
         long logPosition = holdBack.safePosition();
-        if (!changes.isEmpty() || needsLogEnd || logPosition == 0 || now - logEndNanos >= CHECKPOINT_NANOS) {
+        if (moved || needsLogEnd || logPosition == 0 || now - logEndNanos >= CHECKPOINT_NANOS) {
             logPosition = context.log.writtenEnd();
             needsLogEnd = false;
             logEndNanos = now;
         }
-        return new Batch(changes, commits.waiters, mark, logPosition);
+        return new Batch(changes, commits.waiters, delivered, mark, logPosition);
     }
 
     private void send(Batch current) throws IOException {
@@ -276,7 +288,8 @@ final class Publisher {
         boolean last = rows.size() == current.rows.size();
         rows.stream().filter(Row::replace).forEach(row -> replaced.add(row.key()));
         long mark = last ? current.mark : 0;
-        skipped.record(rows, write(SkippedPositions.sendable(rows), mark, lineage.next(holdBack, mark)));
+        skipped.record(
+                rows, write(SkippedPositions.sendable(rows), mark, lineage.next(holdBack, mark, current.delays)));
         rows.forEach(row -> current.rows.remove(row.key()));
         if (!last) {
             return;
@@ -305,7 +318,11 @@ final class Publisher {
         boolean reset = false;
         for (Row change : changes.rows) {
             if (RowNames.isReplicated(change.key())) {
-                apply(change);
+                if (context.observes) {
+                    decline(change);
+                } else {
+                    apply(change);
+                }
                 needsLogEnd = true;
                 reset |= Rows.isReset(change);
             }
@@ -317,6 +334,23 @@ final class Publisher {
         seen = changes.revision;
         replacedEarlier = replaced;
         replaced = new HashSet<>();
+    }
+
+    /** Overwrites a change with the broker's own row, except for a client's commit in a row that the broker lacks. */
+    private void decline(Row change) {
+        String name = change.key();
+        if (Rows.isReset(change)) {
+            context.notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
+        } else if (!context.offsets.rows().containsKey(name)
+                && !replaced.contains(name)
+                && !replacedEarlier.contains(name)) {
+            return;
+        }
+        if (batch != null) {
+            batch.rows.remove(name);
+        }
+        copy.update(name, Rows.positions(change));
+        copy.resendRow(name);
     }
 
     private void apply(Row change) {

@@ -24,7 +24,6 @@ public final class Replicator {
     private final Context context;
     private final Gate gate;
     private final boolean strict;
-    private final long attachTimeoutNanos;
     private final Status starting = new Status(Status.State.LOADING, 0);
     /** Terms that have been replaced and must still be finished. */
     private final Queue<Term> ended = new ConcurrentLinkedQueue<>();
@@ -53,15 +52,17 @@ public final class Replicator {
             Broker broker,
             Supplier<Tidemark> connections,
             int attachTimeoutMillis,
-            boolean strict,
+            Mode mode,
             Environment environment,
             PluginLog logger) {
-        this.context = new Context(broker, connections, environment, logger);
-        this.strict = strict;
-        this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
-        this.gate = new Gate(attachTimeoutNanos, strict ? Gate.Mode.CLOSED : Gate.Mode.DELAY);
+        this.context = new Context(broker, connections, attachTimeoutMillis, mode, environment, logger);
+        this.strict = mode == Mode.STRICT;
+        this.gate = new Gate(
+                context.attachTimeoutNanos,
+                context.observes ? Gate.Mode.OPEN : strict ? Gate.Mode.CLOSED : Gate.Mode.DELAY);
         this.reportedNanos = context.nanos();
         this.roleNanos = reportedNanos;
+        this.serving = context.observes;
     }
 
     /**
@@ -76,7 +77,7 @@ public final class Replicator {
     /** Like {@link #delay}, for a query of one position. A slave also delays the query while it asks Tidemark. */
     public boolean delayQuery(String row, int queueId, DelayedRequest request) {
         Term current = term;
-        if (current instanceof SlaveTerm && RowNames.isReplicated(row) && !hasFailed()) {
+        if (current instanceof SlaveTerm && RowNames.isReplicated(row) && !hasFailed() && !context.observes) {
             return gate.delayFor(done -> ((SlaveTerm) current).lookUp(row, queueId, done), request, context.nanos());
         }
         return delay(request);
@@ -85,13 +86,13 @@ public final class Replicator {
     /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
     public @Nullable Long offsetToServe(String row, int queueId) {
         Term current = term;
-        return current == null ? null : current.served().get(row, queueId);
+        return current == null || context.observes ? null : current.served().get(row, queueId);
     }
 
     /** Prepares a row for a POP request, which reads its offsets from the broker's table. */
     public void beforePop(String row) {
         Term current = term;
-        if (current instanceof MasterTerm) {
+        if (current instanceof MasterTerm && !context.observes) {
             current.served().commit(row);
         }
     }
@@ -116,7 +117,9 @@ public final class Replicator {
         }
         context.touched.add(row, queueId);
         Status.State state = state();
-        if (state != Status.State.DETACHED && state != Status.State.FENCED) {
+        // The consumers of an observing slave have started from its old copy, so their commits could undo a reset.
+        boolean unconfirmed = context.observes && state == Status.State.SLAVE;
+        if (state != Status.State.DETACHED && state != Status.State.FENCED && !unconfirmed) {
             context.commits.add(row, queueId, listener, context.nanos());
         } else if (listener != null) {
             listener.notDurable("the broker's Tidemark plug-in is " + state);
@@ -151,6 +154,10 @@ public final class Replicator {
         return strict;
     }
 
+    public boolean observes() {
+        return context.observes;
+    }
+
     /** Whether one of the plug-in's threads has an internal error at the moment. */
     public boolean hasFailed() {
         return tickFailed || stepFailed;
@@ -165,6 +172,7 @@ public final class Replicator {
     /** Returns the plug-in's state as names and values. Both consist of letters, digits and '-' only. */
     public Map<String, String> statusFields() {
         Map<String, String> fields = status().fields(state(), context.nanos());
+        fields.put("tidemarkMode", context.observes ? "observe" : "full");
         fields.put("tidemarkNotice", context.notices.latest());
         return fields;
     }
@@ -199,6 +207,7 @@ public final class Replicator {
             if (first) {
                 failed(e);
             }
+            context.delivery.release(DelayOffsets.NONE);
         } finally {
             context.commits.expire(context.nanos());
         }
@@ -219,6 +228,12 @@ public final class Replicator {
             serve((MasterTerm) current, nanos);
         }
         gate.update(gateMode(nanos), nanos);
+        long heldNanos = context.delivery.poll(nanos);
+        if (current instanceof MasterTerm && serving) {
+            context.delivery.release(((MasterTerm) current).takenDelays());
+        } else if (heldNanos >= context.attachTimeoutNanos) {
+            context.delivery.release(DelayOffsets.NONE);
+        }
         Status.State state = state();
         if (state != reported || nanos - reportedNanos >= REPORT_NANOS) {
             reported = state;
@@ -230,7 +245,7 @@ public final class Replicator {
     private void serve(MasterTerm master, long nanos) {
         if (!serving && master.status().state == Status.State.ATTACHED) {
             serving = true;
-        } else if (!serving && !strict && (stepFailed || nanos - roleNanos >= attachTimeoutNanos)) {
+        } else if (!serving && !strict && (stepFailed || nanos - roleNanos >= context.attachTimeoutNanos)) {
             serving = true;
             master.advanceMark();
             context.logger.warn(
@@ -248,12 +263,15 @@ public final class Replicator {
             return Gate.Mode.OPEN;
         }
         boolean waitsLongerThanRequests =
-                attachTimeoutNanos > Gate.DELAY_NANOS_MAX && nanos - roleNanos < attachTimeoutNanos;
+                context.attachTimeoutNanos > Gate.DELAY_NANOS_MAX && nanos - roleNanos < context.attachTimeoutNanos;
         return strict || waitsLongerThanRequests ? Gate.Mode.CLOSED : Gate.Mode.DELAY;
     }
 
     private void changeRole(Role now) {
-        serving = now.equals(Role.SLAVE);
+        serving = now.equals(Role.SLAVE) || context.observes;
+        if (now.equals(Role.SLAVE)) {
+            context.delivery.stopped();
+        }
         roleNanos = context.nanos();
         gate.update(gateMode(roleNanos), roleNanos);
         Term old = term;

@@ -51,11 +51,8 @@ public final class ReplicatorThreads implements AutoCloseable {
             finished.countDown();
             // A file that the plug-in has not seen the broker write counts as replaced at the next start.
             for (long waited = 0; waited < LAST_SAVE_MILLIS; waited += POLL_MILLIS) {
-                if (replicator.recordSave()) {
+                if (replicator.recordSave() || !replicator.expectsLastSave()) {
                     lastSave.countDown();
-                }
-                if (!replicator.expectsLastSave()) {
-                    break;
                 }
                 pause(POLL_MILLIS);
             }

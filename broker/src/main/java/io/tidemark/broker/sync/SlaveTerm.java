@@ -118,7 +118,7 @@ final class SlaveTerm implements Term {
             copies.check();
             served.prune();
         }
-        if (copies.takeVouched() && context.broker.files().hasOffsetFile()) {
+        if (copies.takeVouched() && !context.observes && context.broker.files().hasOffsetFile()) {
             // The slave saved the copy before it was trusted.
             context.offsets.persist();
         }

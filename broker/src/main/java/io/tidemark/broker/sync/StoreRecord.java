@@ -6,16 +6,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The plug-in's record of what the broker has saved in this store. It shows whether the table that the broker loaded is the
- * one that a crash or a stop left behind, or whether an operator or a run without the plug-in has changed it.
+ * The plug-in's record of what the broker has saved in this store. It shows whether the offsets that the broker loaded are
+ * those that a crash or a stop left behind, or whether an operator or a run without the plug-in has changed them.
  *
  * <p>A table is <i>trusted</i> while its {@link TableMark} names this store's {@link #id}. Drawing a new id therefore withdraws
  * the trust from every copy of the table, saved or not. Only the thread {@code tidemark-sync} may write the record.
  */
 final class StoreRecord {
     private static final String NUMBER = "=([0-9]{1,18})";
-    private static final Pattern TEXT = Pattern.compile(
-            "version=1 id" + NUMBER + " saves" + NUMBER + " mark" + NUMBER + " file" + NUMBER + " backup" + NUMBER);
+    private static final Pattern TEXT = Pattern.compile("version=1 id" + NUMBER + " saves" + NUMBER + " mark" + NUMBER
+            + " file" + NUMBER + " backup" + NUMBER + " delayFile" + NUMBER + " delayBackup" + NUMBER);
     /** The start of the record of a plug-in without lineages, whose only content is its file time. */
     private static final String UNVERSIONED = "The Tidemark plug-in compares";
 
@@ -32,6 +32,7 @@ final class StoreRecord {
     private final LongSupplier newId;
     private final PluginLog logger;
     private final Source source;
+    private boolean loadedUnknownDelays;
 
     private volatile long id;
     /** The number of times that the broker has saved its offsets or has stopped, as far as the record on disk shows. */
@@ -41,54 +42,81 @@ final class StoreRecord {
     /** A mark that the saved table has reached. Used only without an offset file. */
     private volatile long savedMark;
 
-    private long digest;
-    private long backupDigest;
+    private final Saves offsetFile;
+    private final Saves delayFile;
     /** The record on disk; "" before this process has written it. */
     private String written = "";
 
     private boolean failing;
+
+    /** The digests of the last two saves of a file. */
+    private static final class Saves {
+        final SavedFile file;
+        long last;
+        long previous;
+
+        Saves(SavedFile file) {
+            this.file = file;
+        }
+
+        void set(long newLast, long newPrevious) {
+            last = newLast;
+            previous = newPrevious;
+        }
+
+        /** RocketMQ loads the backup if the file is missing, as it can be after a crash during a save. */
+        boolean includeLoaded() {
+            if (file.loadedDigest() != SavedFile.MISSING) {
+                return file.loadedDigest() == last;
+            }
+            long backup = file.backupDigest();
+            return backup == SavedFile.MISSING || backup == last || backup == previous;
+        }
+
+        void adoptLoaded() {
+            set(file.loadedDigest(), file.backupDigest());
+        }
+    }
 
     /** @param loadedMark the mark of the table that the broker loaded */
     StoreRecord(StoreFiles files, LongSupplier newId, long loadedMark, PluginLog logger) {
         this.files = files;
         this.newId = newId;
         this.logger = logger;
+        this.offsetFile = new Saves(files.offsetFile());
+        this.delayFile = new Saves(files.delayFile());
         Matcher record = TEXT.matcher(files.record());
         if (record.lookingAt()) {
             id = Long.parseLong(record.group(1));
             saves = Long.parseLong(record.group(2));
             savedMark = Long.parseLong(record.group(3));
-            digest = Long.parseLong(record.group(4));
-            backupDigest = Long.parseLong(record.group(5));
-            source = loadedWhatWasSaved(loadedMark) ? Source.RECORDED : Source.UNKNOWN;
+            offsetFile.set(Long.parseLong(record.group(4)), Long.parseLong(record.group(5)));
+            delayFile.set(Long.parseLong(record.group(6)), Long.parseLong(record.group(7)));
+            loadedUnknownDelays = !delayFile.includeLoaded();
+            boolean saved = offsetFile.includeLoaded() && !loadedUnknownDelays && loadedMark >= savedMark;
+            source = saved ? Source.RECORDED : Source.UNKNOWN;
         } else {
             boolean unversioned = files.record().startsWith(UNVERSIONED) && files.recordFollowsLastStart();
             source = unversioned ? Source.UNVERSIONED : Source.UNKNOWN;
         }
         if (source != Source.RECORDED) {
             disown();
-            digest = files.loadedDigest();
-            backupDigest = files.backupDigest();
+            offsetFile.adoptLoaded();
+            delayFile.adoptLoaded();
         }
         savesAtStart = saves;
-    }
-
-    /** RocketMQ loads the backup if the file is missing, as it can be after a crash during a save. */
-    private boolean loadedWhatWasSaved(long loadedMark) {
-        if (files.loadedDigest() != StoreFiles.MISSING) {
-            return files.loadedDigest() == digest && loadedMark >= savedMark;
-        }
-        long backup = files.backupDigest();
-        return backup == StoreFiles.MISSING || backup == digest || backup == backupDigest;
     }
 
     Source source() {
         return source;
     }
 
-    /** Whether the broker loaded an offset file that it had not saved itself. */
+    /** Whether the broker loaded a file of offsets that it had not saved itself. */
     boolean loadedUnknownFile() {
-        return source == Source.UNKNOWN && files.hasOffsetFile() && files.loadedDigest() != StoreFiles.MISSING;
+        return loadedUnknownDelays
+                || (source == Source.UNKNOWN
+                        && files.hasOffsetFile()
+                        && files.offsetFile().loadedDigest() != SavedFile.MISSING);
     }
 
     long id() {
@@ -129,15 +157,18 @@ final class StoreRecord {
      */
     boolean update(Runnable beforeRecording) {
         try {
-            long saved = files.pollSaved();
-            if (saved != StoreFiles.MISSING) {
+            long saved = files.offsetFile().pollSaved();
+            if (saved != SavedFile.MISSING) {
                 beforeRecording.run();
-                backupDigest = digest;
-                digest = saved;
+                offsetFile.set(saved, offsetFile.last);
             }
-            write(saved == StoreFiles.MISSING ? saves : saves + 1);
+            long savedDelays = files.delayFile().pollSaved();
+            if (savedDelays != SavedFile.MISSING) {
+                delayFile.set(savedDelays, delayFile.last);
+            }
+            write(saved == SavedFile.MISSING ? saves : saves + 1);
             failing = false;
-            return saved != StoreFiles.MISSING;
+            return saved != SavedFile.MISSING;
         } catch (IOException e) {
             report(e);
             return false;
@@ -152,8 +183,9 @@ final class StoreRecord {
     }
 
     private void write(long newSaves) throws IOException {
-        String text = "version=1 id=" + id + " saves=" + newSaves + " mark=" + savedMark + " file=" + digest
-                + " backup=" + backupDigest;
+        String text = "version=1 id=" + id + " saves=" + newSaves + " mark=" + savedMark + " file=" + offsetFile.last
+                + " backup=" + offsetFile.previous + " delayFile=" + delayFile.last + " delayBackup="
+                + delayFile.previous;
         if (!text.equals(written)) {
             files.writeRecord(text);
             written = text;

@@ -32,8 +32,12 @@ public interface Tidemark extends Closeable {
     /** Reads the unseen changes with a revision above {@code since}, waiting up to {@code waitMillis} for one. */
     RowPage watch(long since, int waitMillis) throws IOException;
 
-    /** Stores a notice for operators with the broker's claim, whichever process holds it. */
-    void note(String kind, String text) throws IOException;
+    /**
+     * Stores a notice for operators with the broker's claim, whichever process holds it.
+     *
+     * @param informational whether to record it only in the history
+     */
+    void note(String kind, String text, boolean informational) throws IOException;
 
     /** Reports the broker's queues as its master. Writes nothing to Tidemark's log. */
     void report(long token, long sequence, QueueReport report) throws IOException;

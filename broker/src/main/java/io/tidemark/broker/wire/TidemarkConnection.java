@@ -24,10 +24,12 @@ public final class TidemarkConnection implements Tidemark {
 
     private final Cluster cluster;
     private final String brokerName;
+    private final boolean observing;
 
     public TidemarkConnection(PluginSettings settings, String brokerName) {
         this.cluster = new Cluster(settings);
         this.brokerName = brokerName;
+        this.observing = settings.observes();
     }
 
     @Override
@@ -55,7 +57,8 @@ public final class TidemarkConnection implements Tidemark {
                 .field("logPosition", write.logPosition)
                 .fieldIf(write.mark != 0, "mark", write.mark)
                 .fieldIf(write.skipped != 0, "skipped", write.skipped)
-                .fieldIf(!write.lineage.isEmpty(), "lineage", write.lineage);
+                .fieldIf(!write.lineage.isEmpty(), "lineage", write.lineage)
+                .fieldIf(observing, "observing", true);
         return send(request, write.rows);
     }
 
@@ -83,8 +86,12 @@ public final class TidemarkConnection implements Tidemark {
     }
 
     @Override
-    public void note(String kind, String text) throws IOException {
-        cluster.call(request(NOTE_BROKER).field("kind", kind).field("text", text), 0, response -> response);
+    public void note(String kind, String text, boolean informational) throws IOException {
+        Request request = request(NOTE_BROKER)
+                .field("kind", kind)
+                .field("text", text)
+                .fieldIf(informational, "informational", true);
+        cluster.call(request, 0, response -> response);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host;
 
-import static io.tidemark.broker.sync.StoreFiles.MISSING;
+import static io.tidemark.broker.sync.SavedFile.MISSING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,11 @@ class RocketMqFilesTest {
     }
 
     private RocketMqFiles start() throws IOException {
-        return new RocketMqFiles(store, file());
+        return start(file());
+    }
+
+    private RocketMqFiles start(@Nullable Path offsetFile) throws IOException {
+        return new RocketMqFiles(store, offsetFile, store.resolve("delayOffset.json"), true);
     }
 
     private void saveAsBroker(String json) throws IOException {
@@ -37,14 +42,14 @@ class RocketMqFilesTest {
     void theNextStartLoadsTheDigestsOfTheLastTwoSaves() throws IOException {
         RocketMqFiles files = start();
         saveAsBroker("{}");
-        long first = files.pollSaved();
+        long first = files.offsetFile().pollSaved();
         saveAsBroker("{1}\n");
-        long second = files.pollSaved();
+        long second = files.offsetFile().pollSaved();
 
         assertThat(List.of(first, second, MISSING)).doesNotHaveDuplicates();
-        assertThat(files.pollSaved()).isEqualTo(MISSING);
-        assertThat(start().loadedDigest()).isEqualTo(second);
-        assertThat(start().backupDigest()).isEqualTo(first);
+        assertThat(files.offsetFile().pollSaved()).isEqualTo(MISSING);
+        assertThat(start().offsetFile().loadedDigest()).isEqualTo(second);
+        assertThat(start().offsetFile().backupDigest()).isEqualTo(first);
     }
 
     @Test
@@ -52,32 +57,41 @@ class RocketMqFilesTest {
         saveAsBroker("{}");
         RocketMqFiles files = start();
         Files.writeString(file(), "{edited}");
-        assertThat(files.pollSaved()).isEqualTo(MISSING);
+        assertThat(files.offsetFile().pollSaved()).isEqualTo(MISSING);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "{\"offsetTable\":{", "\0\0\0\0"})
+    @ValueSource(strings = {"", "{\"offsetTable\":{", "{\"offsetTable\":{\"t@g\":{0:1}", "\0\0\0\0"})
     void aSaveCountsOnlyOnceItIsComplete(String start) throws IOException {
         saveAsBroker("{}");
         RocketMqFiles files = start();
         saveAsBroker(start);
-        assertThat(files.pollSaved()).isEqualTo(MISSING);
-        assertThat(start().loadedDigest()).isEqualTo(MISSING);
+        assertThat(files.offsetFile().pollSaved()).isEqualTo(MISSING);
+        assertThat(start().offsetFile().loadedDigest()).isEqualTo(MISSING);
 
         Files.writeString(file(), "{complete}");
-        assertThat(files.pollSaved()).isEqualTo(start().loadedDigest());
+        assertThat(files.offsetFile().pollSaved())
+                .isEqualTo(start().offsetFile().loadedDigest());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{0:5} // replay", "\uFEFF{0:5}\r\n\u001A", "{0:5}\0"})
+    void anEditedFileIsNotMissingWhateverFollowsItsObject(String text) throws IOException {
+        Files.writeString(file(), text);
+
+        assertThat(start().offsetFile().loadedDigest()).isNotEqualTo(MISSING);
     }
 
     @Test
     void withRocksDbAStartWithoutThePluginChangesTheDigest() throws IOException {
         Path lock = Files.createFile(store.resolve("lock"));
-        RocketMqFiles files = new RocketMqFiles(store, null);
+        RocketMqFiles files = start(null);
         Files.writeString(lock, "lock");
-        long started = files.pollSaved();
-        assertThat(new RocketMqFiles(store, null).loadedDigest()).isEqualTo(started);
+        long started = files.offsetFile().pollSaved();
+        assertThat(start(null).offsetFile().loadedDigest()).isEqualTo(started);
 
         Files.setLastModifiedTime(lock, FileTime.from(Instant.now().minusSeconds(3_600)));
-        assertThat(new RocketMqFiles(store, null).loadedDigest()).isNotEqualTo(started);
+        assertThat(start(null).offsetFile().loadedDigest()).isNotEqualTo(started);
     }
 
     @Test

@@ -60,6 +60,15 @@ class PluginSettingsTest {
     }
 
     @Test
+    void anObserverIsNeverStrict() throws IOException {
+        PluginSettings settings = load(SERVERS, "tidemarkMode= \"Observe\"", "tidemarkStrict=true");
+
+        assertThat(settings.observes()).isTrue();
+        assertThat(settings.strict()).isFalse();
+        assertThat(load(SERVERS, "tidemarkMode=full").observes()).isFalse();
+    }
+
+    @Test
     void namesTheSystemPropertyThatIsInvalid() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> PluginSettings.load(properties(SERVERS), properties("tidemark.strict=yes")))
@@ -88,6 +97,7 @@ class PluginSettingsTest {
                     tidemarkServers=::1:10911         | IPv6 address in brackets
                     tidemarkServers=,                 | ',' is invalid
                     tidemarkServers=n1:1 # production | Put comments on a line of their own
+                    tidemarkMode=observer             | tidemarkMode: 'observer' is invalid, expected full or observe
                     tidemarkStrict=1                  | tidemarkStrict: '1' is invalid, expected true or false
                     tidemarkAttachTimeoutMillis=5s    | milliseconds from 0 to 600000
                     tidemarkRequestTimeoutMillis=3    | milliseconds from 100 to 600000

@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.sync.DelayLevels;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.RowNames;
@@ -29,17 +30,14 @@ final class Clients {
 
     void produce(SimulatedBroker broker, int messagesPerQueue) {
         for (int i = 0; i < messagesPerQueue * Position.QUEUES; i++) {
-            append(broker, Position.TOPIC, i % Position.QUEUES);
+            world.append(broker.store, Position.TOPIC, i % Position.QUEUES);
         }
     }
 
-    private Message append(SimulatedBroker broker, String topic, int queueId) {
-        Message message = new Message(world.newId(), topic, queueId);
-        broker.store.log.add(message);
-        if (!world.setup.transientPool() || queueId == Message.TOPIC_DELETED) {
-            broker.store.readable = broker.store.log.size();
+    void produceDelayed(SimulatedBroker broker, int messages) {
+        for (int i = 0; i < messages; i++) {
+            world.delayOracle.scheduled(world.append(broker.store, DelayLevels.TOPIC, 0), world.millis);
         }
-        return message;
     }
 
     /** Starts a new consumer, which reads each of its queues until {@code backlog} messages are left. */
@@ -70,6 +68,7 @@ final class Clients {
         if (broker.plugin == null || !broker.plugin.delayQuery(position.row(), position.queueId(), request)) {
             return true;
         }
+        broker.interfere("delays a query");
         for (int waited = 0; served.isEmpty(); waited += World.SLICE_MILLIS) {
             if (waited >= QUERY_TIMEOUT_MILLIS) {
                 throw new Oracle.Violation("the query for " + position + " timed out");
@@ -89,6 +88,9 @@ final class Clients {
             plugin.beforePop(position.row());
         }
         Long served = plugin == null || pops ? null : plugin.offsetToServe(position.row(), position.queueId());
+        if (served != null) {
+            broker.interfere("serves another offset");
+        }
         if (served != null && !broker.isMaster() && world.tidemark.isHeld(position)) {
             world.oracle.reset(broker.tables, broker.store, position, served, world.newId());
         }
@@ -104,8 +106,8 @@ final class Clients {
             Message message = queue.get(offset);
             boolean fails = commit == Commit.AFTER_FAILURE && offset == end - 1 && offset >= twinStart;
             if (fails && broker.isMaster() && world.oracle.isNew(position.group(), message)) {
-                Message retry =
-                        append(broker, Position.ofRetries(position.group()).topic(), 0);
+                Message retry = world.append(
+                        broker.store, Position.ofRetries(position.group()).topic(), 0);
                 world.oracle.failed(position.group(), message, retry);
             } else {
                 world.oracle.processed(position.group(), message, broker.isMaster() ? world.millis : Long.MAX_VALUE);
@@ -165,7 +167,7 @@ final class Clients {
 
     /** Deletes the topic and creates it again. An old stock broker keeps its offsets. */
     void recreateTopic(SimulatedBroker broker) {
-        append(broker, Position.TOPIC, Message.TOPIC_DELETED);
+        world.append(broker.store, Position.TOPIC, Message.TOPIC_DELETED);
         List<String> rows = Position.GROUPS.stream()
                 .map(group -> RowNames.of(Position.TOPIC, group))
                 .toList();
@@ -177,7 +179,7 @@ final class Clients {
         } else {
             rows.forEach(broker.tables.twin::remove);
         }
-        if (!world.setup.restartsQueues() || broker.plugin != null) {
+        if (!world.setup.restartsQueues() || (broker.plugin != null && !broker.observes)) {
             rows.forEach(broker.tables.own::remove);
         }
         if (broker.plugin != null) {

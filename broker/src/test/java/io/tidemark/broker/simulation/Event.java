@@ -32,6 +32,8 @@ record Event(Kind kind, Target target, int group, int amount) {
         PASS(Severity.ROUTINE, 30),
         /** The amount is the number of messages per queue. */
         PRODUCE(Severity.ROUTINE, 12),
+        /** The amount is the number of messages, which are due a second later. */
+        PRODUCE_DELAYED(Severity.ROUTINE, 8),
         /** The amount is the backlog that the consumer leaves. Its offsets travel with pulls. */
         CONSUME(Severity.ROUTINE, 12),
         CONSUME_AND_COMMIT(Severity.ROUTINE, 8),
@@ -68,6 +70,9 @@ record Event(Kind kind, Target target, int group, int amount) {
         /** An odd amount also loses the backup. */
         LOSE_FILE(Severity.FAULT, 2),
 
+        PUT_BACK_DELAY_FILE(Severity.MISTAKE, 2),
+        /** An odd amount also loses the backup. */
+        LOSE_DELAY_FILE(Severity.FAULT, 1),
         TIDEMARK_UP(Severity.ROUTINE, 5),
         /** The amount is the number of requests that still succeed. */
         TIDEMARK_DOWN(Severity.FAULT, 3),

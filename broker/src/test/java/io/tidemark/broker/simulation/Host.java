@@ -15,7 +15,9 @@ final class Host {
     enum Jar {
         CURRENT,
         RELEASED,
-        NONE
+        NONE,
+        /** The current jar with {@code tidemarkMode=observe}. */
+        OBSERVING
     }
 
     final String name;

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Oracle {
     /** How long an attached master may take to send a commit. */
-    private static final long SETTLE_MILLIS = 2_500;
+    static final long SETTLE_MILLIS = 2_500;
 
     /** A consumer did worse than its twin. */
     static final class Violation extends RuntimeException {

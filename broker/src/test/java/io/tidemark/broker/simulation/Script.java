@@ -49,7 +49,9 @@ record Script(Setup setup, List<Event> events) {
                     : draw == 7 && setup.replication() != Setup.Replication.NONE
                             ? Event.Target.SLAVE
                             : Event.Target.MASTER;
-            int amount = kind == Event.Kind.SET_JAR && !mixesReleases ? 2 * random.nextInt(2) : amount(kind, random);
+            int amount = kind == Event.Kind.SET_JAR
+                    ? List.of(Host.Jar.values()).indexOf(jar(mixesReleases, random))
+                    : amount(kind, random);
             add(events, new Event(kind, target, random.nextInt(Position.GROUPS.size()), amount), random);
         }
         events.add(Event.Kind.TIDEMARK_UP.with(0));
@@ -57,13 +59,19 @@ record Script(Setup setup, List<Event> events) {
         for (int group = 0; group < Position.GROUPS.size(); group++) {
             events.add(new Event(Event.Kind.CONSUME, Event.Target.MASTER, group, 0));
         }
+        events.add(Event.Kind.PASS.with(25));
         return new Script(setup, events);
+    }
+
+    private static Host.Jar jar(boolean mixesReleases, SplittableRandom random) {
+        Host.Jar jar = List.of(Host.Jar.values()).get(random.nextInt(Host.Jar.values().length));
+        return jar == Host.Jar.RELEASED && !mixesReleases ? Host.Jar.CURRENT : jar;
     }
 
     private static int amount(Event.Kind kind, SplittableRandom random) {
         return switch (kind) {
             case PASS -> 1 + random.nextInt(random.nextBoolean() ? 10 : 70);
-            case PRODUCE -> 1 + random.nextInt(5);
+            case PRODUCE, PRODUCE_DELAYED -> 1 + random.nextInt(5);
             case RESET, RESET_IN_TIDEMARK, EDIT_FILE -> 25 * random.nextInt(5);
             default -> random.nextInt(6);
         };
@@ -72,7 +80,8 @@ record Script(Setup setup, List<Event> events) {
     /** Adds an event, with the stop that it needs, and usually with the start that follows a stop. */
     private static void add(List<Event> events, Event event, SplittableRandom random) {
         boolean needsStop = switch (event.kind()) {
-            case NEW_ADDRESS, SET_JAR, PUT_BACK_FILE, EDIT_FILE, LOSE_FILE -> true;
+            case NEW_ADDRESS, SET_JAR, PUT_BACK_FILE, EDIT_FILE, LOSE_FILE, PUT_BACK_DELAY_FILE, LOSE_DELAY_FILE ->
+                true;
             default -> event.kind().name().startsWith("USE_");
         };
         boolean crashesFirst = event.kind() == Event.Kind.PROMOTE && random.nextBoolean();
@@ -96,8 +105,12 @@ record Script(Setup setup, List<Event> events) {
     }
 
     private static void addTraffic(List<Event> events, Event.Target target, SplittableRandom random) {
-        List<Event.Kind> kinds =
-                List.of(Event.Kind.PRODUCE, Event.Kind.CONSUME, Event.Kind.CONSUME_AND_FAIL, Event.Kind.PASS);
+        List<Event.Kind> kinds = List.of(
+                Event.Kind.PRODUCE,
+                Event.Kind.PRODUCE_DELAYED,
+                Event.Kind.CONSUME,
+                Event.Kind.CONSUME_AND_FAIL,
+                Event.Kind.PASS);
         for (Event.Kind kind : kinds) {
             if (random.nextInt(4) != 0) {
                 events.add(new Event(kind, target, random.nextInt(Position.GROUPS.size()), amount(kind, random)));

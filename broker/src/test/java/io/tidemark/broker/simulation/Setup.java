@@ -40,6 +40,8 @@ record Setup(
         MARKS_COMPARED_ACROSS_BRANCHES,
         /** The operator's hand loses: all offset files have one digest. */
         REPLACED_FILE_IGNORED,
+        /** The same for the files of delay offsets. */
+        REPLACED_DELAY_FILE_IGNORED,
         /** Offsets are sent while messages that they depend on are still in the broker's memory. */
         PUBLISHED_BEFORE_WRITTEN,
         /** Offsets are sent before the log is on disk. */

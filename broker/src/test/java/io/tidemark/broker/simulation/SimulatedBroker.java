@@ -2,7 +2,9 @@ package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.sync.Broker;
 import io.tidemark.broker.sync.BrokerOffsets;
+import io.tidemark.broker.sync.DelayLevels;
 import io.tidemark.broker.sync.MessageLog;
+import io.tidemark.broker.sync.Mode;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.Role;
 import io.tidemark.broker.sync.RowNames;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedBroker implements Broker, BrokerOffsets {
     private static final int ATTACH_TIMEOUT_MILLIS = 2_000;
     private static final int SAVE_MILLIS = 5_000;
+    private static final int SAVE_DELAYS_MILLIS = 10_000;
     private static final int FLUSH_MILLIS = 10_000;
     private static final int TRANSIENT_MILLIS = 1_200;
     private static final int STEPS_MAX = 8;
@@ -29,6 +32,8 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     /** Null unless the broker has the current jar. */
     final @Nullable Replicator plugin;
 
+    final SimulatedDelayLevels delays;
+    final boolean observes;
     final Set<Position> pendingResets = new HashSet<>();
     long startMillis;
 
@@ -53,17 +58,27 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.store = host.store;
         this.tables = store.load();
         this.startMillis = world.millis;
-        this.log = new SimulatedLog(store, world.setup, () -> world.replicatedEnd(this));
+        this.observes = host.jar == Host.Jar.OBSERVING;
+        this.delays = new SimulatedDelayLevels(world, store);
+        this.log = new SimulatedLog(
+                store, world.setup, () -> world.replicatedEnd(this), () -> interfere("flushes the log"));
         this.files = new SimulatedFiles(store, world.setup);
         this.environment = new SimulatedEnvironment(world, host);
         this.hasReleasedJar = host.jar == Host.Jar.RELEASED;
         this.ranWithoutPlugin = !store.recordFollowsLastStart;
-        this.plugin = host.jar != Host.Jar.CURRENT
+        Mode mode = observes ? Mode.OBSERVE : world.setup.strict() ? Mode.STRICT : Mode.FULL;
+        this.plugin = host.jar != Host.Jar.CURRENT && !observes
                 ? null
-                : new Replicator(
-                        this, this::connect, ATTACH_TIMEOUT_MILLIS, world.setup.strict(), environment, environment);
+                : new Replicator(this, this::connect, ATTACH_TIMEOUT_MILLIS, mode, environment, environment);
         store.recordFollowsLastStart = hasReleasedJar && !ranWithoutPlugin;
         store.record = hasReleasedJar ? ReleasedPlugin.RECORD : store.record;
+    }
+
+    /** Reports that the plug-in does something that a stock broker would not. */
+    void interfere(String action) {
+        if (observes) {
+            throw new Oracle.Violation("an observer " + action);
+        }
     }
 
     private Tidemark connect() {
@@ -88,8 +103,16 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         released = null;
         pendingResets.clear();
         world.oracle.allowForLuck(tables, store);
+        if (next.equals(Role.SLAVE)) {
+            delays.stop();
+        } else {
+            delays.start(next.equals(Role.ACTING_MASTER));
+        }
         if (plugin != null) {
             plugin.tick();
+        }
+        if (delays.isHeld()) {
+            interfere("holds delayed messages");
         }
     }
 
@@ -112,8 +135,12 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
             store.flushed = store.readable;
         }
         if (age % SAVE_MILLIS == 0) {
-            persist();
+            save();
         }
+        if (age % SAVE_DELAYS_MILLIS == 0 && !role.equals(Role.SLAVE)) {
+            delays.save();
+        }
+        delays.run();
         if (age % 1_000 == 0) {
             runReleased();
         }
@@ -145,7 +172,8 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
             plugin.stop();
             plugin.finish();
         }
-        persist();
+        delays.save();
+        save();
         if (plugin != null) {
             plugin.recordSave();
         }
@@ -182,6 +210,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     }
 
     @Override
+    public DelayLevels delayLevels() {
+        return delays;
+    }
+
+    @Override
     public long takeCut() {
         return cut;
     }
@@ -203,6 +236,9 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     @Override
     public void commit(String row, int queueId, long offset) {
+        if (RowNames.isReplicated(row)) {
+            interfere("commits");
+        }
         boolean forgetsBranch =
                 world.setup.bug() == Setup.Bug.MARKS_COMPARED_ACROSS_BRANCHES && queueId == BRANCH_FIELD;
         Tables.put(tables.own, Position.of(row, queueId), forgetsBranch ? 0 : offset);
@@ -213,6 +249,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     @Override
     public void remove(String row) {
+        interfere("deletes");
         tables.own.remove(row);
         pendingResets.removeIf(position -> position.row().equals(row));
         if (RowNames.topic(row).equals(Position.TOPIC)) {
@@ -222,6 +259,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     @Override
     public void reset(String row, Map<Integer, Long> offsets) {
+        interfere("resets");
         offsets.forEach((queueId, offset) -> {
             Position position = Position.of(row, queueId);
             Tables.put(tables.own, position, offset);
@@ -257,6 +295,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     @Override
     public void persist() {
+        interfere("saves the offsets");
+        save();
+    }
+
+    void save() {
         store.save(tables);
     }
 }

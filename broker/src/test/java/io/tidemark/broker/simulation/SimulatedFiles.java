@@ -1,25 +1,65 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.sync.SavedFile;
 import io.tidemark.broker.sync.StoreFiles;
 import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The plug-in's view of a store's files, from one start of the broker on. */
 final class SimulatedFiles implements StoreFiles {
     private final Store store;
-    private final boolean ignoresContent;
     private final Store atStart;
-    private @Nullable Tables polled;
+    private final SavedFile offsetFile;
+    private final SavedFile delayFile;
 
-    SimulatedFiles(Store store, Setup setup) {
-        this.store = store;
-        this.ignoresContent = setup.bug() == Setup.Bug.REPLACED_FILE_IGNORED;
-        this.atStart = store.copy();
-        this.polled = store.file;
+    /** A file whose content is an immutable object. */
+    private static final class Saved<T> implements SavedFile {
+        private final Supplier<@Nullable T> file;
+        private final ToLongFunction<T> digest;
+        private final long loadedDigest;
+        private final long backupDigest;
+        private @Nullable T polled;
+
+        Saved(Supplier<@Nullable T> file, @Nullable T backup, ToLongFunction<T> digest) {
+            this.file = file;
+            this.digest = digest;
+            this.polled = file.get();
+            this.loadedDigest = digest(polled);
+            this.backupDigest = digest(backup);
+        }
+
+        private long digest(@Nullable T content) {
+            return content == null ? MISSING : digest.applyAsLong(content);
+        }
+
+        @Override
+        public long loadedDigest() {
+            return loadedDigest;
+        }
+
+        @Override
+        public long backupDigest() {
+            return backupDigest;
+        }
+
+        @Override
+        public long pollSaved() {
+            boolean saved = !Objects.equals(polled, file.get());
+            polled = file.get();
+            return saved ? digest(polled) : MISSING;
+        }
     }
 
-    private long digest(@Nullable Tables file) {
-        return file == null ? MISSING : ignoresContent ? 1 : file.digest();
+    SimulatedFiles(Store store, Setup setup) {
+        boolean ignoresOffsets = setup.bug() == Setup.Bug.REPLACED_FILE_IGNORED;
+        boolean ignoresDelays = setup.bug() == Setup.Bug.REPLACED_DELAY_FILE_IGNORED;
+        this.store = store;
+        this.atStart = store.copy();
+        this.offsetFile = new Saved<Tables>(() -> store.file, store.backup, file -> ignoresOffsets ? 1 : file.digest());
+        this.delayFile =
+                new Saved<Delays>(() -> store.delayFile, store.delayBackup, file -> ignoresDelays ? 1 : 1 + file.own());
     }
 
     @Override
@@ -28,20 +68,13 @@ final class SimulatedFiles implements StoreFiles {
     }
 
     @Override
-    public long loadedDigest() {
-        return digest(atStart.file);
+    public SavedFile offsetFile() {
+        return offsetFile;
     }
 
     @Override
-    public long backupDigest() {
-        return digest(atStart.backup);
-    }
-
-    @Override
-    public long pollSaved() {
-        boolean saved = !Objects.equals(polled, store.file);
-        polled = store.file;
-        return saved ? digest(polled) : MISSING;
+    public SavedFile delayFile() {
+        return delayFile;
     }
 
     @Override

@@ -10,9 +10,12 @@ final class SimulatedLog implements MessageLog {
     /** Supplies {@link #NONE} while no replica is connected. */
     private final LongSupplier replicatedEnd;
 
+    private final Runnable beforeFlush;
+
     private long lastReplicatedEnd;
 
-    SimulatedLog(Store store, Setup setup, LongSupplier replicatedEnd) {
+    SimulatedLog(Store store, Setup setup, LongSupplier replicatedEnd, Runnable beforeFlush) {
+        this.beforeFlush = beforeFlush;
         this.store = store;
         this.setup = setup;
         this.replicatedEnd = replicatedEnd;
@@ -44,6 +47,7 @@ final class SimulatedLog implements MessageLog {
         if (setup.bug() == Setup.Bug.PUBLISHED_BEFORE_FLUSHED) {
             return position <= store.readable;
         }
+        beforeFlush.run();
         store.flushed = store.readable;
         return position <= store.flushed;
     }
@@ -61,6 +65,11 @@ final class SimulatedLog implements MessageLog {
         return setup.bug() == Setup.Bug.LOG_NOT_COMPARED
                 ? 1
                 : store.log.get((int) position - 1).id();
+    }
+
+    @Override
+    public long start(String topic, int queueId) {
+        return 0;
     }
 
     @Override

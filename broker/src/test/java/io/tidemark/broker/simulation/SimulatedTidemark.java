@@ -76,6 +76,9 @@ final class SimulatedTidemark {
 
     /** The operator's latest change of each position. */
     final Map<Position, Change> changes = new HashMap<>();
+    /** The text of the latest note that is only for the history. */
+    String observation = "";
+
     /** The log of the last broker that wrote offsets, up to the position that they depend on. */
     List<Message> dependency = List.of();
 
@@ -123,6 +126,12 @@ final class SimulatedTidemark {
 
     boolean isHeld(Position position) {
         return table.read(view -> view.held(key(position)));
+    }
+
+    /** Whether this store's broker holds the claim, or the holder has been silent for as long as a broker takes to start. */
+    boolean isHolderOrSilent(Store store) {
+        var claim = table.read(view -> view.claim(BROKER));
+        return claim == null || holder.equals(store) || claim.idleMillis(millis.getAsLong()) >= 1_000;
     }
 
     /** Returns the kind of the claim's notice, or "". */
@@ -294,12 +303,17 @@ final class SimulatedTidemark {
         }
 
         @Override
-        public void note(String kind, String text) throws IOException {
+        public void note(String kind, String text, boolean informational) throws IOException {
             if (level < FormatLevel.LINEAGE) {
                 reach(null);
                 throw new RejectedException("UNSUPPORTED", "unknown request");
             }
-            propose(new NoteBroker(BROKER, new Notice(kind, text, millis.getAsLong())));
+            if (informational) {
+                reach(null);
+                observation = text;
+            } else {
+                propose(new NoteBroker(BROKER, new Notice(kind, text, millis.getAsLong())));
+            }
         }
 
         @Override

@@ -54,6 +54,7 @@ final class Simulation {
             case CONSUME_AND_COMMIT -> consume(host, event, Clients.Commit.ONEWAY);
             case CONSUME_AND_FAIL -> consume(host, event, Clients.Commit.AFTER_FAILURE);
             case PRODUCE -> onMaster(host, broker -> clients.produce(broker, event.amount()));
+            case PRODUCE_DELAYED -> onMaster(host, broker -> clients.produceDelayed(broker, event.amount()));
             case RESET -> {
                 oracle.expectsProgress &= host.broker == null || host.broker.isAttached();
                 onMaster(host, broker -> clients.reset(broker, group, event.amount()));
@@ -98,7 +99,7 @@ final class Simulation {
     private void changeStoppedHost(Host host, Event event) {
         switch (event.kind()) {
             case NEW_ADDRESS -> host.address++;
-            case SET_JAR -> host.jar = List.of(Host.Jar.values()).get(event.amount() % 3);
+            case SET_JAR -> host.jar = List.of(Host.Jar.values()).get(event.amount());
             case USE_EMPTY_STORE -> host.useWrongStore(new Store());
             case USE_COPY_OF_STORE -> host.useWrongStore(host.snapshot.copy());
             case USE_EMPTY_LOG -> host.useWrongLog(List.of());
@@ -110,6 +111,11 @@ final class Simulation {
                 world.oracle.lost(host.store.load().twin.keySet());
                 host.store.file = null;
                 host.store.backup = event.amount() % 2 == 1 ? null : host.store.backup;
+            }
+            case PUT_BACK_DELAY_FILE -> putBackDelayFile(host);
+            case LOSE_DELAY_FILE -> {
+                host.store.delayFile = null;
+                host.store.delayBackup = event.amount() % 2 == 1 ? null : host.store.delayBackup;
             }
             default -> throw new AssertionError(event);
         }
@@ -191,6 +197,13 @@ final class Simulation {
         }
         world.oracle.lost(host.store.load().twin.keySet());
         host.store.file = file;
+    }
+
+    private void putBackDelayFile(Host host) {
+        Delays old = host.snapshot.delayFile;
+        if (old != null && host.store.delayFile != null && old.own() != host.store.delayFile.own()) {
+            host.store.delayFile = new Delays(old.own(), old.own(), world.newId());
+        }
     }
 
     private void editFile(Store store, String group, int percent) {

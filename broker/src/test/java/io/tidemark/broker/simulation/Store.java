@@ -3,6 +3,7 @@ package io.tidemark.broker.simulation;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,12 @@ final class Store {
     @Nullable
     Tables backup;
 
+    @Nullable
+    Delays delayFile;
+
+    @Nullable
+    Delays delayBackup;
+
     /**
      * The positions that a consumer has moved back because the log was too short or the master lacked the row. Luck: a
      * stock broker returns to the higher offset only if it fails before its next save or copy.
@@ -35,6 +42,8 @@ final class Store {
         copy.movedBack.addAll(movedBack);
         copy.file = file;
         copy.backup = backup;
+        copy.delayFile = delayFile;
+        copy.delayBackup = delayBackup;
         copy.record = record;
         copy.recordFollowsLastStart = recordFollowsLastStart;
         return copy;
@@ -60,6 +69,15 @@ final class Store {
     /** Returns what a starting broker loads. */
     Tables load() {
         return file != null ? file.copy() : backup != null ? backup.copy() : new Tables();
+    }
+
+    void saveDelays(Delays delays) {
+        delayBackup = delayFile == null ? delayBackup : delayFile;
+        delayFile = delays;
+    }
+
+    Delays loadDelays() {
+        return delayFile != null ? delayFile : Objects.requireNonNullElse(delayBackup, Delays.NONE);
     }
 
     /** Returns the messages of a queue that precede a log position. */

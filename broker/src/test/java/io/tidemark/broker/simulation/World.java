@@ -22,6 +22,7 @@ final class World {
     final Setup setup;
     final SplittableRandom random = new SplittableRandom(1);
     final Oracle oracle = new Oracle();
+    final DelayOracle delayOracle = new DelayOracle(oracle);
     final SimulatedTidemark tidemark;
     final List<Host> hosts;
     /** The internal errors that the plug-in has logged. */
@@ -55,6 +56,15 @@ final class World {
 
     int newId() {
         return ++lastId;
+    }
+
+    Message append(Store store, String topic, int queueId) {
+        Message message = new Message(newId(), topic, queueId);
+        store.log.add(message);
+        if (!setup.transientPool() || queueId == Message.TOPIC_DELETED) {
+            store.readable = store.log.size();
+        }
+        return message;
     }
 
     Host slaveHost() {
@@ -108,16 +118,26 @@ final class World {
             host.broker = null;
             host.store.truncate(surviving);
             if (host.equals(masterHost)) {
-                oracle.masterEnded();
+                masterEnded();
             }
         }
+    }
+
+    /** Whether a new master gets the claim in time. Without epochs, it must wait until another holder has been silent. */
+    boolean isClaimFreeFor(Store store) {
+        return setup.replication() == Setup.Replication.CONTROLLER || tidemark.isHolderOrSilent(store);
+    }
+
+    private void masterEnded() {
+        oracle.masterEnded();
+        delayOracle.masterEnded();
     }
 
     /** Makes the slave the master. A master that still runs becomes a slave, or is stopped without a controller. */
     void promote() {
         Host old = masterHost;
         Host next = slaveHost();
-        oracle.masterEnded();
+        masterEnded();
         oracle.expectsProgress &= old.broker == null || old.broker.isAttached();
         if (setup.replication() != Setup.Replication.CONTROLLER) {
             stop(old);
@@ -172,6 +192,7 @@ final class World {
             }
             if (oracle.expectsProgress && masterHost.broker != null) {
                 oracle.settle(millis);
+                delayOracle.settle(millis);
             }
         }
     }
@@ -211,7 +232,9 @@ final class World {
                     .forEach(queueId -> slave.store.movedBack.add(Position.of(row, queueId))));
             slave.store.movedBack.addAll(master.store.movedBack);
             slave.tables.putAll(master.tables);
-            slave.persist();
+            slave.save();
+            slave.delays.table = master.delays.table;
+            slave.delays.save();
         }
     }
 }

@@ -6,9 +6,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A broker in memory, whose queues all have the same length. Its log positions count messages. */
-final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles {
+final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles, SavedFile {
     final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
+    final FakeDelayLevels delayLevels = new FakeDelayLevels();
+
+    volatile Mode mode = Mode.FULL;
     volatile Role role = Role.master(0);
     volatile String address = "master:10911";
     volatile long end = 1_000;
@@ -99,6 +102,26 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles 
     @Override
     public boolean hasOffsetFile() {
         return !usesRocksDb;
+    }
+
+    @Override
+    public DelayLevels delayLevels() {
+        return delayLevels;
+    }
+
+    @Override
+    public SavedFile offsetFile() {
+        return this;
+    }
+
+    @Override
+    public SavedFile delayFile() {
+        return delayLevels;
+    }
+
+    @Override
+    public long start(String topic, int queueId) {
+        return 0;
     }
 
     @Override

@@ -303,7 +303,7 @@ final class FakeTidemark {
         }
 
         @Override
-        public void note(String kind, String text) throws IOException {
+        public void note(String kind, String text, boolean informational) throws IOException {
             requireUp();
             notices.add(kind);
         }

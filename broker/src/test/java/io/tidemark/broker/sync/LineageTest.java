@@ -2,6 +2,7 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,13 +21,27 @@ class LineageTest {
 
     @Test
     void ignoresFieldsOfALaterRelease() {
-        assertThat(Lineage.parse(TEXT + " delay=1").format()).isEqualTo(TEXT);
+        assertThat(Lineage.parse(TEXT + " timer=1").format()).isEqualTo(TEXT);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2 cluster=east", "1 cluster=east store=zzzzzzzzzzzzz:3 seen=c pop=0 log= table=", "x"})
     void textThatItCannotReadProvesNothing(String text) {
         assertThat(Lineage.parse(text)).isSameAs(Lineage.EMPTY);
+    }
+
+    @Test
+    void hasTheLowestDelayLevelsThatFit() {
+        StringBuilder text = new StringBuilder(TEXT + " delay=");
+        IntStream.rangeClosed(1, 100).forEach(level -> text.append(Integer.toString(level, 36) + ":zzzzzzzzzz,"));
+        Lineage all = Lineage.parse(text + " timer=1");
+        assertThat(all.delays.byLevel).hasSize(100);
+
+        String written = all.format();
+
+        assertThat(written).hasSizeBetween(1_000, 1_024);
+        assertThat(text).startsWith(written);
+        assertThat(Lineage.parse(written).delays.byLevel).containsKeys(1, 60).doesNotContainKey(100);
     }
 
     @Test

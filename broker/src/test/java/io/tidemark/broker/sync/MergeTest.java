@@ -19,6 +19,20 @@ class MergeTest extends TermFixture {
     }
 
     @Test
+    void anObserverLeavesAnImportForTheFullMode() {
+        tidemark.forget();
+        FakeBroker broker = new FakeBroker();
+        broker.mode = Mode.OBSERVE;
+        broker.commit(OTHER, 0, 5);
+
+        Running observer = start(broker);
+
+        assertThat(observer.state()).isEqualTo(Status.State.FENCED);
+        assertThat(observer.context.notices.latest()).isEqualTo("foreign-offsets");
+        assertThat(start(broker.saved()).query()).isEqualTo(100);
+    }
+
+    @Test
     void theFirstStartImportsTheBrokersOffsetsAndKeepsTidemarksOtherRows() {
         tidemark.forget();
         tidemark.set(ROW, 0, 5);

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicatorTest {
     private static final String ROW = "orders@billing";
@@ -21,8 +22,13 @@ class ReplicatorTest {
     private final List<ReplicatorThreads> threads = new ArrayList<>();
 
     private Replicator start(int attachTimeoutMillis, boolean strict) {
-        Replicator replicator =
-                new Replicator(broker, tidemark::connect, attachTimeoutMillis, strict, new SystemEnvironment(log), log);
+        Replicator replicator = new Replicator(
+                broker,
+                tidemark::connect,
+                attachTimeoutMillis,
+                strict ? Mode.STRICT : broker.mode,
+                new SystemEnvironment(log),
+                log);
         ReplicatorThreads started = new ReplicatorThreads(replicator, log);
         threads.add(started);
         started.start();
@@ -62,6 +68,24 @@ class ReplicatorTest {
     void close() {
         stop();
         assertThat(log.errors).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void delayedMessagesAreReleasedWhenTheTimerFails(boolean strict) {
+        broker.role = Role.STARTING;
+        broker.delayLevels.starts.set(true);
+        Replicator replicator = new Replicator(
+                broker, tidemark::connect, 60_000, strict ? Mode.STRICT : Mode.FULL, new SystemEnvironment(log), log);
+        replicator.tick();
+        assertThat(broker.delayLevels.held).isTrue();
+
+        broker.roleFailure = new NoSuchMethodError();
+        replicator.tick();
+
+        assertThat(broker.delayLevels.held).isFalse();
+        assertThat(log.errors).hasSize(1);
+        log.errors.clear();
     }
 
     @Test
@@ -146,7 +170,7 @@ class ReplicatorTest {
 
     @Test
     void theSaveOfABrokerThatFailsToStartIsRecorded() {
-        broker.record = "version=1 id=5 saves=3 mark=0 file=9 backup=8";
+        broker.record = "version=1 id=5 saves=3 mark=0 file=9 backup=8 delayFile=0 delayBackup=0";
         broker.fileDigest = 9;
         broker.role = Role.STARTING;
         start(60_000, false);

@@ -57,7 +57,7 @@ abstract class TermFixture {
 
         Running(FakeBroker broker) {
             this.broker = broker;
-            this.context = new Context(broker, tidemark::connect, environment, log);
+            this.context = new Context(broker, tidemark::connect, 2_000, broker.mode, environment, log);
             context.vouchForLoadedTable();
             this.term = broker.role.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, broker.role);
             started.add(this);

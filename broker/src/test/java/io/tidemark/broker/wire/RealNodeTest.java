@@ -57,7 +57,7 @@ class RealNodeTest {
             assertThat(tidemark.write(write))
                     .extracting(rejection -> rejection.row)
                     .containsExactly("a b@c");
-            tidemark.note("other-log", "the cause");
+            tidemark.note("other-log", "the cause", false);
             assertThat(tidemark.describeClaim().lineage).isEqualTo("1 log=a:b,");
             assertThat(tidemark.list("").rows).containsExactly(row("orders@billing", 10));
             assertThat(tidemark.advance(token, 1, List.of(row("orders@billing", 20))))

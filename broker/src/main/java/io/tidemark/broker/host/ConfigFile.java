@@ -1,0 +1,109 @@
+package io.tidemark.broker.host;
+
+import io.tidemark.broker.sync.SavedFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32;
+
+/** A JSON file that RocketMQ's {@code ConfigManager} saves. Must be created before the broker starts. */
+final class ConfigFile implements SavedFile {
+    private static final int BUFFER_BYTES = 64 * 1024;
+
+    private final Path path;
+    private final boolean forcesSaves;
+    private final long loadedDigest;
+    private final long backupDigest;
+    private String fileStamp;
+    private String backupStamp;
+    private long digest;
+
+    /** @param forcesSaves whether to force each save to disk */
+    ConfigFile(Path path, boolean forcesSaves) throws IOException {
+        this.path = path;
+        this.forcesSaves = forcesSaves;
+        this.fileStamp = stamp(path);
+        this.backupStamp = stamp(backup(path));
+        this.loadedDigest = digest(path, false);
+        this.backupDigest = digest(backup(path), false);
+        this.digest = loadedDigest;
+    }
+
+    @Override
+    public long loadedDigest() {
+        return loadedDigest;
+    }
+
+    @Override
+    public long backupDigest() {
+        return backupDigest;
+    }
+
+    @Override
+    public long pollSaved() throws IOException {
+        String stamp = stamp(path);
+        if (stamp.equals(fileStamp)) {
+            return MISSING;
+        }
+        // The broker first replaces the backup. A change of the file alone is an operator's.
+        String newBackupStamp = stamp(backup(path));
+        boolean savedByBroker = !newBackupStamp.equals(backupStamp) || digest == MISSING;
+        long saved = digest(path, forcesSaves);
+        if (saved == MISSING || !stamp.equals(stamp(path))) {
+            return MISSING;
+        }
+        fileStamp = stamp;
+        backupStamp = newBackupStamp;
+        digest = saved;
+        return savedByBroker ? saved : MISSING;
+    }
+
+    private static Path backup(Path file) {
+        return file.resolveSibling(file.getFileName() + ".bak");
+    }
+
+    private static String stamp(Path file) throws IOException {
+        try {
+            BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            return attributes.lastModifiedTime().to(TimeUnit.NANOSECONDS) + " " + attributes.size() + " "
+                    + attributes.fileKey();
+        } catch (NoSuchFileException e) {
+            return "";
+        }
+    }
+
+    /**
+     * Returns the digest of a file, or {@link #MISSING} if it is empty or ends within its JSON object.
+     *
+     * @param force whether to force the file to disk, without which it could differ from the record after a power cut
+     */
+    private static long digest(Path file, boolean force) throws IOException {
+        CRC32 crc = new CRC32();
+        long opened = 0;
+        long closed = 0;
+        try (FileChannel channel = FileChannel.open(file)) {
+            byte[] bytes = new byte[BUFFER_BYTES];
+            for (int n = 0; n >= 0; n = channel.read(ByteBuffer.wrap(bytes))) {
+                crc.update(bytes, 0, n);
+                for (int i = 0; i < n; i++) {
+                    opened += bytes[i] == '{' ? 1 : 0;
+                    closed += bytes[i] == '}' ? 1 : 0;
+                }
+            }
+            if (closed == 0 || closed < opened) {
+                return MISSING;
+            }
+            if (force) {
+                channel.force(true);
+            }
+        } catch (NoSuchFileException e) {
+            return MISSING;
+        }
+        return 1 + crc.getValue();
+    }
+}

@@ -1,0 +1,56 @@
+package io.tidemark.broker.sync;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the delivery of delayed messages wait while a new master loads, as {@link Gate} does for requests. A late offset is of
+ * no use, because the broker redelivers all that is due within moments. {@link #poll} and {@link #release} belong to the thread
+ * {@code tidemark-timer}.
+ */
+final class DelayedDelivery {
+    private final DelayLevels levels;
+    private final boolean holds;
+
+    /** Since when delivery has been held; null if it is not. */
+    private @Nullable Long heldNanos;
+
+    private volatile @Nullable DelayOffsets loaded;
+
+    DelayedDelivery(DelayLevels levels, boolean holds) {
+        this.levels = levels;
+        this.holds = holds;
+    }
+
+    /** Returns the broker's current offsets, or none while it does not deliver. */
+    DelayOffsets offsets() {
+        return new DelayOffsets(levels.offsets());
+    }
+
+    /** Returns the offsets that the broker loaded when it last started to deliver, or null before that. */
+    @Nullable
+    DelayOffsets loaded() {
+        return loaded;
+    }
+
+    /** Holds a delivery that is about to begin. Returns for how long it has been held, or -1 if it is not. */
+    long poll(long nowNanos) {
+        if (levels.pollStart()) {
+            loaded = offsets();
+            heldNanos = holds && levels.hold() ? (Long) nowNanos : null;
+        }
+        return heldNanos == null ? -1 : nowNanos - heldNanos;
+    }
+
+    /** Lets a held delivery begin, at these offsets where they are higher than the broker's. */
+    void release(DelayOffsets proven) {
+        if (heldNanos != null) {
+            heldNanos = null;
+            levels.release(proven.byLevel);
+        }
+    }
+
+    /** Reports that the broker has become a slave, which delivers nothing. */
+    void stopped() {
+        loaded = null;
+    }
+}

@@ -1,0 +1,41 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Row;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the messages that a new master repeats only because it {@linkplain Mode#OBSERVE observes}. */
+final class Observation {
+    private final Evidence evidence;
+    private final DelayOffsets delays;
+    private long consumed;
+
+    /**
+     * @param baseline the broker's table when it became master
+     * @param late whether the full mode would have stopped waiting for Tidemark by now
+     */
+    Observation(Context context, StoredOffsets stored, Evidence evidence, TableCopy baseline, boolean late) {
+        this.evidence = evidence;
+        this.delays = late ? DelayOffsets.NONE : evidence.delaysToTake();
+        for (Row row : stored.rows.values()) {
+            for (int i = 0; i < row.size(); i++) {
+                int queueId = row.queueId(i);
+                Long own = baseline.get(row.key(), queueId);
+                boolean kept = late && !Objects.equals(own, context.ownOffset(row.key(), queueId));
+                Long taken =
+                        kept || row.held(i) ? null : evidence.offsetToTake(row.key(), queueId, own, row.offset(i), 0);
+                if (taken != null) {
+                    long start = context.log.start(RowNames.topic(row.key()), queueId);
+                    consumed += Math.max(0, taken - (own == null ? start : Math.max(start, own)));
+                }
+            }
+        }
+    }
+
+    /** @param loaded the delay offsets that the broker loaded, or null if it does not deliver */
+    String describe(@Nullable DelayOffsets loaded) {
+        long delayed = loaded == null ? 0 : delays.leadOver(loaded);
+        return "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages (consumed=" + consumed
+                + " delayed=" + delayed + " " + evidence + ")";
+    }
+}
