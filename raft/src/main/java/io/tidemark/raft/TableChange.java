@@ -157,6 +157,11 @@ public final class TableChange {
         return of(new NoteBroker(broker, new Notice(kind, text, 0)));
     }
 
+    /** Like {@link #note}, but leaves the claim unchanged. With an author, the note is an event of the history. */
+    public static TableChange informationalNote(String broker, String kind, String text) {
+        return of(new NoteBroker(broker, new Notice(kind, text, 0), true));
+    }
+
     /** Writes a broker's positions on behalf of its master. Can fail with {@link FailureKind#FENCED}. */
     public static TableChange write(BrokerWrite write) {
         return of(new WriteBrokerOffsets(0, write));
@@ -177,10 +182,10 @@ public final class TableChange {
         return new TableChange(new Authored(author, command), weight);
     }
 
-    /** Returns this change as a cluster at a format level can store it: without an author or a lineage if the level has none. */
+    /** Returns this change without the parts that a format level cannot store: an author, or a write's fields of level 5. */
     public TableChange atLevel(int formatLevel) {
         if (formatLevel < FormatLevel.LINEAGE && command instanceof WriteBrokerOffsets write) {
-            return write(write.write().withoutLineage());
+            return write(write.write().atLevelFour());
         }
         return formatLevel < FormatLevel.HISTORY ? new TableChange(command.unwrapped(), weight) : this;
     }

@@ -21,7 +21,7 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
             new CommandType<>(7, RaiseFormatLevel.class, new RaiseFormatLevelCodec()),
             new CommandType<>(8, ClaimBroker.class, new ClaimBrokerCodec()),
             new CommandType<>(9, ForgetBroker.class, new ForgetBrokerCodec()),
-            new CommandType<>(10, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.WITHOUT_LINEAGE),
+            new CommandType<>(10, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.LEVEL_THREE),
             new CommandType<>(11, AdvanceBrokerOffsets.class, new AdvanceBrokerOffsetsCodec()),
             new CommandType<>(12, Authored.class, new AuthoredCodec()),
             new CommandType<>(13, RestoreOffsets.class, new RestoreOffsetsCodec()),
@@ -30,7 +30,7 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
             new CommandType<>(16, ClaimGroup.class, new ClaimGroupCodec()),
             new CommandType<>(17, ReleaseGroupClaim.class, new ReleaseGroupClaimCodec()),
             new CommandType<>(18, ConditionalCommit.class, new ConditionalCommitCodec()),
-            new CommandType<>(19, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.WITH_LINEAGE),
+            new CommandType<>(19, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.LEVEL_FIVE),
             new CommandType<>(20, NoteBroker.class, new NoteBrokerCodec()));
 
     static CommandType<?> of(Command command) {

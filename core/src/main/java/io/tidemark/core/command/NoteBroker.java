@@ -10,11 +10,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * Replaces the notice in a broker's claim, if the broker has a claim. It needs no token, because a fenced broker must be
  * able to report why it is fenced.
+ *
+ * @param informational whether the note is only an event of the history, and leaves the claim unchanged
  */
-public record NoteBroker(String broker, Notice notice) implements BrokerCommand {
+public record NoteBroker(String broker, Notice notice, boolean informational) implements BrokerCommand {
 
     public NoteBroker {
         RowKey.requireBroker(broker);
+    }
+
+    /** Creates a note that replaces the claim's notice. */
+    public NoteBroker(String broker, Notice notice) {
+        this(broker, notice, false);
     }
 
     @Override
@@ -24,7 +31,7 @@ public record NoteBroker(String broker, Notice notice) implements BrokerCommand 
 
     @Override
     public NoteBroker at(long otherMillis) {
-        return new NoteBroker(broker, new Notice(notice.kind(), notice.text(), otherMillis));
+        return new NoteBroker(broker, new Notice(notice.kind(), notice.text(), otherMillis), informational);
     }
 
     @Override
@@ -39,6 +46,8 @@ public record NoteBroker(String broker, Notice notice) implements BrokerCommand 
 
     @Override
     public void applyTo(OffsetEditor editor) {
-        editor.putNotice(broker, notice);
+        if (!informational) {
+            editor.putNotice(broker, notice);
+        }
     }
 }

@@ -9,6 +9,7 @@ import io.tidemark.core.offset.Notice;
  * brokerLength, broker       ASCII; 0: the default broker
  * kindLength, kind           a-z and '-'
  * textLength, text           printable ASCII
+ * informational              0 or 1
  * </pre>
  */
 final class NoteBrokerCodec implements BodyCodec<NoteBroker> {
@@ -17,7 +18,8 @@ final class NoteBrokerCodec implements BodyCodec<NoteBroker> {
     public int bytes(NoteBroker command) {
         return EntryWriter.asciiBytes(command.broker())
                 + EntryWriter.asciiBytes(command.notice().kind())
-                + EntryWriter.asciiBytes(command.notice().text());
+                + EntryWriter.asciiBytes(command.notice().text())
+                + 1;
     }
 
     @Override
@@ -25,6 +27,7 @@ final class NoteBrokerCodec implements BodyCodec<NoteBroker> {
         body.writeAscii(command.broker());
         body.writeAscii(command.notice().kind());
         body.writeAscii(command.notice().text());
+        body.writeVarint(command.informational() ? 1 : 0);
     }
 
     @Override
@@ -32,8 +35,9 @@ final class NoteBrokerCodec implements BodyCodec<NoteBroker> {
         String broker = body.readBroker();
         String kind = body.readAscii("kindLength", 1, Notice.KIND_LENGTH_MAX);
         String text = body.readAscii("textLength", 1, Notice.TEXT_LENGTH_MAX);
+        boolean informational = body.readVarint("informational", 0, 1) == 1;
         try {
-            return new NoteBroker(broker, new Notice(kind, text, timeMillis));
+            return new NoteBroker(broker, new Notice(kind, text, timeMillis), informational);
         } catch (IllegalArgumentException e) {
             throw body.damaged("notice", e);
         }

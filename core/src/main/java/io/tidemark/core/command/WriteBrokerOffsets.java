@@ -3,7 +3,6 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
-import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,7 @@ public record WriteBrokerOffsets(long timeMillis, BrokerWrite write) implements 
 
     @Override
     public int formatLevel() {
-        return write.hasLineage() ? FormatLevel.LINEAGE : FormatLevel.CLAIMS;
+        return write.formatLevel();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.FormatLevel;
 
 /**
  * The body of a {@link WriteBrokerOffsets}, version 1. Every number is a {@link Varint}.
@@ -14,24 +15,25 @@ import io.tidemark.core.offset.Claim;
  * logPosition
  * hasMark                    0 or 1
  * mark, skipped              only if hasMark is 1
- * lineageLength, lineage     only in the type with a lineage; printable ASCII
+ * observing                  only in the type of level 5; 0 or 1
+ * lineageLength, lineage     only in the type of level 5; printable ASCII; may be empty only if observing is 1
  * rows                       see {@link BrokerRowsCodec}
  * </pre>
  */
 final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
 
-    static final WriteBrokerOffsetsCodec WITHOUT_LINEAGE = new WriteBrokerOffsetsCodec(false);
-    static final WriteBrokerOffsetsCodec WITH_LINEAGE = new WriteBrokerOffsetsCodec(true);
+    static final WriteBrokerOffsetsCodec LEVEL_THREE = new WriteBrokerOffsetsCodec(false);
+    static final WriteBrokerOffsetsCodec LEVEL_FIVE = new WriteBrokerOffsetsCodec(true);
 
-    private final boolean hasLineage;
+    private final boolean isLevelFive;
 
-    private WriteBrokerOffsetsCodec(boolean hasLineage) {
-        this.hasLineage = hasLineage;
+    private WriteBrokerOffsetsCodec(boolean isLevelFive) {
+        this.isLevelFive = isLevelFive;
     }
 
     @Override
     public boolean encodes(WriteBrokerOffsets command) {
-        return command.write().hasLineage() == hasLineage;
+        return (command.formatLevel() == FormatLevel.LINEAGE) == isLevelFive;
     }
 
     @Override
@@ -43,7 +45,7 @@ final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
                 + Varint.bytes(write.logPosition())
                 + 1
                 + (write.hasMark() ? Varint.bytes(write.mark()) + Varint.bytes(write.skipped()) : 0)
-                + (hasLineage ? EntryWriter.asciiBytes(write.lineage()) : 0)
+                + (isLevelFive ? 1 + EntryWriter.asciiBytes(write.lineage()) : 0)
                 + BrokerRowsCodec.bytes(write.rows());
     }
 
@@ -59,7 +61,8 @@ final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
             body.writeVarint(write.mark());
             body.writeVarint(write.skipped());
         }
-        if (hasLineage) {
+        if (isLevelFive) {
+            body.writeVarint(write.observing() ? 1 : 0);
             body.writeAscii(write.lineage());
         }
         BrokerRowsCodec.write(write.rows(), body);
@@ -74,11 +77,14 @@ final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
         boolean hasMark = body.readVarint("hasMark", 0, 1) == 1;
         long mark = hasMark ? body.readVarint() : BrokerWrite.NO_MARK;
         long skipped = hasMark ? body.readVarint() : 0;
-        String lineage = hasLineage ? body.readAscii("lineageLength", 1, Claim.LINEAGE_LENGTH_MAX) : "";
+        boolean observing = isLevelFive && body.readVarint("observing", 0, 1) == 1;
+        String lineage =
+                isLevelFive ? body.readAscii("lineageLength", observing ? 0 : 1, Claim.LINEAGE_LENGTH_MAX) : "";
         BrokerRows rows = BrokerRowsCodec.read(body);
         try {
             return new WriteBrokerOffsets(
-                    timeMillis, new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows, lineage));
+                    timeMillis,
+                    new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows, lineage, observing));
         } catch (IllegalArgumentException e) {
             throw body.damaged("write", e);
         }

@@ -10,6 +10,7 @@ package io.tidemark.core.offset;
  * @param mark see {@link Claim.Progress#mark}; {@link #NO_MARK} if the write has none
  * @param skipped see {@link Claim.Progress#skipped}; ignored without a mark
  * @param lineage see {@link Claim#lineage}; "" if the write has none
+ * @param observing see {@link Claim#observing}
  */
 public record BrokerWrite(
         long token,
@@ -19,7 +20,8 @@ public record BrokerWrite(
         long mark,
         long skipped,
         BrokerRows rows,
-        String lineage) {
+        String lineage,
+        boolean observing) {
 
     /** The {@link #mark} of a write that has none. */
     public static final long NO_MARK = -1;
@@ -39,7 +41,20 @@ public record BrokerWrite(
         }
     }
 
-    /** Creates a write without a lineage. */
+    /** Creates a write of a broker that is not observing. */
+    public BrokerWrite(
+            long token,
+            long sequence,
+            long seen,
+            long logPosition,
+            long mark,
+            long skipped,
+            BrokerRows rows,
+            String lineage) {
+        this(token, sequence, seen, logPosition, mark, skipped, rows, lineage, false);
+    }
+
+    /** Creates a write of format level 3, which has no lineage and is not observing. */
     public BrokerWrite(
             long token, long sequence, long seen, long logPosition, long mark, long skipped, BrokerRows rows) {
         this(token, sequence, seen, logPosition, mark, skipped, rows, "");
@@ -53,7 +68,13 @@ public record BrokerWrite(
         return !lineage.isEmpty();
     }
 
-    public BrokerWrite withoutLineage() {
+    /** Returns the lowest {@link FormatLevel} that can store this write. */
+    public int formatLevel() {
+        return hasLineage() || observing ? FormatLevel.LINEAGE : FormatLevel.CLAIMS;
+    }
+
+    /** Returns this write without the fields that need format level 5. */
+    public BrokerWrite atLevelFour() {
         return new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows);
     }
 }

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param lineage the broker's description of the message log that the stored positions refer to; opaque to nodes, and ""
  *     if there is none
  * @param notice the broker's latest notice, or null if it has sent none
+ * @param observing whether the broker's last write said that the broker applies no changes made in Tidemark
  */
 public record Claim(
         String broker,
@@ -27,7 +28,8 @@ public record Claim(
         int unseenChanges,
         long overflow,
         String lineage,
-        @Nullable Notice notice) {
+        @Nullable Notice notice,
+        boolean observing) {
 
     /** Maximum length of {@link #lineage}, in characters. */
     public static final int LINEAGE_LENGTH_MAX = 1_024;
@@ -62,7 +64,7 @@ public record Claim(
         }
     }
 
-    /** Creates a claim without a lineage or a notice. */
+    /** Creates a claim that has no lineage or notice, and is not observing. */
     public Claim(
             String broker,
             long token,
@@ -72,7 +74,7 @@ public record Claim(
             Progress progress,
             int unseenChanges,
             long overflow) {
-        this(broker, token, claimant, sequence, activeMillis, progress, unseenChanges, overflow, "", null);
+        this(broker, token, claimant, sequence, activeMillis, progress, unseenChanges, overflow, "", null, false);
     }
 
     /**
@@ -85,7 +87,7 @@ public record Claim(
 
     /** Returns the lowest {@link FormatLevel} that can store this claim. */
     int formatLevel() {
-        return lineage.isEmpty() && notice == null ? FormatLevel.CLAIMS : FormatLevel.LINEAGE;
+        return lineage.isEmpty() && notice == null && !observing ? FormatLevel.CLAIMS : FormatLevel.LINEAGE;
     }
 
     /**

@@ -198,7 +198,8 @@ final class ClaimDirectory implements ClaimView {
                         before.unseenChanges(),
                         before.overflow(),
                         before.lineage(),
-                        before.notice());
+                        before.notice(),
+                        before.observing());
         publish(slots.computeIfAbsent(broker, name -> new Slot(claim)), claim);
     }
 
@@ -228,7 +229,8 @@ final class ClaimDirectory implements ClaimView {
         unseenCount -= slot.unseenCount;
         if (!claim.lineage().isEmpty() && slots.size() < Claim.COUNT_MAX / 2) {
             load(
-                    new Claim(broker, 0, claim.claimant(), 0, 0, Claim.Progress.NONE, 0, 0, claim.lineage(), null),
+                    new Claim(
+                            broker, 0, claim.claimant(), 0, 0, Claim.Progress.NONE, 0, 0, claim.lineage(), null, false),
                     List.of());
         }
         return true;
@@ -273,7 +275,8 @@ final class ClaimDirectory implements ClaimView {
                         slot.unseen.size(),
                         behind ? claim.overflow() : 0,
                         lineage,
-                        claim.notice()));
+                        claim.notice(),
+                        write.observing()));
         return behind ? null : slot.unseen;
     }
 
@@ -292,7 +295,8 @@ final class ClaimDirectory implements ClaimView {
                         slot.unseen.size(),
                         overflow,
                         claim.lineage(),
-                        notice));
+                        notice,
+                        claim.observing()));
     }
 
     private void publish(Slot slot, Claim claim) {

@@ -31,7 +31,7 @@ public final class FrozenClaim {
         return hash;
     }
 
-    /** Returns this claim without its lineage and notice. */
+    /** Returns this claim without the members that need format level 5. */
     FrozenClaim atLevelFour() {
         return new FrozenClaim(
                 new Claim(

@@ -2,7 +2,7 @@ package io.tidemark.core.offset;
 
 import java.util.List;
 
-/** A frozen table of format level 5 as a table of level 4: the same content, without the claims' lineages and notices. */
+/** A frozen table of format level 5 as a table of level 4: the same content, without the claims' members of level 5. */
 public final class LevelFourView implements FrozenOffsets {
 
     private final FrozenOffsets table;

@@ -40,7 +40,7 @@ public record RowSelection(String topic, String group, String broker) {
     }
 
     /** Returns whether the selection includes the row with this key. */
-    boolean matches(String row) {
+    public boolean matches(String row) {
         return (topic.isEmpty() || RowKey.isOfTopic(row, topic))
                 && (group.isEmpty() || RowKey.isOfGroup(row, group))
                 && (broker.equals(ANY_BROKER) || RowKey.isOfBroker(row, broker));

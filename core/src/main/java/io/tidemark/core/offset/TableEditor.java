@@ -114,9 +114,7 @@ final class TableEditor implements OffsetEditor {
 
     @Override
     public void write(BrokerWrite write, long timeMillis) {
-        if (write.hasLineage()) {
-            rows.raiseFormatLevel(FormatLevel.LINEAGE);
-        }
+        rows.raiseFormatLevel(write.formatLevel());
         UnseenChanges unseen = claims.written(write, timeMillis);
         if (unseen == null) {
             return;

@@ -22,7 +22,8 @@ import java.nio.charset.StandardCharsets;
  *                   v = token, epoch, rowHash(owner), session, acting (0 or 1), sequence, activeMillis,
  *                       mark, markEpoch, logPosition, skipped, overflow;
  *                       then rowHash(lineage), if the claim has one;
- *                       then rowHash(kind), rowHash(text), timeMillis of the notice, if the claim has one
+ *                       then rowHash(kind), rowHash(text), timeMillis of the notice, if the claim has one;
+ *                       then 1, if the claim is observing
  * unseenHash        positionHash with ~rowHash(row), queueId -1 for a whole row, and word = revision
  * bookmarkHash      like claimHash, from rowHash(name); texts are UTF-8
  *                   v = rowHash(group), revision, timeMillis, rowHash(account), rowHash(reason), positions,
@@ -88,6 +89,9 @@ public final class TableHash {
         Notice notice = claim.notice();
         if (notice != null) {
             hash = extend(hash, rowHash(notice.kind()), rowHash(notice.text()), notice.timeMillis());
+        }
+        if (claim.observing()) {
+            hash = extend(hash, 1);
         }
         return mix(hash);
     }

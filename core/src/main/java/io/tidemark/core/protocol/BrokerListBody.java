@@ -31,6 +31,7 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
      * @param lastWriteAgeMillis the time since the claim or its last write
      * @param skipped the number of the broker's positions that Tidemark rejected
      * @param unseenChanges the number of changes made in Tidemark that the broker has not confirmed yet
+     * @param observing whether the broker applies no changes made in Tidemark; encoded only if true
      * @param noticeKind the kind of the broker's latest notice; null, like the next two, if it has sent none
      * @param notice the text of that notice
      * @param noticeAgeMillis the time since that notice
@@ -47,6 +48,7 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
             long lastWriteAgeMillis,
             long skipped,
             long unseenChanges,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean observing,
             @Nullable String noticeKind,
             @Nullable String notice,
             @Nullable Long noticeAgeMillis) {
@@ -56,7 +58,7 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
             Objects.requireNonNull(owner, "owner");
         }
 
-        /** Creates a broker without a notice. */
+        /** Creates a broker that is not observing and has no notice. */
         public Broker(
                 String broker,
                 boolean defaultBroker,
@@ -79,9 +81,29 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
                     lastWriteAgeMillis,
                     skipped,
                     unseenChanges,
+                    false,
                     null,
                     null,
                     null);
+        }
+
+        /** Returns a copy with this value of {@link #observing}. */
+        public Broker withObserving(boolean value) {
+            return new Broker(
+                    broker,
+                    defaultBroker,
+                    attached,
+                    owner,
+                    epoch,
+                    acting,
+                    token,
+                    lastWriteAgeMillis,
+                    skipped,
+                    unseenChanges,
+                    value,
+                    noticeKind,
+                    notice,
+                    noticeAgeMillis);
         }
 
         /** Returns a copy with this notice. */
@@ -97,6 +119,7 @@ public record BrokerListBody(boolean supported, List<Broker> brokers) {
                     lastWriteAgeMillis,
                     skipped,
                     unseenChanges,
+                    observing,
                     kind,
                     text,
                     ageMillis);

@@ -17,6 +17,7 @@ package io.tidemark.core.protocol;
  * @param logPosition the position in the broker's commit log up to which the stored offsets depend on that log
  * @param skipped the number of rejected positions, as last reported with a mark
  * @param lineage the message log that the stored positions refer to, or ""
+ * @param observing whether the broker applies no changes made in Tidemark
  */
 public record ClaimResponseHeader(
         long revision,
@@ -31,9 +32,10 @@ public record ClaimResponseHeader(
         long markEpoch,
         long logPosition,
         long skipped,
-        String lineage) {
+        String lineage,
+        boolean observing) {
 
-    /** Creates a header without a lineage. */
+    /** Creates a header that has no lineage and is not observing. */
     public ClaimResponseHeader(
             long revision,
             long token,
@@ -60,7 +62,8 @@ public record ClaimResponseHeader(
                 markEpoch,
                 logPosition,
                 skipped,
-                "");
+                "",
+                false);
     }
 
     /** Creates the header for a broker without a claim. */
@@ -92,7 +95,8 @@ public record ClaimResponseHeader(
                 fields.requireLong(FieldName.MARK_EPOCH),
                 fields.requireLong(FieldName.LOG_POSITION),
                 fields.requireLong(FieldName.SKIPPED),
-                fields.getOr(FieldName.LINEAGE, ""));
+                fields.getOr(FieldName.LINEAGE, ""),
+                fields.flag(FieldName.OBSERVING));
     }
 
     public ExtFields toFields() {
@@ -114,6 +118,7 @@ public record ClaimResponseHeader(
                 .add(FieldName.MARK_EPOCH, markEpoch)
                 .add(FieldName.LOG_POSITION, logPosition)
                 .add(FieldName.SKIPPED, skipped)
+                .addFlag(FieldName.OBSERVING, observing)
                 .build();
     }
 }

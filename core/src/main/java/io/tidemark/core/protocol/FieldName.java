@@ -101,6 +101,10 @@ public final class FieldName {
     public static final String SKIPPED = "skipped";
     /** A broker's description of the message log that its stored positions refer to. */
     public static final String LINEAGE = "lineage";
+    /** {@code true} if a broker applies no changes made in Tidemark. */
+    public static final String OBSERVING = "observing";
+    /** {@code true} if a broker's note is only an event of its history. */
+    public static final String INFORMATIONAL = "informational";
     /** The cause and the remedy in a broker's notice. */
     public static final String TEXT = "text";
     /** The revision up to which a broker has applied the changes from its watch. */

@@ -7,11 +7,17 @@ import java.util.regex.Pattern;
  *
  * @param kind the class of the condition, 1 to 32 characters of a-z and '-'
  * @param text the cause and the remedy, 1 to 1,000 printable ASCII characters
+ * @param informational whether the note is only an event of the history, and does not replace the claim's notice
  */
-public record NoteBrokerRequestHeader(String brokerName, String kind, String text) {
+public record NoteBrokerRequestHeader(String brokerName, String kind, String text, boolean informational) {
 
     private static final Pattern KIND = Pattern.compile("[a-z-]{1,32}");
     private static final int TEXT_LENGTH_MAX = 1_000;
+
+    /** Creates the header of a note that replaces the claim's notice. */
+    public NoteBrokerRequestHeader(String brokerName, String kind, String text) {
+        this(brokerName, kind, text, false);
+    }
 
     /**
      * Parses the fields.
@@ -26,12 +32,14 @@ public record NoteBrokerRequestHeader(String brokerName, String kind, String tex
         return new NoteBrokerRequestHeader(
                 fields.require(FieldName.BROKER_NAME),
                 kind,
-                PrintableText.require(FieldName.TEXT, fields.require(FieldName.TEXT), TEXT_LENGTH_MAX));
+                PrintableText.require(FieldName.TEXT, fields.require(FieldName.TEXT), TEXT_LENGTH_MAX),
+                fields.flag(FieldName.INFORMATIONAL));
     }
 
     public ExtFields toFields() {
         return ExtFields.builder()
                 .add(FieldName.BROKER_NAME, brokerName)
+                .addFlag(FieldName.INFORMATIONAL, informational)
                 .add(FieldName.KIND, kind)
                 .add(FieldName.TEXT, text)
                 .build();

@@ -10,6 +10,7 @@ package io.tidemark.core.protocol;
  * @param mark the number that dates the stored positions, or {@link #NO_MARK}
  * @param skipped the number of the broker's positions that Tidemark rejected; ignored without a mark
  * @param lineage the message log that the positions refer to, 1 to 1,024 printable ASCII characters; "" if absent
+ * @param observing whether the broker applies no changes made in Tidemark
  */
 public record WriteBrokerRequestHeader(
         String brokerName,
@@ -19,17 +20,18 @@ public record WriteBrokerRequestHeader(
         long logPosition,
         long mark,
         long skipped,
-        String lineage) {
+        String lineage,
+        boolean observing) {
 
     /** The {@link #mark} of a request without that field. */
     public static final long NO_MARK = -1;
 
     private static final int LINEAGE_LENGTH_MAX = 1_024;
 
-    /** Creates a header without a lineage. */
+    /** Creates a header that has no lineage and is not observing. */
     public WriteBrokerRequestHeader(
             String brokerName, long token, long sequence, long seen, long logPosition, long mark, long skipped) {
-        this(brokerName, token, sequence, seen, logPosition, mark, skipped, "");
+        this(brokerName, token, sequence, seen, logPosition, mark, skipped, "", false);
     }
 
     /**
@@ -47,7 +49,8 @@ public record WriteBrokerRequestHeader(
                 fields.requireAtLeast(FieldName.LOG_POSITION, 0),
                 fields.nonNegativeOr(FieldName.MARK, NO_MARK),
                 fields.nonNegativeOr(FieldName.SKIPPED, 0),
-                lineage == null ? "" : PrintableText.require(FieldName.LINEAGE, lineage, LINEAGE_LENGTH_MAX));
+                lineage == null ? "" : PrintableText.require(FieldName.LINEAGE, lineage, LINEAGE_LENGTH_MAX),
+                fields.flag(FieldName.OBSERVING));
     }
 
     public ExtFields toFields() {
@@ -59,7 +62,7 @@ public record WriteBrokerRequestHeader(
         if (mark != NO_MARK) {
             fields.add(FieldName.MARK, mark);
         }
-        fields.add(FieldName.SEEN, seen).add(FieldName.SEQUENCE, sequence);
+        fields.addFlag(FieldName.OBSERVING, observing).add(FieldName.SEEN, seen).add(FieldName.SEQUENCE, sequence);
         if (skipped != 0) {
             fields.add(FieldName.SKIPPED, skipped);
         }

@@ -21,6 +21,7 @@ import java.util.List;
  *             "mark":M,"markEpoch":1,"logPosition":L,"skipped":0,"overflow":0,
  *             "lineage":"…",                                      optional
  *             "noticeKind":"…","notice":"…","noticeTime":T,       optional
+ *             "observing":1,                                      optional
  *             "unseen":{
  * "topic@group":{"row":11,"0":12}            revisions: of the whole row, if it changed, and by queue id
  * }}
@@ -65,6 +66,9 @@ final class ClaimsText {
                 json.member("noticeKind", notice.kind());
                 json.member("notice", notice.text());
                 json.member("noticeTime", notice.timeMillis());
+            }
+            if (claim.observing()) {
+                json.member("observing", 1);
             }
             writeUnseen(frozen.unseenChanges(), json);
             json.end();
@@ -133,10 +137,25 @@ final class ClaimsText {
         Notice notice = members.has("noticeKind")
                 ? new Notice(members.text("noticeKind"), members.text("notice"), members.number("noticeTime"))
                 : null;
+        boolean observing = members.has("observing");
+        if (observing && members.number("observing") != 1) {
+            throw members.refused("observing is not 1, expected 1 or no such member");
+        }
         List<UnseenChange> unseen = readUnseen();
         members.end();
         table.claim(
-                new Claim(broker, token, claimant, sequence, time, progress, unseen.size(), overflow, lineage, notice),
+                new Claim(
+                        broker,
+                        token,
+                        claimant,
+                        sequence,
+                        time,
+                        progress,
+                        unseen.size(),
+                        overflow,
+                        lineage,
+                        notice,
+                        observing),
                 unseen);
     }
 

@@ -23,7 +23,7 @@ final class SnapshotFormat {
     /** Format level 4, which can also have the members {@code moved}, {@code bookmarks} and {@code groupClaims}. */
     private static final int HISTORY = 5;
 
-    /** Format level 5, whose claims can also have a lineage and a notice. */
+    /** Format level 5, whose claims can also have a lineage and a notice, and be observing. */
     private static final int LINEAGE = 6;
 
     static final int NEWEST = LINEAGE;

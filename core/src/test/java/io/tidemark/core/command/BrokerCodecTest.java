@@ -64,14 +64,20 @@ class BrokerCodecTest {
                 new WriteBrokerOffsets(TIME, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS, "a b")),
                 5,
                 "13",
-                "01 02 03 04 01 05 06 03612062" + ROWS_HEX);
+                "01 02 03 04 01 05 06 00 03612062" + ROWS_HEX);
+        assertEncodedAs(
+                new WriteBrokerOffsets(TIME, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS, "", true)),
+                5,
+                "13",
+                "01 02 03 04 01 05 06 01 00" + ROWS_HEX);
         NoteBroker note = new NoteBroker("b", new Notice("a-z", "x y", TIME));
-        assertEncodedAs(note, 5, "14", "0162 03612d7a 03782079");
+        assertEncodedAs(note, 5, "14", "0162 03612d7a 03782079 00");
+        assertEncodedAs(new NoteBroker("b", note.notice(), true).at(TIME), 5, "14", "0162 03612d7a 03782079 01");
         assertEncodedAs(
                 new Authored(new Author(ChangeKind.CLAIM, "", "", "", 0, 0), note),
                 5,
                 "0c",
-                "07 00 00 00 00 00 14 0162 03612d7a 03782079");
+                "07 00 00 00 00 00 14 0162 03612d7a 03782079 00");
     }
 
     @ParameterizedTest
@@ -85,11 +91,13 @@ class BrokerCodecTest {
             0b | 01 02 00 01 01 03744067 00 00         | positions=0, expected 1
             0b | 01 02 00 01 00 057440674062 00 00     | group has character U+0040
             0b | 01 02 00 01 01 03744067 00 01 808004 00 | queueIdStep=65536
-            13 | 01 02 03 04 00 00 00 00 00            | lineageLength=0
-            13 | 01 02 03 04 00 010a 00 00 00          | lineage has character U+000A
-            14 | 0162 0141 0178                        | kind=A
+            13 | 01 02 03 04 00 02 00 00 00 00         | observing=2
+            13 | 01 02 03 04 00 00 00 00 00 00         | lineageLength=0
+            13 | 01 02 03 04 00 00 010a 00 00 00       | lineage has character U+000A
+            14 | 0162 0161 0178 02                     | informational=2
+            14 | 0162 0141 0178 00                     | kind=A
             14 | 0162 0161 00                          | textLength=0
-            14 | 0162 0161 01e9                        | text has character U+00E9
+            14 | 0162 0161 01e9 00                     | text has character U+00E9
             """)
     void anInvalidBodyIsReportedAsCorrupt(String type, String body, String problem) {
         assertThatThrownBy(() -> CommandCodec.decode(entry(type, body)))

@@ -25,6 +25,7 @@ final class ClaimModel {
     private Claim.Progress progress = Claim.Progress.NONE;
     private String lineage = "";
     private @Nullable Notice notice;
+    private boolean observing;
     private long activeMillis;
     long token;
     long sequence;
@@ -36,8 +37,8 @@ final class ClaimModel {
     Optional<Claim> claim() {
         int unseen = unseenPositions.size() + unseenRows.size();
         return Optional.ofNullable(claimant)
-                .map(owner ->
-                        new Claim(broker, token, owner, sequence, activeMillis, progress, unseen, 0, lineage, notice));
+                .map(owner -> new Claim(
+                        broker, token, owner, sequence, activeMillis, progress, unseen, 0, lineage, notice, observing));
     }
 
     /** Returns false if the command is fenced, like the other methods with a result. */
@@ -65,6 +66,7 @@ final class ClaimModel {
     /** The lineage stays for the next claim. */
     void forget() {
         notice = null;
+        observing = false;
         claimant = null;
         token = 0;
         sequence = 0;
@@ -87,6 +89,7 @@ final class ClaimModel {
                         progress.markEpoch(),
                         Math.max(progress.logPosition(), write.logPosition()),
                         progress.skipped());
+        observing = write.observing();
         if (!behind || write.lineage().isEmpty()) {
             lineage = write.lineage();
         }

@@ -124,15 +124,26 @@ class ClaimModelTest {
             }
             case 9 -> {
                 Notice notice = new Notice(random.nextBoolean() ? "failed" : "other-log", "\"a\\ " + offset, index);
-                model.note(notice);
-                apply(new NoteBroker(broker, notice));
+                boolean informational = random.nextBoolean();
+                if (!informational) {
+                    model.note(notice);
+                }
+                apply(new NoteBroker(broker, notice, informational));
             }
             default -> {
                 String lineage = random.nextInt(4) == 0 ? "" : "\"log\\ " + index;
                 long sequence = Math.max(0, model.sequence + random.nextInt(-1, 6));
                 long mark = random.nextBoolean() ? index : BrokerWrite.NO_MARK;
                 BrokerWrite write = new BrokerWrite(
-                        token, sequence, recentRevision(), offset, mark, random.nextInt(3), rows(broker), lineage);
+                        token,
+                        sequence,
+                        recentRevision(),
+                        offset,
+                        mark,
+                        random.nextInt(3),
+                        rows(broker),
+                        lineage,
+                        random.nextBoolean());
                 apply(new WriteBrokerOffsets(index, write), model.write(write, index, index));
             }
         }

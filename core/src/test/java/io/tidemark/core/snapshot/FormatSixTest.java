@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Lineages and notices in a snapshot of format 6. */
+/** Lineages, notices and observing claims in a snapshot of format 6. */
 class FormatSixTest {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden/consumerOffset-tidemark-6.json");
@@ -65,6 +67,25 @@ class FormatSixTest {
     }
 
     @Test
+    void anObservingClaimIsSavedAndHashedButNotInTheLevelFourView() throws IOException {
+        OffsetTable table = Tables.withLineages();
+        BrokerWrite write = new BrokerWrite(10, 1, 0, 0, BrokerWrite.NO_MARK, 0, BrokerRows.none("broker-c"), "", true);
+        table.apply(13, 5, 0, editor -> editor.write(write, 0));
+
+        Path file = write(table);
+        String text = Files.readString(file);
+        assertThat(text).containsOnlyOnce("\"noticeTime\":1795348409833,\"observing\":1,\"unseen\"");
+        assertThat(new OffsetSnapshotLoader().load(file).table().claims()).isEqualTo(table.claims());
+
+        Files.writeString(file, DamagedSnapshotTest.withChecksum(text.replace("\"observing\":1,", "")));
+        assertThatThrownBy(() -> new OffsetSnapshotLoader().load(file)).hasMessageContaining("tableHash");
+
+        Path converted = directory.resolve("converted.json");
+        new OffsetSnapshotWriter().write(new LevelFourView(table.freeze()), Tables.ORIGIN, converted);
+        assertThat(new OffsetSnapshotLoader().load(converted).table().claims()).noneMatch(Claim::observing);
+    }
+
+    @Test
     void raisingLevel4To5KeepsMovedTimesBookmarksAndTheHash() throws IOException {
         OffsetTable table = Tables.withBookmarks();
         String before = Files.readString(write(table));
@@ -108,6 +129,7 @@ class FormatSixTest {
             "failed"                   | "Failed"                 | kind=Failed
             "notice":"see broker.log", | ''                       | expected the member notice
             "overflow":0,"unseen"      | "overflow":0,"lineage":"","unseen" | lineage length=0
+            "overflow":0,"unseen"      | "overflow":0,"observing":0,"unseen" | observing is not 1
             "overflow":0,"unseen"      | "overflow":0},"x":{"unseen" | last members are missing
             """)
     void anEditedClaimIsRejectedEvenWithAValidChecksum(String text, String edited, String problem) throws IOException {

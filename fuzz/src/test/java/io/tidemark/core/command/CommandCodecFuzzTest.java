@@ -65,7 +65,7 @@ class CommandCodecFuzzTest {
                                         new ForgetBroker(6, ""),
                                         new WriteBrokerOffsets(7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS)),
                                         new WriteBrokerOffsets(
-                                                7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS, "eu 100:9ae0")),
+                                                7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS, "eu 100:9ae0", true)),
                                         new NoteBroker("", new Notice("other-log", "mount the volume", 7)),
                                         new AdvanceBrokerOffsets(8, 1, 0, ROWS),
                                         new Authored(

@@ -29,16 +29,17 @@ public final class BrokerStates {
     private static Broker of(Claim claim, BrokerNames names, long nowMillis) {
         long idleMillis = claim.idleMillis(nowMillis);
         Broker broker = new Broker(
-                names.told(claim.broker()),
-                claim.broker().isEmpty(),
-                idleMillis < DETACHED_MILLIS,
-                claim.claimant().owner(),
-                claim.claimant().epoch(),
-                claim.claimant().acting(),
-                claim.token(),
-                idleMillis,
-                claim.progress().skipped(),
-                claim.unseenChanges());
+                        names.told(claim.broker()),
+                        claim.broker().isEmpty(),
+                        idleMillis < DETACHED_MILLIS,
+                        claim.claimant().owner(),
+                        claim.claimant().epoch(),
+                        claim.claimant().acting(),
+                        claim.token(),
+                        idleMillis,
+                        claim.progress().skipped(),
+                        claim.unseenChanges())
+                .withObserving(claim.observing());
         Notice notice = claim.notice();
         return notice == null ? broker : broker.withNotice(notice.kind(), notice.text(), notice.ageMillis(nowMillis));
     }

@@ -62,6 +62,7 @@ public final class RequestAudit {
             FieldName.REASON,
             FieldName.OPERATION,
             FieldName.KIND,
+            FieldName.INFORMATIONAL,
             FieldName.TEXT,
             FieldName.UNDOES);
 

@@ -93,8 +93,8 @@ public final class RequestHandlers {
 
     /** Returns the handlers for deletes, clones, resets and snapshots, both RocketMQ's requests and Tidemark's. */
     private static Map<Integer, RequestHandler> changes(OffsetStore store, BrokerNames brokers, TableScans scans) {
-        DeleteOffsetsHandler deletes = new DeleteOffsetsHandler(store, brokers);
-        CloneGroupHandler clones = new CloneGroupHandler(store, brokers);
+        DeleteOffsetsHandler deletes = new DeleteOffsetsHandler(store, brokers, scans);
+        CloneGroupHandler clones = new CloneGroupHandler(store, brokers, scans);
         WriteSnapshotHandler snapshots = new WriteSnapshotHandler(store);
         return Map.ofEntries(
                 entry(RequestCode.DELETE_SUBSCRIPTIONGROUP, deletes::deleteSubscriptionGroup),

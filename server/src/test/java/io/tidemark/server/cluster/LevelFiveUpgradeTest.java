@@ -107,6 +107,8 @@ class LevelFiveUpgradeTest {
         for (String broker : List.of(BROKER, "other", "unclaimed")) {
             succeeded(note(follower, broker, "other-log"));
         }
+        ExtFields observed = new NoteBrokerRequestHeader(BROKER, "observed", "saved 7", true).toFields();
+        succeeded(call(follower, RequestCode.NOTE_BROKER, observed, new byte[0]));
         assertBothCommandLinesWork(cluster);
 
         cluster.killAll();
@@ -120,12 +122,14 @@ class LevelFiveUpgradeTest {
         assertThat(run(cluster, "brokers history broker-b")).contains("other-log: mount broker-b");
         try (TidemarkClient client = cluster.client()) {
             assertThat(reasons(client, HistoryQuery.ofGroup("billing"))).containsExactly("before the upgrade");
-            assertThat(reasons(client, HistoryQuery.ofBroker(BROKER))).containsExactly("other-log: mount broker-b", "");
+            assertThat(reasons(client, HistoryQuery.ofBroker(BROKER)))
+                    .containsExactly("observed: saved 7", "other-log: mount broker-b", "");
             assertThat(reasons(client, HistoryQuery.ofBroker("unclaimed"))).isEmpty();
         }
     }
 
     private void assertBothCommandLinesWork(LocalCluster cluster) throws Exception {
+        assertThat(describe(cluster.awaitAllFollow()).observing()).isTrue();
         assertThat(runReleased(cluster, "brokers list")).contains(BROKER);
         assertThat(runReleased(cluster, "cluster upgrade")).contains("is at format level 5");
         assertThat(runReleased(cluster, "offsets history --group billing")).contains("before the upgrade");
@@ -185,11 +189,11 @@ class LevelFiveUpgradeTest {
                 new byte[0]));
     }
 
-    /** Writes a position with a lineage, and returns the lineage that the claim has afterwards. */
+    /** Writes a position with a lineage as an observing broker, and returns the lineage that the claim has afterwards. */
     private String writeLineage(ClusterNode node, String lineage) throws Exception {
         sequence++;
         ExtFields fields = new WriteBrokerRequestHeader(
-                        BROKER, describe(node).token(), sequence, 0, 0, sequence, 0, lineage)
+                        BROKER, describe(node).token(), sequence, 0, 0, sequence, 0, lineage, true)
                 .toFields();
         byte[] rows = BrokerRowsBody.builder()
                 .row("t@g", false)

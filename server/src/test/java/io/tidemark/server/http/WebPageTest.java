@@ -194,6 +194,18 @@ class WebPageTest {
                         "replayed");
     }
 
+    @Test
+    void anObservingBrokerIsMarked() throws Exception {
+        page.respond(Map.of(
+                "/api/v1/brokers",
+                new BrokerListBody(true, List.of(attached("broker-a").withObserving(true), attached("broker-b")))));
+
+        show("#view=cluster");
+
+        browser.awaitText("#brokers", "2 of 2 attached");
+        assertThat(browser.text("#brokers")).containsOnlyOnce("observing").containsPattern("broker-a\\s*observing");
+    }
+
     private static Broker attached(String name) {
         return new Broker(name, false, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0);
     }

@@ -137,6 +137,13 @@ final class BrokerSession {
         return call(RequestCode.WRITE_BROKER_OFFSETS, header.toFields(), body);
     }
 
+    /** Writes as a broker with {@code tidemarkMode=observe}. */
+    RemotingCommand writeObserving(String... rows) throws Exception {
+        WriteBrokerRequestHeader header = new WriteBrokerRequestHeader(
+                broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0, "", true);
+        return call(RequestCode.WRITE_BROKER_OFFSETS, header.toFields(), rows(rows));
+    }
+
     /** Writes no rows, with this value in the field {@code lineage}. */
     RemotingCommand writeLineage(String lineage) throws Exception {
         ExtFields.Builder fields = ExtFields.builder().add(FieldName.LINEAGE, lineage);

@@ -10,10 +10,14 @@ import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Notice;
 import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.NoteBrokerRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.TableChange;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +87,54 @@ class LineageAndNoticeRequestsTest {
         assertThat(served.store.lastAuthor())
                 .extracting(Author::reason)
                 .isEqualTo("name-clash: " + "x".repeat(241) + "...");
+    }
+
+    @Test
+    void anInformationalNoteIsAnEventButKeepsTheNotice() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        succeeded(master.note("failed", "text"));
+        List<Claim> before = served.store.claims();
+
+        NoteBrokerRequestHeader note = new NoteBrokerRequestHeader("broker-b", "observed", "saved 7", true);
+        succeeded(master.call(RequestCode.NOTE_BROKER, note.toFields(), new byte[0]));
+
+        assertThat(served.store.claims()).isEqualTo(before);
+        assertThat(served.store.lastAuthor()).extracting(Author::reason).isEqualTo("observed: saved 7");
+    }
+
+    @Test
+    void belowLevel5ObservingIsIgnored() throws Exception {
+        succeeded(master.writeObserving("t@g 0=5"));
+
+        assertThat(master.listed()).containsExactly("t@g 0=5");
+        assertThat(master.currentClaim().observing()).isFalse();
+        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
+    }
+
+    @Test
+    void aBrokerIsObservingUntilAWriteWithoutTheFieldOrAForget() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        succeeded(master.writeObserving());
+
+        BrokerSession successor = new BrokerSession(served, "broker-b").claimed();
+        assertThat(errorOf(master.write())).isEqualTo(ErrorKind.FENCED);
+        assertThat(successor.currentClaim().observing()).isTrue();
+        assertThat(listedBrokers()).contains("\"observing\":true");
+
+        succeeded(successor.write());
+        assertThat(successor.currentClaim().observing()).isFalse();
+        assertThat(listedBrokers()).doesNotContain("observing");
+
+        succeeded(successor.writeObserving());
+        served.store.changeAndWait(TableChange.forget("broker-b"));
+        assertThat(successor.claimed().currentClaim().observing()).isFalse();
+    }
+
+    private String listedBrokers() throws Exception {
+        return new String(
+                succeeded(master.call(RequestCode.LIST_BROKERS, ExtFields.EMPTY, new byte[0]))
+                        .body(),
+                StandardCharsets.UTF_8);
     }
 
     @Test

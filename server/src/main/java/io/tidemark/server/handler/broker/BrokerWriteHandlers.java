@@ -44,7 +44,8 @@ public final class BrokerWriteHandlers {
                         mark,
                         header.skipped(),
                         rows,
-                        header.lineage())));
+                        header.lineage(),
+                        header.observing())));
     }
 
     /** Moves positions forward for a slave, in one log entry. */

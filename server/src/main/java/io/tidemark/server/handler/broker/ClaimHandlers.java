@@ -53,13 +53,16 @@ public final class ClaimHandlers {
                 new WriteResponder(exchange));
     }
 
-    /** Stores a broker's notice in its claim, and records it in the history. */
+    /** Records a broker's note in the history. Unless the note is informational, it also replaces the claim's notice. */
     public void note(RemotingCommand request, RequestExchange exchange) {
         String broker = NameFields.requireBroker(request.extFields(), brokers);
         NoteBrokerRequestHeader header = NoteBrokerRequestHeader.from(request.extFields());
         Caller caller = exchange.caller();
         Author author = new Author(ChangeKind.CLAIM, caller.account(), caller.address(), reason(header), 0, 0);
-        store.change(TableChange.note(broker, header.kind(), header.text()).by(author), new WriteResponder(exchange));
+        TableChange note = header.informational()
+                ? TableChange.informationalNote(broker, header.kind(), header.text())
+                : TableChange.note(broker, header.kind(), header.text());
+        store.change(note.by(author), new WriteResponder(exchange));
     }
 
     /** Returns as much of a notice as fits in the reason of an event. */
@@ -90,6 +93,7 @@ public final class ClaimHandlers {
                 progress.markEpoch(),
                 progress.logPosition(),
                 progress.skipped(),
-                claim.lineage());
+                claim.lineage(),
+                claim.observing());
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.server.handler.group;
 
 import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.InvalidPositionException;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.RowSelection;
 import io.tidemark.core.protocol.CloneGroupRequestHeader;
 import io.tidemark.core.protocol.FieldName;
@@ -13,11 +14,11 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.request.Authors;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.SelectedRows;
 import io.tidemark.server.request.WireNames;
+import io.tidemark.server.scan.TableScans;
 
 /**
  * Copies one group's positions to another group in one log entry. Handles {@code CLONE_GROUP} and RocketMQ's request
@@ -27,11 +28,11 @@ import io.tidemark.server.request.WireNames;
  */
 public final class CloneGroupHandler implements RequestHandler {
 
-    private final OffsetStore store;
+    private final SelectionChanges changes;
     private final BrokerNames brokers;
 
-    public CloneGroupHandler(OffsetStore store, BrokerNames brokers) {
-        this.store = store;
+    public CloneGroupHandler(OffsetStore store, BrokerNames brokers, TableScans scans) {
+        this.changes = new SelectionChanges(store, brokers, scans);
         this.brokers = brokers;
     }
 
@@ -51,6 +52,7 @@ public final class CloneGroupHandler implements RequestHandler {
         } catch (InvalidPositionException e) {
             throw WireNames.invalid(e, FieldName.DESTINATION_GROUP);
         }
-        store.change(clone.by(Authors.of(ChangeKind.CLONE, request, exchange)), new ChangeResponder(exchange));
+        changes.propose(
+                clone.by(Authors.of(ChangeKind.CLONE, request, exchange)), source, RowKey::isOfDerivedTopic, exchange);
     }
 }

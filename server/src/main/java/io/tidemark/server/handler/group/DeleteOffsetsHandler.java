@@ -12,10 +12,10 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.request.Authors;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.SelectedRows;
+import io.tidemark.server.scan.TableScans;
 import java.util.Set;
 
 /**
@@ -43,11 +43,11 @@ public final class DeleteOffsetsHandler implements RequestHandler {
 
     private static final String SYSTEM_TOPIC_PREFIX = "rmq_sys_";
 
-    private final OffsetStore store;
+    private final SelectionChanges changes;
     private final BrokerNames brokers;
 
-    public DeleteOffsetsHandler(OffsetStore store, BrokerNames brokers) {
-        this.store = store;
+    public DeleteOffsetsHandler(OffsetStore store, BrokerNames brokers, TableScans scans) {
+        this.changes = new SelectionChanges(store, brokers, scans);
         this.brokers = brokers;
     }
 
@@ -98,8 +98,10 @@ public final class DeleteOffsetsHandler implements RequestHandler {
     }
 
     private void delete(RowSelection rows, RemotingCommand request, RequestExchange exchange) {
-        store.change(
+        changes.propose(
                 TableChange.delete(rows).by(Authors.of(ChangeKind.DELETE, request, exchange)),
-                new ChangeResponder(exchange));
+                rows,
+                row -> false,
+                exchange);
     }
 }

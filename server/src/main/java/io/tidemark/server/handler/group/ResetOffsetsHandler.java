@@ -1,6 +1,7 @@
 package io.tidemark.server.handler.group;
 
 import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.core.offset.Position;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
@@ -10,18 +11,22 @@ import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.BatchRows;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.ChangeResponder;
+import io.tidemark.server.request.ObservingBrokers;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
+import java.util.List;
 
 /** Handles {@code RESET_OFFSETS}: sets positions for an operator in one log entry, and marks them as held. */
 public final class ResetOffsetsHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final ObservingBrokers observers;
 
     public ResetOffsetsHandler(OffsetStore store, BrokerNames brokers) {
         this.store = store;
         this.brokers = brokers;
+        this.observers = new ObservingBrokers(store, brokers);
     }
 
     @Override
@@ -30,9 +35,10 @@ public final class ResetOffsetsHandler implements RequestHandler {
             return;
         }
         CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
-        TableChange reset = TableChange.reset(new BatchRows(body.positions(), brokers).positions(body))
-                .by(Authors.of(ChangeKind.RESET, request, exchange));
-        if (!exchange.refuseBeyondRate(body.positions().size())) {
+        List<Position> positions = new BatchRows(body.positions(), brokers).positions(body);
+        TableChange reset = TableChange.reset(positions).by(Authors.of(ChangeKind.RESET, request, exchange));
+        if (!observers.refuse(positions.stream().map(position -> position.key().row()), exchange)
+                && !exchange.refuseBeyondRate(body.positions().size())) {
             store.change(reset, new ChangeResponder(exchange));
         }
     }

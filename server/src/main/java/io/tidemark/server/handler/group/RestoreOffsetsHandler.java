@@ -15,6 +15,7 @@ import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.BatchRows;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.ChangeResponder;
+import io.tidemark.server.request.ObservingBrokers;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.WireNames;
@@ -26,10 +27,12 @@ public final class RestoreOffsetsHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final ObservingBrokers observers;
 
     public RestoreOffsetsHandler(OffsetStore store, BrokerNames brokers) {
         this.store = store;
         this.brokers = brokers;
+        this.observers = new ObservingBrokers(store, brokers);
     }
 
     @Override
@@ -38,8 +41,10 @@ public final class RestoreOffsetsHandler implements RequestHandler {
             return;
         }
         CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
-        TableChange restore = TableChange.restore(offsets(body)).by(Authors.of(ChangeKind.UNDO, request, exchange));
-        if (!exchange.refuseBeyondRate(body.positions().size())) {
+        Map<PositionKey, Long> offsets = offsets(body);
+        TableChange restore = TableChange.restore(offsets).by(Authors.of(ChangeKind.UNDO, request, exchange));
+        if (!observers.refuse(offsets.keySet().stream().map(PositionKey::row), exchange)
+                && !exchange.refuseBeyondRate(body.positions().size())) {
             store.change(restore, new ChangeResponder(exchange));
         }
     }

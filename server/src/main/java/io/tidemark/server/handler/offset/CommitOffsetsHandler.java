@@ -13,6 +13,7 @@ import io.tidemark.server.request.Authors;
 import io.tidemark.server.request.BatchBounds;
 import io.tidemark.server.request.BatchRows;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.ObservingBrokers;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.WriteResponder;
@@ -22,10 +23,12 @@ public final class CommitOffsetsHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final ObservingBrokers observers;
 
     public CommitOffsetsHandler(OffsetStore store, BrokerNames brokers) {
         this.store = store;
         this.brokers = brokers;
+        this.observers = new ObservingBrokers(store, brokers);
     }
 
     @Override
@@ -45,7 +48,11 @@ public final class CommitOffsetsHandler implements RequestHandler {
     /** Proposes an operator's commit in an entry of its own, so that history can attribute and undo it. */
     private void set(OffsetCommit commit, AuthorHeader header, RequestExchange exchange) {
         Author author = Authors.of(header.imported() ? ChangeKind.IMPORT : ChangeKind.SET, header, exchange);
-        if (!exchange.refuseBeyondQuota(commit)) {
+        if (!observers.refuse(
+                        commit.positions().stream()
+                                .map(position -> position.key().row()),
+                        exchange)
+                && !exchange.refuseBeyondQuota(commit)) {
             store.change(TableChange.set(commit.positions()).by(author), new WriteResponder(exchange));
         }
     }

@@ -21,6 +21,7 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.request.AnswerTooLargeException;
 import io.tidemark.server.request.Authors;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.ObservingBrokers;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.StoreFailures;
@@ -30,6 +31,7 @@ import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Handles RocketMQ's request 222, which resets a group. It sets one queue to an offset or, with Tidemark's field
@@ -47,11 +49,13 @@ public final class RocketMqResetHandler implements RequestHandler {
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final ObservingBrokers observers;
     private final TableScans scans;
 
     public RocketMqResetHandler(OffsetStore store, BrokerNames brokers, TableScans scans) {
         this.store = store;
         this.brokers = brokers;
+        this.observers = new ObservingBrokers(store, brokers);
         this.scans = scans;
     }
 
@@ -72,6 +76,9 @@ public final class RocketMqResetHandler implements RequestHandler {
                 Authors.of(ChangeKind.RESET, request, exchange),
                 brokers.told(brokers.resolve(broker)),
                 scans.bodyBytesMax());
+        if (observers.refuse(Stream.of(row), exchange)) {
+            return;
+        }
         if (fields.get(FieldName.SHIFT) != null) {
             long shift = fields.requireLong(FieldName.SHIFT);
             scans.submit(exchange, Consistency.LINEARIZABLE, new Shift(store, row, queueId, shift, answer));

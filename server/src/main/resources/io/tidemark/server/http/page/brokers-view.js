@@ -62,7 +62,7 @@ function urgency(broker) {
 
 function brokerRow(broker) {
     return [
-        broker.broker,
+        {text: broker.broker, note: broker.observing ? "observing" : ""},
         broker.attached ? {text: "Attached", sign: "well"} : {text: "Detached", sign: "warning"},
         {text: broker.owner, note: broker.acting ? "slave acting as master" : ""},
         number(broker.epoch),
