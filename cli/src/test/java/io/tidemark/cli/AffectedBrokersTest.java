@@ -3,7 +3,9 @@ package io.tidemark.cli;
 import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.RequestCode;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,6 +63,65 @@ class AffectedBrokersTest {
         node.lists(broker("broker-a", true), broker("uninvolved", true));
 
         assertThat(messages(line)).contains("Attached: broker-a. " + effect).doesNotContain("uninvolved", "Detached");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"offsets reset --group billing --topic orders --to-offset 0", "groups clone billing canary"})
+    void thePlanPromisesASecondOnlyForTheBroker(String line) {
+        node.lists(broker("broker-a", true));
+
+        assertThat(messages(line))
+                .contains(
+                        "an attached broker within a second. Its running consumers follow later",
+                        "broker-plugin.md#clients");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "offsets reset --group billing --topic orders --to-offset 0 --all-brokers",
+        "offsets set --group billing --topic orders --queue 0 --offset 1",
+        "offsets delete --group billing",
+        "groups delete billing",
+        "groups clone billing canary"
+    })
+    void aChangeOfAnObservingBrokerIsRejected(String line) {
+        node.lists(broker("broker-a", true).withObserving(true), broker("broker-b", true));
+
+        assertRejectedBecauseBrokerAObserves(line);
+    }
+
+    @Test
+    void anImportIsRejectedOnlyIfItWouldChangeAnObservingBroker(@TempDir Path directory) throws IOException {
+        node.lists(broker("broker-a", false).withObserving(true));
+        Path file = directory.resolve("offsets.csv");
+        String otherBroker = "broker,topic,group,queueId,offset\nbroker-b,orders,billing,0,200\n";
+
+        Files.writeString(file, otherBroker + ",orders,billing,0,101\n");
+        assertRejectedBecauseBrokerAObserves("offsets import " + file);
+
+        Files.writeString(file, otherBroker + ",orders,billing,0,100\n");
+        assertThat(messages("offsets import " + file + " --execute")).contains("Committed 1 position");
+    }
+
+    @Test
+    void aCloneIsRejectedEvenIfTheObservingBrokersCopyIsEqual() {
+        node.with("", "orders", "canary", 0, 100).lists(broker("broker-a", true).withObserving(true));
+
+        assertRejectedBecauseBrokerAObserves("groups clone billing canary");
+    }
+
+    private void assertRejectedBecauseBrokerAObserves(String line) {
+        String remark = "broker-a runs with tidemarkMode=observe, so it takes no changes from Tidemark. Use mqadmin";
+        Map<PositionKey, Long> before = node.table();
+
+        assertThat(messages(line))
+                .contains("With --execute it will be rejected: " + remark)
+                .doesNotContain("within a second", "Add --execute");
+        CommandRun executed = run(line + " --execute --server " + node.address());
+
+        assertThat(executed.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(executed.err()).contains("Nothing was changed: " + remark);
+        assertThat(node.table()).isEqualTo(before);
     }
 
     @Test

@@ -40,19 +40,19 @@ class BrokersCommandTest {
         CommandRun table = command("list");
         assertThat(table.rows())
                 .containsExactly(
-                        HEADINGS + " NOTICE",
-                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 -",
-                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 -");
+                        HEADINGS + " OBSERVING NOTICE",
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 no -",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 no -");
         assertThat(table.err()).isEmpty();
         assertThat(command("list -o csv").out()).isEqualTo("""
-                broker,state,owner,epoch,acting,token,lastWriteAgeMillis,skipped,unseenChanges,noticeKind,notice,noticeAgeMillis
-                broker-a,attached,10.0.0.7:10911,3,false,41,12,0,0,,,
-                broker-b,detached,10.0.0.8:10911,0,true,57,90000,4,2,,,
+                broker,state,owner,epoch,acting,token,lastWriteAgeMillis,skipped,unseenChanges,observing,noticeKind,notice,noticeAgeMillis
+                broker-a,attached,10.0.0.7:10911,3,false,41,12,0,0,false,,,
+                broker-b,detached,10.0.0.8:10911,0,true,57,90000,4,2,false,,,
                 """);
         assertThat(command("list -o json").out())
                 .contains("{\"broker\":\"broker-b\",\"state\":\"detached\",\"owner\":\"10.0.0.8:10911\",\"epoch\":0,"
                         + "\"acting\":true,\"token\":57,\"lastWriteAgeMillis\":90000,\"skipped\":4,\"unseenChanges\":2,"
-                        + "\"noticeKind\":null,\"notice\":null,\"noticeAgeMillis\":null}");
+                        + "\"observing\":false,\"noticeKind\":null,\"notice\":null,\"noticeAgeMillis\":null}");
     }
 
     @Test
@@ -63,9 +63,9 @@ class BrokersCommandTest {
 
         assertThat(command("list").out().lines().map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        HEADINGS + " NOTICE",
-                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 other-log",
-                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 -",
+                        HEADINGS + " OBSERVING NOTICE",
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 no other-log",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 no -",
                         "",
                         "broker-a: other-log, 12m5s ago",
                         " =mount \"it\"");
@@ -73,6 +73,16 @@ class BrokersCommandTest {
                 .contains(",other-log,\"'=mount \"\"it\"\"\",725000\n", ",failed,old,86400001\n");
         assertThat(command("list -o json").out())
                 .contains("\"noticeKind\":\"failed\",\"notice\":\"old\",\"noticeAgeMillis\":86400001}");
+    }
+
+    @Test
+    void anObservingBrokerKeepsItsState() {
+        node.lists(ATTACHED.withObserving(true), DETACHED);
+
+        assertThat(command("list").rows())
+                .endsWith(
+                        "broker-a attached 10.0.0.7:10911 3 no 41 12 0 0 yes -",
+                        "broker-b detached 10.0.0.8:10911 0 yes 57 90000 4 2 no -");
     }
 
     @Test
@@ -107,7 +117,7 @@ class BrokersCommandTest {
 
         assertThat(command("list")).isEqualTo(oldNode);
         assertThat(oldNode.exitCode()).isZero();
-        assertThat(oldNode.rows()).containsExactly(HEADINGS + " NOTICE");
+        assertThat(oldNode.rows()).containsExactly(HEADINGS + " OBSERVING NOTICE");
         assertThat(oldNode.err()).contains("'tidemark cluster upgrade'").doesNotContain("tidemarkServers");
     }
 

@@ -3,6 +3,7 @@ package io.tidemark.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.EventsBody.Change;
@@ -97,6 +98,16 @@ class UndoCommandTest {
         assertThat(command("undo 50 --execute").err())
                 .contains("nothing to change")
                 .doesNotContain("has moved");
+    }
+
+    @Test
+    void anUndoOnAnObservingBrokerIsRejected() {
+        recordedInTwoBatches(true);
+        node.lists(new Broker("broker-a", true, true, node.address(), 1, false, 41, 0, 0, 0).withObserving(true));
+
+        assertThat(command("undo 50").err()).contains("will be rejected: broker-a runs with tidemarkMode=observe");
+        assertThat(command("undo 50 --execute").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
     }
 
     @Test

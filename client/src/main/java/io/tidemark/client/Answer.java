@@ -144,15 +144,27 @@ final class Answer {
                 body.brokers().stream().map(Answer::brokerStatus).toList());
     }
 
+    /** Returns the brokers that are observing. A node that does not know the request has none. */
+    List<BrokerStatus> observingBrokers() throws TidemarkException {
+        return listedBrokers().stream()
+                .filter(BrokerListBody.Broker::observing)
+                .map(Answer::brokerStatus)
+                .toList();
+    }
+
     /** Returns the brokers' notices. A node that does not know the request has none. */
     List<BrokerNotice> brokerNotices() throws TidemarkException {
+        return listedBrokers().stream()
+                .flatMap(broker -> brokerNotice(broker).stream())
+                .toList();
+    }
+
+    private List<BrokerListBody.Broker> listedBrokers() throws TidemarkException {
         if (command.code() == ResponseCode.REQUEST_CODE_NOT_SUPPORTED) {
             return List.of();
         }
         requireSuccess();
-        return BrokerListBody.decode(command.body()).brokers().stream()
-                .flatMap(broker -> brokerNotice(broker).stream())
-                .toList();
+        return BrokerListBody.decode(command.body()).brokers();
     }
 
     private static Optional<BrokerNotice> brokerNotice(BrokerListBody.Broker broker) {

@@ -167,6 +167,13 @@ final class Calls {
                 1, ReadOptions.linearizable(), until -> requests.ask(Request.listBrokers(), Answer::brokers, until));
     }
 
+    Call<List<BrokerStatus>> listObservingBrokers() {
+        return read(
+                1,
+                ReadOptions.linearizable(),
+                until -> requests.ask(Request.listBrokers(), Answer::observingBrokers, until));
+    }
+
     Call<List<BrokerNotice>> listBrokerNotices() {
         return read(
                 1,

@@ -451,6 +451,21 @@ public final class TidemarkClient implements AutoCloseable {
     }
 
     /**
+     * Lists the brokers whose plug-in runs with {@code tidemarkMode=observe}, sorted by name. An operator's change of
+     * their positions fails with {@link RefusedException}. Every account may call this.
+     *
+     * @return an empty list if no broker is observing, or the cluster is below format level 5
+     */
+    public List<BrokerStatus> listObservingBrokers() throws TidemarkException {
+        return admission.await(calls.listObservingBrokers());
+    }
+
+    /** As {@link #listObservingBrokers}, without blocking. */
+    public CompletableFuture<List<BrokerStatus>> listObservingBrokersAsync() {
+        return admission.start(calls::listObservingBrokers);
+    }
+
+    /**
      * Lists each broker's latest notice, of any age, sorted by broker. Every account may call this.
      *
      * @return an empty list if no broker has sent a notice, or the cluster is below format level 5

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Prints brokers, one per row. */
@@ -27,7 +28,7 @@ final class BrokerRows {
 
     private BrokerRows() {}
 
-    /** Prints the brokers without their notices. */
+    /** Prints the brokers without their modes and notices. */
     static void print(Terminal terminal, OutputOption output, List<BrokerStatus> brokers) throws IOException {
         try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
             for (BrokerStatus broker : brokers) {
@@ -36,8 +37,17 @@ final class BrokerRows {
         }
     }
 
-    /** Prints the brokers with their notices. A table has only a notice's kind, and the text follows the table. */
-    static void print(Terminal terminal, OutputOption output, List<BrokerStatus> brokers, List<BrokerNotice> notices)
+    /**
+     * Prints the brokers with their notices. A table has only a notice's kind, and the text follows the table.
+     *
+     * @param observing the names of the brokers that are observing
+     */
+    static void print(
+            Terminal terminal,
+            OutputOption output,
+            List<BrokerStatus> brokers,
+            Set<String> observing,
+            List<BrokerNotice> notices)
             throws IOException {
         boolean isTable = output.forPeople();
         Map<String, BrokerNotice> shown = new LinkedHashMap<>();
@@ -47,11 +57,13 @@ final class BrokerRows {
             }
         }
         List<String> columns = new ArrayList<>(COLUMNS);
+        columns.add("observing");
         columns.addAll(isTable ? List.of("notice") : List.of("noticeKind", "notice", "noticeAgeMillis"));
         try (RowPrinter rows = output.rows(terminal, columns)) {
             for (BrokerStatus broker : brokers) {
                 BrokerNotice notice = shown.get(broker.name());
                 List<@Nullable Object> cells = cells(broker);
+                cells.add(observing.contains(broker.name()));
                 cells.add(notice == null ? null : new FreeText(notice.kind()));
                 if (!isTable) {
                     cells.add(notice == null ? null : new FreeText(notice.text()));

@@ -6,11 +6,14 @@ import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.BrokerList;
 import io.tidemark.client.BrokerNotice;
+import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -20,6 +23,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Shows the brokers that store their offsets here through the broker plug-in.",
             "A broker is attached if it has written in the last 10 s, and detached otherwise."
+                    + " An observing broker runs with tidemarkMode=observe, and takes no changes from Tidemark."
                     + " Notices of the last 24 hours follow the table."
         },
         footerHeading = "%nExample:%n",
@@ -41,12 +45,16 @@ final class BrokersListCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, IOException {
         BrokerList list;
+        Set<String> observing;
         List<BrokerNotice> notices;
         try (TidemarkClient client = servers.client()) {
             list = client.listBrokers();
+            observing = client.listObservingBrokers().stream()
+                    .map(BrokerStatus::name)
+                    .collect(Collectors.toSet());
             notices = client.listBrokerNotices();
         }
-        BrokerRows.print(terminal, output, list.brokers(), notices);
+        BrokerRows.print(terminal, output, list.brokers(), observing, notices);
         if (!list.supported()) {
             terminal.say("Brokers cannot attach, because the cluster is below format level 3. Upgrade every node,"
                     + " then run 'tidemark cluster upgrade'.");

@@ -7,6 +7,7 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.plan.ReasonOption;
@@ -16,6 +17,7 @@ import io.tidemark.client.GroupClone;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -89,11 +91,14 @@ final class GroupsCloneCommand implements Callable<Integer> {
                         "there is nothing to clone: " + source
                                 + " has no such position. 'tidemark groups describe' lists its positions.");
             }
-            ChangePlan plan =
-                    ChangePlan.of(moves.from(client.describeGroup(destination).positions()));
-            AffectedBrokers.read(client, plan).report(terminal, AffectedBrokers.Change.CLONE);
+            List<PlannedMove> copied =
+                    moves.from(client.describeGroup(destination).positions());
+            ChangePlan plan = ChangePlan.of(copied);
+            // A clone also replaces the rows whose offsets are equal already.
+            AffectedBrokers brokers = AffectedBrokers.read(client, plan.isEmpty() ? plan : ChangePlan.ofEvery(copied));
+            brokers.report(terminal, AffectedBrokers.Change.CLONE);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
-            if (plans.approves(terminal, plan)) {
+            if (plans.approves(terminal, plan, brokers)) {
                 ChangeAnswer answer = client.operation(reason.text())
                         .cloneGroup(new GroupClone(source, destination, topic, chosenBroker, broker.isEmpty()));
                 terminal.say("Set " + ChangePlan.count(answer.changed(), "position") + " at revision "

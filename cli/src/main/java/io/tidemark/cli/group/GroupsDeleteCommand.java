@@ -1,6 +1,7 @@
 package io.tidemark.cli.group;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.Deletion;
@@ -52,7 +53,7 @@ final class GroupsDeleteCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws TidemarkException, IOException {
+    public Integer call() throws TidemarkException, CommandFailedException, IOException {
         try (TidemarkClient client = servers.client()) {
             new Deletion(client, terminal, servers)
                     .carryOut(OffsetSelection.ofGroup(name).onAllBrokers(), plans, reason, evenIfEmpty);

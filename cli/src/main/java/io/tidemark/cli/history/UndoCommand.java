@@ -111,7 +111,8 @@ public final class UndoCommand implements Callable<Integer> {
                             .map(PlannedMove::key)
                             .toList());
             QueueBounds.warn(client, terminal, brokers, plan);
-            if (plans.admits(terminal, incomplete.objection(terminal, shortfall(operation)), "Nothing")
+            if (plans.admits(terminal, brokers.objection(), "Nothing")
+                    && plans.admits(terminal, incomplete.objection(terminal, shortfall(operation)), "Nothing")
                     && !plan.isEmpty()
                     && plans.approves(terminal)) {
                 restore(client, plan, brokers);

@@ -109,7 +109,8 @@ final class OffsetsImportCommand implements Callable<Integer> {
             brokers.report(terminal, reset ? AffectedBrokers.Change.RESET : AffectedBrokers.Change.COMMIT);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             plans.show(terminal, plan, reset ? plan.moves() : plan.backwards());
-            boolean approved = plans.admits(terminal, objection(file, plan), "Nothing")
+            boolean approved = plans.admits(terminal, brokers.objection(), "Nothing")
+                    && plans.admits(terminal, objection(file, plan), "Nothing")
                     && !plan.isEmpty()
                     && plans.approves(terminal);
             return approved ? carryOut(plan, brokers, undo, client) : ExitCode.DONE;

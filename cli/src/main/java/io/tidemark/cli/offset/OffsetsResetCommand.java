@@ -44,8 +44,9 @@ import picocli.CommandLine.Option;
         description = {
             "Moves a group's positions and holds them there.",
             "The reset is atomic. A position is held until a consumer reads it: until then, commits to "
-                    + "it are rejected, so a running consumer cannot undo the reset. A broker with the broker plug-in applies the"
-                    + " reset to its running consumers within a second; other consumers need a restart."
+                    + "it are rejected, so a running consumer cannot undo the reset. A broker that is attached through the broker"
+                    + " plug-in gets the reset within a second. " + AffectedBrokers.CONSUMERS_FOLLOW
+                    + " The consumers of other brokers need a restart."
                     + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics.",
             "--to-offset and --shift apply to the default broker, and the other targets to all brokers, unless --broker"
                     + " names one. --to-datetime, --by-duration, --to-earliest and --to-latest ask the brokers,"
@@ -129,7 +130,9 @@ final class OffsetsResetCommand implements Callable<Integer> {
             }
             String objection = incomplete.objection(
                     terminal, past.map(PastOffsets::shortfall).orElse(""));
-            if (plans.admits(terminal, objection, "Nothing") && plans.approves(terminal)) {
+            if (plans.admits(terminal, brokers.objection(), "Nothing")
+                    && plans.admits(terminal, objection, "Nothing")
+                    && plans.approves(terminal)) {
                 ChangeAnswer answer = client.operation(reason.text()).reset(plan.wanted());
                 terminal.say("Reset at revision " + answer.revision() + ".");
                 brokers.reportHold(terminal);

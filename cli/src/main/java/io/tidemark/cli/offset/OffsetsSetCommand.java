@@ -85,7 +85,7 @@ final class OffsetsSetCommand implements Callable<Integer> {
             brokers.report(terminal, AffectedBrokers.Change.COMMIT);
             QueueBounds.warn(client, terminal, brokers, plan);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
-            if (plans.approves(terminal, plan)) {
+            if (plans.approves(terminal, plan, brokers)) {
                 long revision = client.operation(reason.text()).set(plan.wanted());
                 terminal.say("Committed at revision " + revision + ".");
                 undo.print(revision);

@@ -7,6 +7,7 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.ObservingRemark;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,17 +18,21 @@ import java.util.stream.Collectors;
 /** The brokers whose positions a plan changes. Those that use the broker plug-in apply the change themselves. */
 public final class AffectedBrokers {
 
+    /** The sentence that follows each promise about a broker, because some clients take minutes to follow it. */
+    public static final String CONSUMERS_FOLLOW = "Its running consumers follow later, depending on their client and"
+            + " RocketMQ version; see docs/using/broker-plugin.md#clients.";
+
     private static final int NAMED_MAX = 10;
 
     /** A kind of change, with its effect on an attached broker. */
     public enum Change {
-        RESET("A reset reaches an attached broker and its running consumers within a second, without a restart."),
+        RESET("A reset reaches an attached broker within a second. " + CONSUMERS_FOLLOW),
         COMMIT("An attached broker gets the offsets within a second, but a running consumer may overwrite them."
                 + " A reset also moves running consumers."),
         DELETE("An attached broker deletes its own copy of the offsets within a second."
                 + " A consumer that keeps running commits its offsets again."),
-        UNDO("The restored offsets reach an attached broker and its running consumers within a second."),
-        CLONE("A clone reaches an attached broker and its running consumers within a second.");
+        UNDO("The restored offsets reach an attached broker within a second. " + CONSUMERS_FOLLOW),
+        CLONE("A clone reaches an attached broker within a second. " + CONSUMERS_FOLLOW);
 
         private final String effect;
 
@@ -38,15 +43,22 @@ public final class AffectedBrokers {
 
     private final List<BrokerStatus> withPlugin;
 
+    /** The names of the observing brokers in the plan. */
+    private final List<String> observing;
+
     /** The number of moves of each broker in the plan, by its name in position keys. */
     private final Map<String, Integer> moves;
 
     /** The unseen changes of all claims, including those of brokers outside the plan. */
     private final long unseenChanges;
 
-    private AffectedBrokers(List<BrokerStatus> claimed, Map<String, Integer> moves) {
+    private AffectedBrokers(List<BrokerStatus> claimed, List<BrokerStatus> allObserving, Map<String, Integer> moves) {
         this.withPlugin = claimed.stream()
                 .filter(broker -> moves.containsKey(keyName(broker)))
+                .toList();
+        this.observing = allObserving.stream()
+                .filter(broker -> moves.containsKey(keyName(broker)))
+                .map(BrokerStatus::name)
                 .toList();
         this.moves = moves;
         this.unseenChanges = BrokerBacklog.unseenChanges(claimed);
@@ -64,11 +76,20 @@ public final class AffectedBrokers {
             }
             moves.merge(broker, 1, Integer::sum);
         }
-        return new AffectedBrokers(client.listBrokers().brokers(), moves);
+        List<BrokerStatus> claimed = client.listBrokers().brokers();
+        return new AffectedBrokers(claimed, claimed.isEmpty() ? List.of() : client.listObservingBrokers(), moves);
     }
 
     private static String keyName(BrokerStatus broker) {
         return broker.defaultBroker() ? "" : broker.name();
+    }
+
+    /**
+     * Returns why the nodes would reject the plan, for {@link PlanOptions#admits}, or "". A command that writes several
+     * batches needs this check to change nothing: the nodes reject only the batches with an observing broker.
+     */
+    public String objection() {
+        return observing.isEmpty() ? "" : ObservingRemark.of(observing) + ".";
     }
 
     Set<String> attachedNames() {
@@ -84,8 +105,11 @@ public final class AffectedBrokers {
                 .anyMatch(broker -> broker.attached() && RowKey.isOfBroker(key.row(), keyName(broker)));
     }
 
-    /** Prints when and how the change reaches the brokers that use the plug-in, if there are any. */
+    /** Prints when and how the change reaches the brokers that use the plug-in, unless the plan has an objection. */
     public void report(Terminal terminal, Change change) {
+        if (!observing.isEmpty()) {
+            return;
+        }
         report(terminal, "Attached", BrokerStatus::attached, change.effect);
         report(
                 terminal,

@@ -1,6 +1,7 @@
 package io.tidemark.cli.plan;
 
 import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.OffsetSelection;
@@ -34,7 +35,7 @@ public final class Deletion {
      * @param evenIfEmpty whether to send the request although no position matches, which removes a whole group's claims
      */
     public void carryOut(OffsetSelection selection, PlanOptions plans, ReasonOption reason, boolean evenIfEmpty)
-            throws TidemarkException, IOException {
+            throws TidemarkException, CommandFailedException, IOException {
         Optional<String> broker = selection.allBrokers() ? Optional.empty() : selection.broker();
         PositionChoice choice = new PositionChoice(selection.group(), selection.topic(), broker, Set.of());
         List<PlannedMove> moves = new PresentOffsets(client, terminal)
@@ -42,13 +43,14 @@ public final class Deletion {
                         .map(position -> PlannedMove.deleting(new Position(position.key(), position.offset())))
                         .toList();
         ChangePlan plan = ChangePlan.of(moves);
-        AffectedBrokers.read(client, plan).report(terminal, AffectedBrokers.Change.DELETE);
+        AffectedBrokers brokers = AffectedBrokers.read(client, plan);
+        brokers.report(terminal, AffectedBrokers.Change.DELETE);
         UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
         boolean onlyClaims = evenIfEmpty && plan.isEmpty();
         if (onlyClaims) {
             terminal.say("The group has no positions. The deletion removes its claims, if it has any.");
         }
-        if (onlyClaims ? plans.approves(terminal) : plans.approves(terminal, plan)) {
+        if (onlyClaims ? plans.approves(terminal) : plans.approves(terminal, plan, brokers)) {
             ChangeAnswer answer = client.operation(reason.text()).delete(selection);
             terminal.say("Deleted " + ChangePlan.count(answer.changed(), "position") + " at revision "
                     + answer.revision() + ".");

@@ -34,10 +34,11 @@ public final class PlanOptions {
             description = "Apply the change. Without this option, only the plan is shown (dry run).")
     private boolean execute;
 
-    /** Prints a plan and returns whether to execute it. */
-    public boolean approves(Terminal terminal, ChangePlan plan) throws IOException {
+    /** Prints a plan and returns whether to execute it. Handles its brokers' objection like {@link #admits}. */
+    public boolean approves(Terminal terminal, ChangePlan plan, AffectedBrokers brokers)
+            throws IOException, CommandFailedException {
         show(terminal, plan, plan.moves());
-        return !plan.isEmpty() && approves(terminal);
+        return !plan.isEmpty() && admits(terminal, brokers.objection(), "Nothing") && approves(terminal);
     }
 
     /**
