@@ -22,9 +22,6 @@ final class MasterTerm implements Term {
     private static final long RETRY_MILLIS_MAX = 500;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** How often the plug-in saves a table in RocksDB, because it cannot see when the broker does. */
-    private static final long SAVE_NANOS = 5 * SECOND_NANOS;
-
     /** How long requests may fail before the state is DETACHED. Longer than an election in Tidemark. */
     private static final long DETACHED_NANOS = 3 * SECOND_NANOS;
 
@@ -37,6 +34,7 @@ final class MasterTerm implements Term {
 
     private final ServedOffsets served;
     private final MasterDelays delays;
+    private final TableSaves saves;
 
     /** The table's row when the term began, or as Tidemark last had it. */
     private volatile TableMark.State origin;
@@ -55,16 +53,12 @@ final class MasterTerm implements Term {
     /** Null after a failure, until the claim has been checked again. */
     private Environment.@Nullable Watch watcher;
 
-    /** The mark at the last {@link #save}. */
-    private long savedMark;
-
     /** The last sequence number that an earlier publisher of this term used. */
     private long sequence;
 
     private long retryMillis = RETRY_MILLIS_MIN;
     private long countedNanos;
     private long prunedNanos;
-    private long savedNanos;
 
     /** Must be called as soon as the broker has the role. */
     MasterTerm(Context context, Role role) {
@@ -77,6 +71,7 @@ final class MasterTerm implements Term {
         this.countedNanos = startedNanos;
         this.prunedNanos = startedNanos;
         this.served = new ServedOffsets(context);
+        this.saves = new TableSaves(context);
         this.delays = new MasterDelays(context, role);
         this.origin = context.mark.read();
         this.cut = context.broker.takeCut();
@@ -164,9 +159,7 @@ final class MasterTerm implements Term {
         if (page != null && !apply(current, page)) {
             return 0;
         }
-        if (!context.broker.files().hasOffsetFile() && context.nanos() - savedNanos >= SAVE_NANOS) {
-            save(context.offsets::flush);
-        }
+        saves.ifDue();
         boolean written = current.step();
         status.backlog = current.batchSize();
         if (written) {
@@ -273,19 +266,7 @@ final class MasterTerm implements Term {
         status.state = Status.State.ATTACHED;
         context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
                 + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
-        // After a crash, Tidemark's offsets are taken only if they descend from the saved table.
-        save(context.offsets::persist);
-    }
-
-    /** An observer leaves saving to the broker's timer, which has by now saved the mark of the previous call. */
-    private void save(Runnable write) {
-        savedNanos = context.nanos();
-        long previous = savedMark;
-        savedMark = context.mark.read().version.mark;
-        if (!context.observes) {
-            write.run();
-        }
-        context.store.recordSave(context.observes ? previous : savedMark);
+        saves.afterMerge();
     }
 
     /**

@@ -57,6 +57,7 @@ final class Publisher {
     private final long token;
     private final TableCopy copy;
     private final HeldPositions held;
+    private final IncomingChanges incoming;
     private final SkippedPositions skipped;
     private final HoldBack holdBack;
     private final LineageWriter lineage;
@@ -66,14 +67,6 @@ final class Publisher {
 
     /** When each recently changed row last changed. */
     private final Map<String, Long> activeRows = new HashMap<>();
-
-    /**
-     * Rows that were replaced since the last two watch responses. Tidemark drops such a write if it crosses a change to
-     * one of the row's positions, and that change arrives in one of the next two responses.
-     */
-    private Set<String> replaced = new HashSet<>();
-
-    private Set<String> replacedEarlier = new HashSet<>();
 
     private @Nullable Batch batch;
     private long seen;
@@ -131,6 +124,7 @@ final class Publisher {
         this.token = stored.claim.token;
         this.copy = copy;
         this.held = new HeldPositions(context.offsets, copy);
+        this.incoming = new IncomingChanges(context, copy, held);
         this.skipped = new SkippedPositions(context.logger);
         this.seen = stored.revision;
         this.sequence = sequence;
@@ -286,7 +280,7 @@ final class Publisher {
     private void send(Batch current) throws IOException {
         List<Row> rows = Rows.firstRequest(current.rows.values());
         boolean last = rows.size() == current.rows.size();
-        rows.stream().filter(Row::replace).forEach(row -> replaced.add(row.key()));
+        rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
         long mark = last ? current.mark : 0;
         skipped.record(
                 rows, write(SkippedPositions.sendable(rows), mark, lineage.next(holdBack, mark, current.delays)));
@@ -315,81 +309,7 @@ final class Publisher {
 
     /** Applies a watch response, which must follow the revision {@link #seen}. */
     void apply(RowPage changes) {
-        boolean reset = false;
-        for (Row change : changes.rows) {
-            if (RowNames.isReplicated(change.key())) {
-                if (context.observes) {
-                    decline(change);
-                } else {
-                    apply(change);
-                }
-                needsLogEnd = true;
-                reset |= Rows.isReset(change);
-            }
-        }
-        if (reset) {
-            context.mark.setSeen(changes.revision);
-            context.mark.advance();
-        }
+        needsLogEnd |= incoming.apply(changes, batch == null ? new HashMap<>() : batch.rows);
         seen = changes.revision;
-        replacedEarlier = replaced;
-        replaced = new HashSet<>();
-    }
-
-    /** Overwrites a change with the broker's own row, except for a client's commit in a row that the broker lacks. */
-    private void decline(Row change) {
-        String name = change.key();
-        if (Rows.isReset(change)) {
-            context.notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
-        } else if (!context.offsets.rows().containsKey(name)
-                && !replaced.contains(name)
-                && !replacedEarlier.contains(name)) {
-            return;
-        }
-        if (batch != null) {
-            batch.rows.remove(name);
-        }
-        copy.update(name, Rows.positions(change));
-        copy.resendRow(name);
-    }
-
-    private void apply(Row change) {
-        String name = change.key();
-        SortedMap<Integer, Long> stored = Rows.positions(change);
-        Row unsent = batch == null ? null : batch.rows.remove(name);
-        if (change.replace()) {
-            copy.put(name, stored);
-            stored.replaceAll((queueId, offset) -> clamp(name, queueId, offset));
-            held.replace(name, stored);
-            return;
-        }
-        SortedMap<Integer, Long> ownChanges = Rows.positions(unsent);
-        Map<Integer, Long> live = context.offsets.rows().get(name);
-        Map<Integer, Long> resets = new TreeMap<>();
-        held.cancel(name, stored.keySet());
-        for (int i = 0; i < change.size(); i++) {
-            int queueId = change.queueId(i);
-            Long own = live == null ? null : live.get(queueId);
-            boolean movedHere = ownChanges.containsKey(queueId) || !Objects.equals(own, copy.get(name, queueId));
-            if (change.held(i)) {
-                resets.put(queueId, clamp(name, queueId, change.offset(i)));
-                ownChanges.remove(queueId);
-            } else if (!movedHere) {
-                context.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
-            }
-        }
-        copy.update(name, stored);
-        held.reset(name, resets);
-        if (batch != null && !ownChanges.isEmpty()) {
-            batch.rows.put(name, Rows.of(name, false, ownChanges));
-            copy.update(name, ownChanges);
-        }
-        if ((unsent != null && unsent.replace()) || replaced.contains(name) || replacedEarlier.contains(name)) {
-            copy.resendRow(name);
-        }
-    }
-
-    private long clamp(String name, int queueId, long offset) {
-        return context.log.clamp(RowNames.topic(name), queueId, offset, Long.MAX_VALUE);
     }
 }
