@@ -3,10 +3,12 @@ package io.tidemark.scenarios.catalog;
 import io.tidemark.scenarios.lag.LagScenario;
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.safety.DelayLevels;
 import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The list of all scenarios. */
 public final class ScenarioCatalog {
@@ -27,6 +29,15 @@ public final class ScenarioCatalog {
         all.addAll(LagScenario.all());
         all.addAll(ReplicatedScenarios.all());
         all.addAll(SafetyScenarios.all());
+        all.addAll(delayed());
+        all.add(new Observe());
         return all;
+    }
+
+    /** Returns the scenarios of {@code run delayed}: delayed, retried, timer and transactional messages. */
+    public static List<Scenario> delayed() {
+        return Stream.of(WorkloadRestart.all(), ReplicatedScenarios.delayed(), DelayLevels.all())
+                .flatMap(List::stream)
+                .toList();
     }
 }

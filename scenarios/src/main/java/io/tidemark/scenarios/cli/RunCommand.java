@@ -39,7 +39,8 @@ final class RunCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "1..*",
             description =
-                    "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; or 'all'.")
+                    "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; "
+                            + "'delayed' for those with delayed, retried, timer and transactional messages; or 'all'.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -92,6 +93,7 @@ final class RunCommand implements Callable<Integer> {
             List<Scenario> matches = switch (name) {
                 case "all" -> ScenarioCatalog.all();
                 case "safety" -> SafetyScenarios.all();
+                case "delayed" -> ScenarioCatalog.delayed();
                 default ->
                     ScenarioCatalog.all().stream()
                             .filter(scenario -> name.equals(scenario.name()))

@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** The command line and the metrics of a scenario's cluster. */
-record OperatorTools(Stage stage) {
+public record OperatorTools(Stage stage) {
     /** Runs {@code tidemark}, requires success, and returns its standard output. */
-    String tidemark(String... arguments) throws IOException, InterruptedException {
+    public String tidemark(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, Machine.tree().resolve("scripts/tidemark").toString());
         ProcessBuilder builder = new ProcessBuilder(command);

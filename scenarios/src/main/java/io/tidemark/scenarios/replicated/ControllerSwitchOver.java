@@ -13,6 +13,7 @@ import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.traffic.Producer;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -23,8 +24,13 @@ import java.util.concurrent.FutureTask;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 
-/** A switch-over in controller mode. Then, with the plug-in only, a master is paused, replaced and resumed. */
-record ControllerSwitchOver() implements Scenario {
+/**
+ * A switch-over in controller mode. Then, with the plug-in and plain messages only, a master is paused, replaced and
+ * resumed.
+ *
+ * @param workload plain or delayed messages
+ */
+record ControllerSwitchOver(Workload workload) implements Scenario {
     /** A slave checks every 3 s whether more than 10 s have passed. */
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(12);
 
@@ -33,12 +39,15 @@ record ControllerSwitchOver() implements Scenario {
 
     @Override
     public String name() {
-        return "controller";
+        return workload == Workload.PLAIN ? "controller" : "delay-controller";
     }
 
     @Override
     public String description() {
-        return "controller mode: the master is killed; later a paused master resumes after its replacement";
+        return "controller mode: the master is killed"
+                + (workload == Workload.PLAIN
+                        ? "; later a paused master resumes after its replacement"
+                        : ", with delayed messages");
     }
 
     @Override
@@ -46,10 +55,11 @@ record ControllerSwitchOver() implements Scenario {
         Replication replication = Replication.Controller.onFreePort(false);
         replication.startStage(stage);
         Sides<Tally> tallies = stage.sideBySide(side -> run(side, replication));
-        stage.report().compare("controller switch-over, " + Distribution.V5_3.version(), tallies, 10);
+        stage.report().compare(SwitchOver.label("controller", Distribution.V5_3, workload), tallies, 10);
     }
 
-    private static Tally run(Side side, Replication replication) throws Exception {
+    private Tally run(Side side, Replication replication) throws Exception {
+        side.use(workload);
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker first = replicas.awaitMaster();
         Traffic traffic = replicas.traffic(first);
@@ -57,7 +67,7 @@ record ControllerSwitchOver() implements Scenario {
         SwitchOver switchOver = new SwitchOver(side, replicas, traffic, SYNC_INTERVAL);
         Broker master = switchOver.repeat(first);
         Tally tally = side.finish(traffic, master);
-        if (side.hasPlugin()) {
+        if (side.hasPlugin() && workload == Workload.PLAIN) {
             switchOver.restartKilledMembers(master);
             pauseAndResume(side, replicas, traffic, master);
         }

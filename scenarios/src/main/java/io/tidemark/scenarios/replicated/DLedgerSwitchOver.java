@@ -8,22 +8,24 @@ import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.Workload;
 import java.time.Duration;
 
 /**
  * The leader of three DLedger members is killed together with the consumer.
  *
- * @param syncInterval the time between two copies of the leader's offsets to a follower in this release
+ * @param workload plain or delayed messages
  */
-record DLedgerSwitchOver(Distribution release, Duration syncInterval) implements Scenario {
+record DLedgerSwitchOver(Distribution release, Workload workload) implements Scenario {
     @Override
     public String name() {
-        return "dledger-" + release.version();
+        return (workload == Workload.PLAIN ? "dledger-" : "delay-dledger-") + release.version();
     }
 
     @Override
     public String description() {
-        return "RocketMQ " + release.version() + " with DLedger: leader and consumer are killed";
+        return "RocketMQ " + release.version() + " with DLedger: leader and consumer are killed"
+                + (workload == Workload.PLAIN ? "" : ", with delayed messages");
     }
 
     @Override
@@ -31,16 +33,18 @@ record DLedgerSwitchOver(Distribution release, Duration syncInterval) implements
         Replication replication = new Replication.DLedger(release);
         replication.startStage(stage);
         Sides<Tally> tallies = stage.sideBySide(side -> run(side, replication));
-        stage.report().compare("DLedger switch-over, " + release.version(), tallies, 10);
+        stage.report().compare(SwitchOver.label("DLedger", release, workload), tallies, 10);
     }
 
     private Tally run(Side side, Replication replication) throws Exception {
+        side.use(workload);
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker first = replicas.awaitMaster();
         // Version 4 rejects the creation of a topic on a follower.
         Traffic traffic = release == Distribution.V4_9 ? side.traffic(first) : replicas.traffic(first);
         traffic.start();
         replicas.awaitTopicCopied(first);
+        Duration syncInterval = Duration.ofSeconds(release == Distribution.V4_9 ? 10 : 12);
         Tally tally = side.finish(traffic, new SwitchOver(side, replicas, traffic, syncInterval).repeat(first));
         traffic.consumer().kill();
         replicas.kill();

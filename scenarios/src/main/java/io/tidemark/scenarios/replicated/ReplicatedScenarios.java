@@ -2,7 +2,7 @@ package io.tidemark.scenarios.replicated;
 
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
-import java.time.Duration;
+import io.tidemark.scenarios.traffic.Workload;
 import java.util.List;
 
 /** The list of the scenarios with replicated brokers. */
@@ -12,15 +12,23 @@ public final class ReplicatedScenarios {
     /** Returns the scenarios in the order in which they run. */
     public static List<Scenario> all() {
         return List.of(
-                new ControllerSwitchOver(),
+                new ControllerSwitchOver(Workload.PLAIN),
                 new MasterReturn(false),
                 new MasterReturn(true),
-                new DLedgerSwitchOver(Distribution.V5_3, Duration.ofSeconds(12)),
-                new DLedgerSwitchOver(Distribution.V4_9, Duration.ofSeconds(10)),
+                new DLedgerSwitchOver(Distribution.V5_3, Workload.PLAIN),
+                new DLedgerSwitchOver(Distribution.V4_9, Workload.PLAIN),
                 new ShiftedQueues(),
                 new LaggingSlave(LaggingSlave.Variant.MANUAL),
                 new LaggingSlave(LaggingSlave.Variant.GROWN),
                 new LaggingSlave(LaggingSlave.Variant.DETACHED),
                 new SwitchOverDuringOutage());
+    }
+
+    /** Returns the switch-overs with delayed messages, which {@link #all} does not include. */
+    public static List<Scenario> delayed() {
+        return List.of(
+                new ControllerSwitchOver(Workload.DELAYED),
+                new DLedgerSwitchOver(Distribution.V5_3, Workload.DELAYED),
+                new DLedgerSwitchOver(Distribution.V4_9, Workload.DELAYED));
     }
 }

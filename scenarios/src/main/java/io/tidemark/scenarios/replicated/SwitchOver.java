@@ -1,8 +1,10 @@
 package io.tidemark.scenarios.replicated;
 
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Objects;
@@ -10,9 +12,16 @@ import java.util.Objects;
 /**
  * Kills an elected master together with the consumer, and lets RocketMQ elect another member.
  *
- * @param syncInterval the time between two copies of the master's offsets to a stock slave
+ * @param syncInterval the time between two copies of the master's offsets to a stock slave, which copies those of
+ *     the groups and of the delay levels together
  */
 record SwitchOver(Side side, ReplicaSet replicas, Traffic traffic, Duration syncInterval) {
+    /** Returns the name of a switch-over in the results table. */
+    static String label(String replication, Distribution release, Workload workload) {
+        return (workload == Workload.PLAIN ? "" : "delayed messages, ") + replication + " switch-over, "
+                + release.version();
+    }
+
     /** Performs the run's number of switch-overs, and returns the last master. The one before it stays down. */
     Broker repeat(Broker firstMaster) throws IOException, InterruptedException {
         Broker master = firstMaster;

@@ -26,6 +26,9 @@ public final class Broker implements AutoCloseable {
     /** RocketMQ's default for the time between two writes of the offset file. */
     public static final Duration FLUSH_INTERVAL = Duration.ofSeconds(5);
 
+    /** RocketMQ's default for the time between two writes of the delay levels' offsets. */
+    public static final Duration DELAY_FLUSH_INTERVAL = Duration.ofSeconds(10);
+
     private static final List<String> THREAD_POOLS = List.of(
             "pullMessageThreadPoolNums",
             "litePullMessageThreadPoolNums",
@@ -106,6 +109,10 @@ public final class Broker implements AutoCloseable {
 
     public Path offsetFile() {
         return store().resolve("config/consumerOffset.json");
+    }
+
+    public Path delayOffsetFile() {
+        return store().resolve("config/delayOffset.json");
     }
 
     /** Sets a line of broker.conf for the following starts. */
@@ -196,9 +203,25 @@ public final class Broker implements AutoCloseable {
 
     /** Waits for the next write of the offset file, and returns the time of that write. */
     public Instant awaitOffsetFlush() throws IOException {
-        FileTime before = offsetFileTime();
-        process().await(this + " writes its offset file", () -> offsetFileTime().compareTo(before) > 0);
-        return offsetFileTime().toInstant();
+        return awaitWrite(offsetFile());
+    }
+
+    /** Waits for the next write of a file in the store, and returns the time of that write. */
+    public Instant awaitWrite(Path file) {
+        FileTime before = timeOf(file);
+        process()
+                .await(
+                        this + " writes " + file.getFileName(),
+                        () -> timeOf(file).compareTo(before) > 0);
+        return timeOf(file).toInstant();
+    }
+
+    /** Waits until the queues have an entry for each message of the log. */
+    public void awaitDispatched() {
+        process()
+                .await(
+                        this + " has dispatched its log",
+                        () -> "0".equals(admin.runtimeInfo().get("dispatchBehindBytes")));
     }
 
     /** Returns the current process's output: broker.log, and the warnings of all other logs. */
@@ -254,8 +277,8 @@ public final class Broker implements AutoCloseable {
         return installation.lib().resolve("tidemark-broker.jar");
     }
 
-    private FileTime offsetFileTime() {
+    private static FileTime timeOf(Path file) {
         // Unlike Files.getLastModifiedTime, this does not fail while the broker replaces the file.
-        return FileTime.fromMillis(offsetFile().toFile().lastModified());
+        return FileTime.fromMillis(file.toFile().lastModified());
     }
 }

@@ -19,6 +19,7 @@ import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.common.sysflag.MessageSysFlag;
 import org.apache.rocketmq.common.sysflag.PullSysFlag;
+import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
 import org.apache.rocketmq.remoting.protocol.ResponseCode;
@@ -107,6 +108,19 @@ public final class BrokerAdmin {
     /** Returns one row of the offset table, which is empty if the broker lacks it. */
     public Map<Integer, Long> offsets(String topic, String group) throws IOException {
         return offsetTable().getOrDefault(topic + "@" + group, new TreeMap<>());
+    }
+
+    /** Returns the offset of the next message that a delay level delivers. */
+    public long delayOffset(int level) throws IOException {
+        return remoting.callForJson(address, RequestCode.GET_ALL_DELAY_OFFSET, Map.of())
+                .at("/offsetTable/" + level)
+                .asLong();
+    }
+
+    /** Returns whether a delay level's offset has reached the end of its queue in the schedule topic. */
+    public boolean hasDelivered(int level) throws IOException {
+        return delayOffset(level)
+                >= ends(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, level).getOrDefault(level - 1, 0L);
     }
 
     /** Sends request 14, as a starting consumer does. */

@@ -5,17 +5,22 @@ import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.traffic.Consumer;
+import io.tidemark.scenarios.traffic.Journal;
 import io.tidemark.scenarios.traffic.Producer;
 import io.tidemark.scenarios.traffic.Protocol;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Phaser;
+import java.util.stream.Collectors;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MixAll;
 
@@ -29,6 +34,7 @@ public final class Side {
     private final boolean hasPlugin;
     private final Phaser sides;
     private final Map<String, Object> pluginSettings = new LinkedHashMap<>();
+    private Workload workload = Workload.PLAIN;
 
     Side(Stage stage, boolean hasPlugin, Phaser sides) {
         this.stage = stage;
@@ -69,6 +75,7 @@ public final class Side {
     public Broker broker(String instance, Distribution release, JavaRuntime java) throws IOException {
         Installation installation = new Installation(directory().resolve(instance), release, java);
         Broker broker = stage.own(new Broker(installation, "broker-" + name(), stage.nameServer(), stage.remoting()));
+        workload.configure(broker);
         if (hasPlugin) {
             broker.installPlugin();
             broker.set("tidemarkServers", stage.tidemark().servers());
@@ -80,6 +87,11 @@ public final class Side {
     /** Adds a setting of the plug-in to the brokers that this side installs from now on. The stock side ignores it. */
     public void setForPlugin(String key, Object value) {
         pluginSettings.put(key, value);
+    }
+
+    /** Sets the kind of messages for the brokers and the traffic that this side creates from now on. */
+    public void use(Workload workload) {
+        this.workload = workload;
     }
 
     /** Creates this side's topic and group on a running broker. */
@@ -109,7 +121,7 @@ public final class Side {
         return new Traffic(
                 topic(),
                 group(),
-                stage.own(new Producer(stage.nameServer(), topic())),
+                stage.own(new Producer(stage.nameServer(), topic(), workload)),
                 stage.own(new Consumer(directory().resolve("consumer"), protocol, address, topic(), group())));
     }
 
@@ -120,7 +132,8 @@ public final class Side {
 
     /**
      * Returns on both sides at once, at a fixed phase of the stock broker's flush cycle. The phases of a run's kills are
-     * spread evenly over the cycle, so a single kill comes in its middle.
+     * spread evenly over the cycle, so a single kill comes in its middle. With delayed messages, the cycle is that of
+     * the delay levels' offsets.
      *
      * @param kill the number of the kill, from 0
      */
@@ -131,7 +144,8 @@ public final class Side {
     /** The first half of {@link #awaitKillPhase}: returns on both sides when the stock broker has written its offsets. */
     public Instant awaitFlush(Broker broker) throws IOException, InterruptedException {
         meet();
-        Instant flush = keepsTime() ? broker.awaitOffsetFlush() : Instant.now();
+        Path file = workload == Workload.DELAYED ? broker.delayOffsetFile() : broker.offsetFile();
+        Instant flush = keepsTime() ? broker.awaitWrite(file) : Instant.now();
         meet();
         return flush;
     }
@@ -139,8 +153,8 @@ public final class Side {
     /** The second half of {@link #awaitKillPhase}. */
     public void awaitPhase(Instant flush, int kill) throws InterruptedException {
         if (keepsTime()) {
-            Duration phase = Broker.FLUSH_INTERVAL
-                    .multipliedBy(2L * kill + 1)
+            Duration cycle = workload == Workload.DELAYED ? Broker.DELAY_FLUSH_INTERVAL : Broker.FLUSH_INTERVAL;
+            Duration phase = cycle.multipliedBy(2L * kill + 1)
                     .dividedBy(2L * stage.options().kills());
             Thread.sleep(Math.max(
                     0, Duration.between(Instant.now(), flush.plus(phase)).toMillis()));
@@ -151,6 +165,13 @@ public final class Side {
     /** {@linkplain Traffic#drain Drains} the traffic. The plug-in must then be attached, with equal offsets in Tidemark. */
     public Tally finish(Traffic traffic, Broker master) throws IOException, InterruptedException {
         Tally tally = traffic.drain(master);
+        if (workload == Workload.RETRIED) {
+            checkRetries(traffic.consumer().journal());
+        } else if (workload != Workload.PLAIN) {
+            List<Long> copies = traffic.copies(master);
+            int again = copies.size() - Set.copyOf(copies).size();
+            stage.report().note("%s: the broker wrote %d messages to the topic again".formatted(name(), again));
+        }
         if (hasPlugin) {
             Map<Integer, Long> ends = master.admin().ends(traffic.topic(), Traffic.QUEUES);
             stage.report().check("the broker is attached, and Tidemark has its offsets " + ends.values(), () -> {
@@ -163,6 +184,19 @@ public final class Side {
             }
         }
         return tally;
+    }
+
+    private void checkRetries(Journal journal) throws IOException {
+        Set<Long> failed = journal.deliveries().stream()
+                .filter(delivery -> !delivery.acknowledged())
+                .map(Journal.Delivery::id)
+                .collect(Collectors.toSet());
+        int lost = Tally.of(failed, journal.consumed()).skipped();
+        stage.report()
+                .require(
+                        "%s: %d messages failed, and %d of their retries were lost"
+                                .formatted(name(), failed.size(), lost),
+                        !failed.isEmpty() && lost == 0);
     }
 
     private boolean keepsTime() {

@@ -15,8 +15,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import org.apache.rocketmq.common.message.MessageConst;
 import org.apache.rocketmq.common.message.MessageDecoder;
 import org.apache.rocketmq.common.message.MessageExt;
+import org.apache.rocketmq.common.topic.TopicValidator;
 import org.apache.rocketmq.remoting.protocol.LanguageCode;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.apache.rocketmq.remoting.protocol.RequestCode;
@@ -65,14 +67,24 @@ final class RawGroup {
     /** Sends messages to each queue, and waits until a consumer can read them. */
     void send(Broker broker, int messages) throws IOException {
         long end = broker.admin().ends(topic, 1).getOrDefault(0, 0L) + messages;
-        for (int i = 0; i < messages * Traffic.QUEUES; i++) {
-            byte[] body = ByteBuffer.allocate(Long.BYTES).putLong(nextId++).array();
-            broker.admin().send(topic, i % Traffic.QUEUES, Map.of(), body);
-        }
+        send(broker, messages, Map.of());
         broker.process()
                 .await(
                         "the queues of " + broker + " end at " + end,
                         () -> broker.admin().ends(topic, Traffic.QUEUES).equals(allAt(end)));
+    }
+
+    /** Sends messages with a delay level to each queue, and waits until the schedule topic has them. */
+    void sendDelayed(Broker broker, int level, int messages) throws IOException {
+        send(broker, messages, Map.of(MessageConst.PROPERTY_DELAY_TIME_LEVEL, Integer.toString(level)));
+        broker.awaitDispatched();
+    }
+
+    /** Adds the messages of a delay level in a broker's log to those that the group has to receive. */
+    void expectScheduled(Broker broker, int level) throws IOException {
+        broker.admin()
+                .read(TopicValidator.RMQ_SYS_SCHEDULE_TOPIC, level - 1)
+                .forEach(message -> stored.add(idOf(message)));
     }
 
     /** Consumes each queue up to an offset. Commits with a pull, which never waits for Tidemark. */
@@ -132,6 +144,13 @@ final class RawGroup {
             broker.admin().read(topic, queueId).forEach(message -> ids.add(idOf(message)));
         }
         return ids;
+    }
+
+    private void send(Broker broker, int messages, Map<String, String> properties) throws IOException {
+        for (int i = 0; i < messages * Traffic.QUEUES; i++) {
+            byte[] body = ByteBuffer.allocate(Long.BYTES).putLong(nextId++).array();
+            broker.admin().send(topic, i % Traffic.QUEUES, properties, body);
+        }
     }
 
     private void consume(Broker broker, long end, Start start) throws IOException {

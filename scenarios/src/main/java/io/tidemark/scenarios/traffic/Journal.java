@@ -22,7 +22,7 @@ public record Journal(Path file) {
      *
      * @param id the message's number, which is unique in its topic
      * @param epochMillis when the consumer received it
-     * @param acknowledged false if the consumer withheld the acknowledgement on purpose
+     * @param acknowledged false if the consumer withheld the acknowledgement or failed the message on purpose
      */
     public record Delivery(long id, long epochMillis, boolean acknowledged) {}
 

@@ -1,7 +1,5 @@
 package io.tidemark.scenarios.traffic;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.NameServer;
 import java.util.ArrayList;
@@ -13,7 +11,11 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.rocketmq.client.exception.MQBrokerException;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.client.producer.DefaultMQProducer;
+import org.apache.rocketmq.client.producer.LocalTransactionState;
+import org.apache.rocketmq.client.producer.TransactionListener;
+import org.apache.rocketmq.client.producer.TransactionMQProducer;
 import org.apache.rocketmq.common.message.Message;
+import org.apache.rocketmq.common.message.MessageExt;
 import org.apache.rocketmq.remoting.exception.RemotingException;
 import org.jspecify.annotations.Nullable;
 
@@ -32,16 +34,24 @@ public final class Producer implements AutoCloseable {
 
     private final DefaultMQProducer client;
     private final String topic;
+    private final Workload workload;
     private final AtomicLong nextId = new AtomicLong();
     private final AtomicInteger failures = new AtomicInteger();
     private volatile String lastFailure = "none";
     private volatile boolean sending;
     private @Nullable Thread sender;
 
-    /** Connects without sending. */
+    /** Connects a producer of plain messages without sending. */
     public Producer(NameServer nameServer, String topic) throws MQClientException {
+        this(nameServer, topic, Workload.PLAIN);
+    }
+
+    /** Connects without sending. */
+    public Producer(NameServer nameServer, String topic, Workload workload) throws MQClientException {
         this.topic = topic;
-        client = new DefaultMQProducer("producer-of-" + topic);
+        this.workload = workload;
+        String group = "producer-of-" + topic;
+        client = workload == Workload.TRANSACTIONAL ? committing(group) : new DefaultMQProducer(group);
         client.setNamesrvAddr(nameServer.address());
         client.setClientIP(Installation.HOST);
         client.setMqClientApiTimeout(20_000);
@@ -49,6 +59,10 @@ public final class Producer implements AutoCloseable {
         client.setRetryTimesWhenSendFailed(0);
         client.setSendMsgTimeout(10_000);
         client.start();
+    }
+
+    public Workload workload() {
+        return workload;
     }
 
     /** Starts to send {@link #MESSAGES_PER_SECOND} in the background. Failed sends are counted. */
@@ -97,10 +111,33 @@ public final class Producer implements AutoCloseable {
         List<Long> ids = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             long id = nextId.getAndIncrement();
-            client.send(new Message(topic, tag, Long.toString(id).getBytes(US_ASCII)));
+            Message message = workload.message(topic, tag, id);
+            if (workload == Workload.TRANSACTIONAL) {
+                client.sendMessageInTransaction(message, null);
+            } else {
+                client.send(message);
+            }
             ids.add(id);
         }
         return ids;
+    }
+
+    private static TransactionMQProducer committing(String group) {
+        TransactionMQProducer producer = new TransactionMQProducer(group);
+        // A restarted broker can send its checks only after a heartbeat.
+        producer.setHeartbeatBrokerInterval(1_000);
+        producer.setTransactionListener(new TransactionListener() {
+            @Override
+            public LocalTransactionState executeLocalTransaction(Message message, Object argument) {
+                return LocalTransactionState.COMMIT_MESSAGE;
+            }
+
+            @Override
+            public LocalTransactionState checkLocalTransaction(MessageExt message) {
+                return LocalTransactionState.COMMIT_MESSAGE;
+            }
+        });
+        return producer;
     }
 
     private void sendSteadily() {

@@ -40,7 +40,11 @@ public final class PushConsumerMain {
     private static ConsumeConcurrentlyStatus consume(ConsumerArguments arguments, List<MessageExt> messages) {
         for (MessageExt message : messages) {
             boolean withheld = arguments.withholding() && ConsumerArguments.WITHHOLD_TAG.equals(message.getTags());
-            arguments.journal().record(Long.parseLong(new String(message.getBody(), US_ASCII)), !withheld);
+            boolean fails = message.getUserProperty(Workload.FAIL_ONCE) != null && message.getReconsumeTimes() == 0;
+            arguments.journal().record(Long.parseLong(new String(message.getBody(), US_ASCII)), !withheld && !fails);
+            if (fails) {
+                return ConsumeConcurrentlyStatus.RECONSUME_LATER;
+            }
             while (withheld) {
                 LockSupport.park(); // Any result of the listener would be reported to the broker.
             }

@@ -7,7 +7,9 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.common.message.MessageExt;
@@ -17,11 +19,11 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
 
     public static final int QUEUES = 4;
 
-    /** How long a message may still arrive after the group's offsets have passed it. Only POP delivers again. */
+    /** How long a message may still arrive after the group's offsets have passed it. */
     private static final Duration REDELIVERY_MAX = Duration.ofSeconds(60);
 
-    /** How long POP must deliver nothing before its duplicates are counted. */
-    private static final Duration POP_QUIET = Duration.ofSeconds(3);
+    /** How long nothing must be delivered before such late duplicates are counted. */
+    private static final Duration QUIET = Duration.ofSeconds(3);
 
     /** Starts consumer and producer, and waits until messages flow. */
     public void start() throws IOException {
@@ -57,6 +59,9 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
     public Tally drain(Broker master) throws IOException, InterruptedException {
         producer.stop();
         awaitCaughtUp(master);
+        if (producer.workload() != Workload.PLAIN) {
+            return drainSystemTopic(master);
+        }
         Set<Long> stored = stored(master);
         if (consumer.protocol() != Protocol.PULL) {
             awaitRedeliveries(stored);
@@ -66,13 +71,31 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
 
     /** Returns the ids of the topic's messages in a broker's log. */
     public Set<Long> stored(Broker broker) throws IOException {
-        Set<Long> ids = new HashSet<>();
+        return new HashSet<>(copies(broker));
+    }
+
+    /** As {@link #stored}, with an id for each time that the broker has written the message to the topic. */
+    public List<Long> copies(Broker broker) throws IOException {
+        List<Long> ids = new ArrayList<>();
         for (int queueId = 0; queueId < QUEUES; queueId++) {
-            for (MessageExt message : broker.admin().read(topic, queueId)) {
-                ids.add(Long.valueOf(new String(message.getBody(), US_ASCII)));
-            }
+            broker.admin().read(topic, queueId).forEach(message -> ids.add(idOf(message)));
         }
         return ids;
+    }
+
+    /** Also counts a message as skipped if the broker has accepted it, but never writes it to the topic. */
+    private Tally drainSystemTopic(Broker master) throws IOException {
+        Workload workload = producer.workload();
+        master.process().await(master + " has processed its system topic", () -> !workload.hasBacklog(master));
+        Set<Long> accepted = stored(master);
+        workload.accepted(master).forEach(message -> accepted.add(idOf(message)));
+        awaitRedeliveries(accepted);
+        awaitCaughtUp(master);
+        return Tally.of(accepted, consumer.journal().consumed());
+    }
+
+    private static long idOf(MessageExt message) {
+        return Long.parseLong(new String(message.getBody(), US_ASCII));
     }
 
     private void awaitRedeliveries(Set<Long> stored) {
@@ -83,7 +106,7 @@ public record Traffic(String topic, String group, Producer producer, Consumer co
                     .mapToLong(Journal.Delivery::epochMillis)
                     .max()
                     .orElse(0);
-            boolean quiet = System.currentTimeMillis() - lastMillis >= POP_QUIET.toMillis();
+            boolean quiet = System.currentTimeMillis() - lastMillis >= QUIET.toMillis();
             return (quiet && Tally.of(stored, journal.consumed()).skipped() == 0)
                     || Instant.now().isAfter(deadline);
         });
