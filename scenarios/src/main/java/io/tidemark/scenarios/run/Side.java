@@ -182,6 +182,9 @@ public final class Side {
             if (!notice.equals("none")) {
                 stage.report().note("the broker's latest notice is " + notice);
             }
+            if (master.log().stream().anyMatch(line -> line.contains("within tidemarkAttachTimeoutMillis"))) {
+                stage.report().note("the broker's load timed out, so it began with its own offsets");
+            }
         }
         return tally;
     }
