@@ -26,6 +26,9 @@ final class RocketMqQueues implements Queues {
 
     private static final int TAG_CODE_INDEX = 12;
 
+    /** The group in which each proxy in cluster mode reads the others' heartbeats, unless that topic is renamed. */
+    private static final String PROXY_GROUP = "CID_DefaultHeartBeatSyncerTopic";
+
     private final BrokerController controller;
     private final RocketMqLog log;
     private final DefaultMessageStore store;
@@ -136,5 +139,10 @@ final class RocketMqQueues implements Queues {
         return consumers == null || consumers.getChannelInfoTable().isEmpty()
                 ? Collections.emptySet()
                 : consumers.getSubscribeTopics();
+    }
+
+    @Override
+    public boolean hasProxy() {
+        return !subscribedTopics(PROXY_GROUP).isEmpty();
     }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the broker's offsets with its queues, one pass per report. It only measures; Tidemark derives the status. Any
- * thread may call {@link #touch}; the other methods belong to the thread {@code tidemark-report}.
+ * thread may call {@link #touch} and {@link #popped}; the other methods belong to the thread
+ * {@code tidemark-report}.
  */
 public final class LagTracker {
     /** Limits on the lookups of one pass, which may read from the disk. The others wait for a later pass. */
@@ -50,6 +52,24 @@ public final class LagTracker {
         TrackedRow tracked = rows.get(row);
         if (tracked != null) {
             tracked.touch();
+        }
+    }
+
+    /**
+     * Records the origin of a POP that the broker has processed. A proxy in cluster mode does not register its consumers
+     * with the broker, and a stuck one sends nothing. They therefore count as running for as long as the proxy does.
+     *
+     * @param proxyIsOpen returns whether the request's connection is still open; null if that connection is a registered
+     *     consumer of the group, and thus no proxy
+     */
+    public void popped(String row, @Nullable BooleanSupplier proxyIsOpen) {
+        TrackedRow tracked = rows.get(row);
+        if (tracked == null && table.get().containsKey(row)) {
+            // A consumer can get stuck before a pass has seen its row.
+            tracked = tracked(row);
+        }
+        if (tracked != null) {
+            tracked.popped(proxyIsOpen);
         }
     }
 
@@ -88,34 +108,34 @@ public final class LagTracker {
     private @Nullable TrackedRow tracked(String key) {
         TrackedRow row = rows.get(key);
         if (row == null && RowNames.isReplicated(key) && !RowNames.topic(key).isEmpty()) {
-            row = new TrackedRow(key);
-            rows.put(key, row);
+            row = rows.computeIfAbsent(key, TrackedRow::new);
         }
         return row;
     }
 
     /** Decides which rows have running consumers. POP consumers read retry topics without ever naming them. */
     private void findConsumers(List<TrackedRow> lagging, long now) {
-        Set<String> seenGroups = null;
+        boolean hasProxy = queues.hasProxy();
+        Set<String> groupsInUse = null;
         for (TrackedRow row : lagging) {
-            if (row.wasSeen(now)) {
+            if (row.isInUse(now, hasProxy)) {
                 row.setActive(true, now);
                 continue;
             }
             String group = row.group();
             Set<String> subscribed = queues.subscribedTopics(group);
             if (row.topic().startsWith(RETRY_PREFIX + group)) {
-                seenGroups = seenGroups == null ? seenGroups(now) : seenGroups;
-                row.setActive(!subscribed.isEmpty() || seenGroups.contains(group), now);
+                groupsInUse = groupsInUse == null ? groupsInUse(now, hasProxy) : groupsInUse;
+                row.setActive(!subscribed.isEmpty() || groupsInUse.contains(group), now);
             } else {
                 row.setActive(subscribed.contains(row.topic()), now);
             }
         }
     }
 
-    private Set<String> seenGroups(long now) {
+    private Set<String> groupsInUse(long now, boolean hasProxy) {
         return rows.values().stream()
-                .filter(row -> row.wasSeen(now))
+                .filter(row -> row.isInUse(now, hasProxy))
                 .map(TrackedRow::group)
                 .collect(Collectors.toSet());
     }

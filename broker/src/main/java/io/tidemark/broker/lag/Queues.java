@@ -26,4 +26,7 @@ public interface Queues {
 
     /** Returns the topics to which a group's connected consumers subscribe. */
     Set<String> subscribedTopics(String group);
+
+    /** Returns whether a proxy in cluster mode is known to be connected. */
+    boolean hasProxy();
 }

@@ -6,11 +6,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of the broker's table as the previous pass saw it. Any thread may call {@link #touch}; everything else belongs
- * to the thread {@code tidemark-report}.
+ * One row of the broker's table as the previous pass saw it. Any thread may call {@link #touch} and {@link #popped};
+ * everything else belongs to the thread {@code tidemark-report}.
  */
 final class TrackedRow {
     /** For how long a request shows that consumers are running. They commit every 5 s, even if nothing has moved. */
@@ -31,6 +32,10 @@ final class TrackedRow {
     private int size;
 
     private volatile boolean touched;
+
+    /** Whether the connection of the last POP is still open. Null unless that POP came through a proxy. */
+    private volatile @Nullable BooleanSupplier proxyIsOpen;
+
     private long seenAt = NEVER;
     private long activeAt = NEVER;
 
@@ -52,6 +57,11 @@ final class TrackedRow {
         if (!touched) {
             touched = true;
         }
+    }
+
+    /** Records the origin of the last POP, as {@link LagTracker#popped} describes. */
+    void popped(@Nullable BooleanSupplier proxyIsOpen) {
+        this.proxyIsOpen = proxyIsOpen;
     }
 
     /** Compares the row's positions with their queues. Returns whether any has lag. */
@@ -120,9 +130,14 @@ final class TrackedRow {
         backlogs = keptBacklogs;
     }
 
-    /** Whether a consumer has recently sent a request for this row or moved one of its offsets. */
-    boolean wasSeen(long now) {
-        return seenAt != NEVER && now - seenAt < SEEN_MILLIS;
+    /**
+     * Whether a consumer has recently sent a request for this row or moved one of its offsets, or may be behind a proxy.
+     * A proxy's connection closes after 120 s without requests, so any connected proxy stands in for it.
+     */
+    boolean isInUse(long now, boolean hasProxy) {
+        BooleanSupplier isOpen = proxyIsOpen;
+        return (seenAt != NEVER && now - seenAt < SEEN_MILLIS)
+                || (isOpen != null && (hasProxy || isOpen.getAsBoolean()));
     }
 
     /** Records whether the consumers of a lagging row are running. */

@@ -12,6 +12,7 @@ final class FakeQueues implements Queues {
     long start;
     long end;
     int reads;
+    boolean hasProxy;
     final Map<Long, Integer> tags = new HashMap<>();
     final Set<String> subscribed = new HashSet<>();
 
@@ -50,5 +51,10 @@ final class FakeQueues implements Queues {
     @Override
     public Set<String> subscribedTopics(String group) {
         return subscribed;
+    }
+
+    @Override
+    public boolean hasProxy() {
+        return hasProxy;
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 /** Runs passes on a simulated clock, and reads each report with the nodes' decoder. */
@@ -112,6 +113,59 @@ class LagTrackerTest {
         tracker.touch(ROW);
         assertThat(afterPasses(1, retry).activeMillis()).isZero();
         assertThat(afterPasses(1, "old@billing").activeMillis()).isEqualTo(NONE);
+    }
+
+    @Test
+    void consumersBehindAProxyRunWhileItsConnectionIsOpen() {
+        AtomicBoolean open = new AtomicBoolean(true);
+        queues.end = 5;
+        commit(ROW, 0, 1);
+        tracker.popped(ROW, open::get);
+        assertThat(afterPasses(13, ROW).activeMillis()).isEqualTo(60_000);
+        open.set(false);
+        assertThat(afterPasses(1, ROW).activeMillis()).isEqualTo(NONE);
+    }
+
+    @Test
+    void aConnectedProxyStandsInForItsIdleConnection() {
+        queues.end = 5;
+        queues.hasProxy = true;
+        commit(ROW, 0, 1);
+        tracker.popped(ROW, () -> false);
+        assertThat(afterPasses(13, ROW).activeMillis()).isEqualTo(60_000);
+        queues.hasProxy = false;
+        assertThat(afterPasses(1, ROW).activeMillis()).isEqualTo(NONE);
+    }
+
+    @Test
+    void aProxyCountsForTheRetryTopicButNotForOtherTopicsOrGroups() {
+        String retry = "%RETRY%billing_orders@billing";
+        queues.end = 5;
+        queues.hasProxy = true;
+        commit(ROW, 0, 5);
+        List.of(retry, "old@billing", "orders@audit").forEach(row -> commit(row, 0, 1));
+        tracker.popped(ROW, () -> true);
+        assertThat(afterPasses(13, retry).activeMillis()).isEqualTo(60_000);
+        assertThat(afterPasses(1, "old@billing").activeMillis()).isEqualTo(NONE);
+        assertThat(afterPasses(1, "orders@audit").activeMillis()).isEqualTo(NONE);
+    }
+
+    @Test
+    void aPopOfARegisteredConsumerEndsTheProxysEffect() {
+        queues.end = 5;
+        queues.hasProxy = true;
+        commit(ROW, 0, 1);
+        tracker.popped(ROW, () -> true);
+        tracker.popped(ROW, null);
+        assertThat(afterPasses(1, ROW).activeMillis()).isEqualTo(NONE);
+    }
+
+    @Test
+    void aPopOfAnUnknownRowIsNotRemembered() {
+        queues.end = 5;
+        tracker.popped(ROW, () -> true);
+        commit(ROW, 0, 1);
+        assertThat(afterPasses(1, ROW).activeMillis()).isEqualTo(NONE);
     }
 
     @Test
