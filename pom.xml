@@ -83,6 +83,8 @@
         <rocketmq51.version>5.1.4</rocketmq51.version>
         <rocketmq53.version>5.3.3</rocketmq53.version>
         <rocketmq-client-java.version>5.0.8</rocketmq-client-java.version>
+        <!-- The npm package that one scenario installs. -->
+        <rocketmq-client-nodejs.version>1.0.8</rocketmq-client-nodejs.version>
         <!-- Systems that scripts/peers benchmarks. The build does not use them. -->
         <rheakv.version>1.3.15.bugfix</rheakv.version>
         <kafka.version>4.3.1</kafka.version>

@@ -76,7 +76,7 @@ public enum Distribution {
         }
     }
 
-    private static String pinned(String property) {
+    static String pinned(String property) {
         Path pom = Machine.tree().resolve("pom.xml");
         try {
             Matcher value =

@@ -2,18 +2,24 @@ package io.tidemark.scenarios.traffic;
 
 import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.NodeClient;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The only consumer of a group: a series of processes that write one journal. Owned by one thread. */
 public final class Consumer implements AutoCloseable {
+
+    private static final String SCRIPT = "consumer.cjs";
 
     private final Path directory;
     private final Protocol protocol;
@@ -26,7 +32,7 @@ public final class Consumer implements AutoCloseable {
     /**
      * Creates a consumer without starting it.
      *
-     * @param address the name server, or the proxy for {@link Protocol#GRPC}
+     * @param address the name server, or the proxy for a gRPC client
      */
     public Consumer(Path directory, Protocol protocol, String address, String topic, String group) throws IOException {
         this.directory = Files.createDirectories(directory);
@@ -53,6 +59,11 @@ public final class Consumer implements AutoCloseable {
     /** As {@link #start()}, but the process never acknowledges the messages of {@link Producer#sendWithheld}. */
     public void startWithholding() throws IOException {
         start(true);
+    }
+
+    /** Makes a {@link Protocol#GRPC} consumer stop receiving. It stays connected. */
+    public void stopReceiving() throws IOException {
+        Files.createFile(directory.resolve(ConsumerArguments.STUCK_FILE));
     }
 
     /** Waits until the journal has this many more deliveries than now. */
@@ -86,26 +97,46 @@ public final class Consumer implements AutoCloseable {
 
     private void start(boolean withholding) throws IOException {
         close();
-        List<String> command = new ArrayList<>(List.of(
-                "-Drocketmq.log.level=WARN",
-                "-Dcom.rocketmq.remoting.client.connect.timeout=20000",
-                "-Drocketmq.client.rebalance.waitInterval=1000",
-                "-Drocketmq.client.rebalance.minInterval=200"));
-        String classPath = System.getProperty("java.class.path");
-        if (protocol == Protocol.GRPC) {
-            classPath = Stream.concat(
-                            Distribution.GRPC_CLIENT.jars().stream().map(Path::toString), Stream.of(classPath))
-                    .collect(Collectors.joining(File.pathSeparator));
+        List<String> words = new ConsumerArguments(protocol, address, topic, group, journal, withholding).words();
+        JavaProcess started = switch (protocol) {
+            case PULL, POP -> startJava(List.of(), PushConsumerMain.class.getName(), words);
+            case ORDERLY -> startJava(List.of(), OrderlyConsumerMain.class.getName(), words);
+            case LITE_PULL, LITE_PULL_TUNED -> startJava(List.of(), LitePullConsumerMain.class.getName(), words);
             // Not a class literal, because this process lacks the gRPC client.
-            command.add(Consumer.class.getPackageName() + ".GrpcConsumerMain");
-        } else {
-            command.add(PushConsumerMain.class.getName());
-        }
-        command.addAll(new ConsumerArguments(protocol, address, topic, group, journal, withholding).words());
-        JavaProcess started = JavaProcess.start(directory, classPath, command);
+            case GRPC ->
+                startJava(
+                        Distribution.GRPC_CLIENT.jars(), Consumer.class.getPackageName() + ".GrpcConsumerMain", words);
+            case NODEJS -> startNode(words);
+        };
         process = started;
         started.await(
                 "the consumer of " + group + " has started",
                 () -> started.printed().contains(ConsumerArguments.STARTED));
+    }
+
+    private JavaProcess startJava(List<Path> jars, String mainClass, List<String> words) {
+        List<String> command = new ArrayList<>(List.of(
+                "-Drocketmq.log.level=WARN",
+                "-Dcom.rocketmq.remoting.client.connect.timeout=20000",
+                "-Drocketmq.client.rebalance.waitInterval=1000",
+                "-Drocketmq.client.rebalance.minInterval=200",
+                mainClass));
+        command.addAll(words);
+        String classPath = Stream.concat(
+                        jars.stream().map(Path::toString), Stream.of(System.getProperty("java.class.path")))
+                .collect(Collectors.joining(File.pathSeparator));
+        return JavaProcess.start(directory, classPath, command);
+    }
+
+    private JavaProcess startNode(List<String> words) throws IOException {
+        try (InputStream script = Objects.requireNonNull(Consumer.class.getResourceAsStream(SCRIPT), SCRIPT)) {
+            Files.copy(script, directory.resolve(SCRIPT), StandardCopyOption.REPLACE_EXISTING);
+        }
+        ProcessBuilder node = new ProcessBuilder("node", SCRIPT);
+        node.command().addAll(words);
+        node.environment().put("NODE_PATH", NodeClient.install().toString());
+        // gRPC would otherwise connect through the user's HTTP proxy.
+        node.environment().keySet().removeAll(List.of("grpc_proxy", "https_proxy", "http_proxy"));
+        return JavaProcess.start(directory, node);
     }
 }

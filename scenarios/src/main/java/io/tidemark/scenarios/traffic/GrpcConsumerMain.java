@@ -2,6 +2,8 @@ package io.tidemark.scenarios.traffic;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.rocketmq.client.apis.ClientConfiguration;
@@ -34,6 +36,9 @@ public final class GrpcConsumerMain {
                 .build();
         System.out.println(ConsumerArguments.STARTED);
         while (true) {
+            while (Files.exists(Path.of(ConsumerArguments.STUCK_FILE))) {
+                Thread.sleep(200);
+            }
             try {
                 consumer.receive(BATCH_MAX, Duration.ofMillis(ConsumerArguments.INVISIBLE_MILLIS))
                         .forEach(message -> consume(arguments, consumer, message));

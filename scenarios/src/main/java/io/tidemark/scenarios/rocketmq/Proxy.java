@@ -1,0 +1,88 @@
+package io.tidemark.scenarios.rocketmq;
+
+import static io.tidemark.scenarios.rocketmq.Installation.HOST;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.failover.cluster.JavaProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/** RocketMQ's proxy in cluster mode, which is a process of its own. {@link #runInside} configures the local mode. */
+public final class Proxy implements AutoCloseable {
+
+    private static final String MAIN_CLASS = "org.apache.rocketmq.proxy.ProxyStartup";
+
+    private final Ports ports = Ports.free();
+    private final JavaProcess process;
+
+    private record Ports(int grpc, int remoting) {
+        static Ports free() throws IOException {
+            FreePorts free = new FreePorts();
+            return new Ports(free.next(HOST), free.next(HOST));
+        }
+    }
+
+    /** Starts the process without waiting for it. The broker must be running, because the proxy creates a topic there. */
+    public Proxy(Path home, Broker broker, NameServer nameServer) throws IOException {
+        // A broker registers a topic with the name of its cluster, by which the proxy finds it.
+        nameServer.awaitMaster(cluster(broker), broker);
+        Installation installation = new Installation(home, Distribution.PROXY, JavaRuntime.current());
+        String file = writeSettings(installation, broker, nameServer, ports);
+        process = installation.start(
+                List.of("-Drocketmq.namesrv.addr=" + nameServer.address()), MAIN_CLASS, "-pm", "cluster", "-pc", file);
+    }
+
+    /** Configures the local mode, in which one process is both proxy and broker. Returns the gRPC address. */
+    public static String runInside(Broker broker, NameServer nameServer) throws IOException {
+        Ports ports = Ports.free();
+        String file = writeSettings(broker.installation(), broker, nameServer, ports);
+        broker.runInside(MAIN_CLASS, "-pm", "local", "-pc", file, "-bc");
+        return HOST + ":" + ports.grpc();
+    }
+
+    public String grpcAddress() {
+        return HOST + ":" + ports.grpc();
+    }
+
+    public String remotingAddress() {
+        return HOST + ":" + ports.remoting();
+    }
+
+    public void awaitStarted() {
+        process.await(
+                "the proxy has started",
+                () -> process.printed().stream().anyMatch(line -> line.contains("startup successfully")));
+    }
+
+    /** Ends the process with SIGKILL. */
+    @Override
+    public void close() {
+        process.close();
+    }
+
+    private static String cluster(Broker broker) {
+        return "cluster-" + broker.name();
+    }
+
+    private static String writeSettings(Installation installation, Broker broker, NameServer nameServer, Ports ports)
+            throws IOException {
+        Path file = installation.conf().resolve("rmq-proxy.json");
+        Map<String, Object> settings = Map.ofEntries(
+                Map.entry("rocketMQClusterName", cluster(broker)),
+                Map.entry("namesrvAddr", nameServer.address()),
+                Map.entry("localServeAddr", HOST),
+                Map.entry("remotingAccessAddr", HOST),
+                Map.entry("grpcServerPort", ports.grpc()),
+                Map.entry("remotingListenPort", ports.remoting()),
+                Map.entry("rocketmqMQClientNum", 1),
+                // The proxy otherwise remembers for 20 s that a killed broker's topics have no route.
+                Map.entry("topicRouteServiceCacheRefreshSeconds", 1),
+                Map.entry("minInvisibleTimeMillsForRecv", 1_000),
+                Map.entry("grpcClientConsumerMinLongPollingTimeoutMillis", 1_000));
+        new ObjectMapper().writeValue(file.toFile(), settings);
+        return file.toString();
+    }
+}
