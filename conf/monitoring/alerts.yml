@@ -189,7 +189,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Group {{ $labels.group }} is stalled in {{ $labels.job }}'
-          description: 'Its consumers are running, but the offset of a queue does not move. "tidemark groups describe GROUP --status stalled" names the queue.'
+          description: 'Its consumers are running or hidden by a proxy, but the offset of a queue does not move. "tidemark groups describe GROUP --status stalled" names the queue.'
           runbook: docs/operating/alerts.md#tidemarkgroupstalled
 
       - alert: TidemarkGroupStopped

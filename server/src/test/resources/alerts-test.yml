@@ -325,7 +325,7 @@ tests:
           - exp_labels: {severity: warning, job: tidemark, group: billing}
             exp_annotations:
               summary: 'Group billing is stalled in tidemark'
-              description: 'Its consumers are running, but the offset of a queue does not move. "tidemark groups describe GROUP --status stalled" names the queue.'
+              description: 'Its consumers are running or hidden by a proxy, but the offset of a queue does not move. "tidemark groups describe GROUP --status stalled" names the queue.'
               runbook: docs/operating/alerts.md#tidemarkgroupstalled
       - alertname: TidemarkGroupStalled
         eval_time: 6m

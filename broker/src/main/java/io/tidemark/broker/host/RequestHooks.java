@@ -141,7 +141,10 @@ final class RequestHooks {
         lag.touch(row);
         Exchange.Handler serve = same -> {
             replicator.beforePop(row);
-            return exchange.process();
+            RemotingCommand response = exchange.process();
+            // After the processing, because a group's first POP creates its row.
+            lag.popped(row, isConsumer(exchange) ? null : exchange.connection.channel()::isActive);
+            return response;
         };
         Exchange.Handler reject =
                 same -> RemotingCommand.createResponseCommand(Exchange.SYSTEM_ERROR, OffsetResponses.NOT_LOADED);

@@ -1,10 +1,10 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.RowPage;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
-import io.tidemark.broker.wire.Row;
-import io.tidemark.broker.wire.RowPage;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -71,8 +71,7 @@ final class IncomingChanges {
         String name = change.key();
         if (Rows.isReset(change)) {
             context.notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
-        } else if (!context.offsets.rows().containsKey(name)
-                && !wasReplaced(name)) {
+        } else if (!context.offsets.rows().containsKey(name) && !wasReplaced(name)) {
             return;
         }
         batch.remove(name);

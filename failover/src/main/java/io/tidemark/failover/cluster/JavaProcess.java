@@ -49,20 +49,24 @@ public final class JavaProcess implements AutoCloseable {
      * @param arguments JVM options, which override the defaults; the main class or source file; its arguments
      */
     public static JavaProcess start(Path javaHome, Path directory, String classPath, List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                javaHome.resolve("bin/java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Duser.home=" + directory,
+                "-Djava.io.tmpdir=" + directory,
+                "-cp",
+                classPath));
+        command.addAll(arguments);
+        return start(directory, new ProcessBuilder(command));
+    }
+
+    /** Starts any command, which need not be a JVM, in a directory. Its output is appended to console.log there. */
+    public static JavaProcess start(Path directory, ProcessBuilder builder) {
         try {
             Path console = Files.createDirectories(directory).resolve("console.log");
-            List<String> command = new ArrayList<>(List.of(
-                    javaHome.resolve("bin/java").toString(),
-                    "-Xmx256m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Duser.home=" + directory,
-                    "-Djava.io.tmpdir=" + directory,
-                    "-cp",
-                    classPath));
-            command.addAll(arguments);
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .directory(directory.toFile())
+            builder.directory(directory.toFile())
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(console.toFile()));
             builder.environment().remove("NAMESRV_ADDR");

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.catalog;
 
+import io.tidemark.scenarios.clients.ClientScenarios;
 import io.tidemark.scenarios.lag.LagScenario;
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.run.Scenario;
@@ -24,6 +25,7 @@ public final class ScenarioCatalog {
         }
         all.add(new Redelivery(Protocol.POP));
         all.add(new Redelivery(Protocol.GRPC));
+        all.addAll(ClientScenarios.all());
         all.add(new StoreFaults());
         all.add(new TidemarkOutage());
         all.addAll(LagScenario.all());

@@ -6,7 +6,7 @@ public enum GroupStatus {
     OK(1),
     /** The offset moves, but consumers are at least 30 s behind and the lag grows. */
     LAGGING(3),
-    /** A message has waited for 30 s and the offset has not moved, although consumers are running. */
+    /** A message has waited for 30 s and the offset has not moved, although consumers run or a proxy hides them. */
     STALLED(5),
     /** A message has waited for 30 s and the offset has not moved, and no consumer is running. */
     STOPPED(4),

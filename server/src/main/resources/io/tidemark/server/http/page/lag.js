@@ -4,7 +4,7 @@ import {ago, number} from "./words.js";
 
 /** Worst first. Each status has its own symbol and word. */
 const STATUSES = new Map([
-    ["STALLED", {text: "Stalled", sign: "failure", meaning: "Consumers are running, but an offset does not move while messages wait."}],
+    ["STALLED", {text: "Stalled", sign: "failure", meaning: "Messages wait, and an offset does not move. Consumers are running, or are hidden by a proxy."}],
     ["STOPPED", {text: "Stopped", sign: "stopped", meaning: "Messages wait, and no consumer is running."}],
     ["LAGGING", {text: "Lagging", sign: "warning", meaning: "Offsets move, but the lag grows."}],
     ["REWOUND", {text: "Rewound", sign: "back", meaning: "An offset recently moved backward, so messages are read again."}],
