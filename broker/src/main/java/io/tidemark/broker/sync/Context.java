@@ -26,9 +26,6 @@ final class Context {
     final long attachTimeoutNanos;
 
     final TouchedPositions touched = new TouchedPositions();
-    /** The end of the log when a topic was last deleted. Offsets mean something else on a log that ends earlier. */
-    volatile long topicDeletedPosition;
-
     private final Supplier<Tidemark> connections;
     /** Whether the broker loaded no offsets, and not because an operator gave it an empty file. */
     private final boolean startedBlank;
@@ -46,12 +43,12 @@ final class Context {
         this.log = broker.log();
         this.environment = environment;
         this.mark = new TableMark(offsets, environment::wallMillis);
-        this.store = new StoreRecord(broker.files(), this::newId, mark.read().version.mark, logger);
+        this.store = new StoreRecord(broker.files(), this::newId, mark.read().version.mark, log.end(), logger);
         this.notices = new Notices(logger, environment::nanos);
         this.logger = logger;
         this.observes = mode == Mode.OBSERVE;
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
-        this.delivery = new DelayedDelivery(broker.delayLevels(), !observes);
+        this.delivery = new DelayedDelivery(broker.delayLevels(), !observes, logger);
         this.connections = connections;
         this.startedBlank = !hasOffsets() && !store.loadedUnknownFile();
     }

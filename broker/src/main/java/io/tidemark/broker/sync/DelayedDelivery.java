@@ -10,15 +10,17 @@ import org.jspecify.annotations.Nullable;
 final class DelayedDelivery {
     private final DelayLevels levels;
     private final boolean holds;
+    private final PluginLog logger;
 
     /** Since when delivery has been held; null if it is not. */
     private @Nullable Long heldNanos;
 
     private volatile @Nullable DelayOffsets loaded;
 
-    DelayedDelivery(DelayLevels levels, boolean holds) {
+    DelayedDelivery(DelayLevels levels, boolean holds, PluginLog logger) {
         this.levels = levels;
         this.holds = holds;
+        this.logger = logger;
     }
 
     /** Returns the broker's current offsets, or none while it does not deliver. */
@@ -37,6 +39,11 @@ final class DelayedDelivery {
         if (levels.pollStart()) {
             loaded = offsets();
             heldNanos = holds && levels.hold() ? (Long) nowNanos : null;
+            if (holds && heldNanos == null) {
+                logger.warn(
+                        "the delivery of delayed messages began before the plug-in could hold it, so it resumes at the"
+                                + " broker's own offsets and may repeat messages. Check the broker for long pauses");
+            }
         }
         return heldNanos == null ? -1 : nowNanos - heldNanos;
     }

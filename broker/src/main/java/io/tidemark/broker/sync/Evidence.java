@@ -124,7 +124,9 @@ final class Evidence {
     /** Returns Tidemark's delay offsets as far as they are proven. They only move forward, so the higher one is later. */
     DelayOffsets delaysToTake() {
         Map<Integer, Long> taken = new HashMap<>();
-        if (log == Decision.Log.SAME && decision != Decision.KEEP) {
+        // A table that is ahead on Tidemark's own branch was saved just before a crash. The delay file is still older.
+        boolean justSaved = table == Decision.Table.NEWER && lineage.indexOf(own.version.branch) == 0;
+        if (log == Decision.Log.SAME && (decision != Decision.KEEP || justSaved)) {
             lineage.delays.byLevel.forEach((level, offset) -> {
                 if (messages.contains(DelayLevels.TOPIC, level - 1, offset, provenPosition)) {
                     taken.put(level, messages.resumeAt(DelayLevels.TOPIC, level - 1, offset, provenPosition));

@@ -62,8 +62,8 @@ final class LineageWriter {
         if (ownsAll || mark != 0) {
             checkpoints.add(replicated);
             checkpoints.addAll(older);
-            checkpoints.removeIf(
-                    prefix -> prefix.position > latest.position || prefix.position < context.topicDeletedPosition);
+            checkpoints.removeIf(prefix ->
+                    prefix.position > latest.position || prefix.position < context.store.topicDeletedPosition());
             checkpoints.add(latest);
             checkpoints.sort(Comparator.comparingLong(prefix -> -prefix.position));
             for (int i = checkpoints.size() - 1; i > 0; i--) {

@@ -110,6 +110,7 @@ final class MasterCopies {
             hasOwnId = true;
         }
         context.mark.vouch(context.store.id());
+        context.store.trustDelays();
         vouched = true;
     }
 
@@ -118,6 +119,16 @@ final class MasterCopies {
         boolean result = vouched;
         vouched = false;
         return result;
+    }
+
+    /**
+     * Reports a new claim. Its holder has restarted, perhaps from a run without the plug-in, so its writes do not confirm a copy
+     * that still has a branch from before.
+     */
+    synchronized void claimed(Lineage before) {
+        if (before.indexOf(context.mark.read().version.branch) >= 0) {
+            unconfirmedNanos = null;
+        }
     }
 
     /** Reports a poll of Tidemark, and whether a master has written since the previous poll, which began at this time. */

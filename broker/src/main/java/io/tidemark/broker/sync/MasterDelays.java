@@ -36,7 +36,7 @@ final class MasterDelays {
                     : evidence.lineage.delays.leadOver(toPublish().max(loaded));
             if (objection != null && declined > 0) {
                 context.notices.raise(
-                        objection, "delayedMessages=" + declined + " address=" + context.broker.address());
+                        objection, "repeatedDelayedMessages=" + declined + " address=" + context.broker.address());
             }
         };
     }

@@ -11,8 +11,9 @@ enum Notice {
             "the broker does not move forward to Tidemark's offsets, because its log lacks messages that they depend on."
                     + " That is expected after restoring a store or promoting a lagging slave; otherwise stop the broker and start"
                     + " it on the current store"),
-    REPLACED_FILE("the broker keeps its own offsets, because they were put back, edited or written without the plug-in."
-            + " If that was a mistake, restore the groups with: tidemark offsets reset --as-of"),
+    REPLACED_FILE(
+            "the broker keeps its own offsets, because consumerOffset.json or delayOffset.json was put back, edited or"
+                    + " written without the plug-in. If groups were moved by mistake, restore them with: tidemark offsets reset --as-of"),
     DIVERGED(
             "the broker keeps its own offsets, because Tidemark's do not descend from them: another copy of the store has"
                     + " run meanwhile, or Tidemark was restored from a backup. Check that this is the right store"),

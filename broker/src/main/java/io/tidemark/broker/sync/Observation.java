@@ -34,6 +34,10 @@ final class Observation {
 
     /** @param loaded the delay offsets that the broker loaded, or null if it does not deliver */
     String describe(@Nullable DelayOffsets loaded) {
+        if (evidence.log == Decision.Log.SAME && evidence.table == Decision.Table.REPLACED) {
+            return "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last"
+                    + " saved them with the plug-in (" + evidence + ")";
+        }
         long delayed = loaded == null ? 0 : delays.leadOver(loaded);
         return "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages (consumed=" + consumed
                 + " delayed=" + delayed + " " + evidence + ")";

@@ -289,6 +289,7 @@ final class Publisher {
         batch = null;
         if (durableMark == 0) {
             context.mark.setLost(false);
+            context.store.trustDelays();
         }
         durableMark = current.mark;
         skipped.respond(current.waiters);

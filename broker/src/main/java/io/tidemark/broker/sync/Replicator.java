@@ -136,9 +136,9 @@ public final class Replicator {
         deleted();
     }
 
-    /** Reports that a request has deleted a topic, and its rows if it had any. */
+    /** Reports that a request has deleted a topic, and its rows if it had any. Waits for the disk. */
     public void deletedTopic() {
-        context.topicDeletedPosition = context.log.writtenEnd();
+        context.store.recordTopicDeleted(context.log.writtenEnd());
         deleted();
     }
 

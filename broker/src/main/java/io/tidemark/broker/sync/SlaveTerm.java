@@ -52,6 +52,10 @@ final class SlaveTerm implements Term {
     private final Set<String> unconfirmedRows = ConcurrentHashMap.newKeySet();
 
     private @Nullable Claim claim;
+
+    /** The end of this slave's log when it first saw the claim's token. */
+    private long logEndAtClaim;
+
     private long polledNanos;
     private long claimChangedNanos;
     private long checkedNanos;
@@ -162,6 +166,10 @@ final class SlaveTerm implements Term {
         }
         Claim current = tidemark.describeClaim();
         boolean written = before != null && (current.token != before.token || current.sequence != before.sequence);
+        if (before == null || current.token != before.token) {
+            logEndAtClaim = context.log.end();
+            copies.claimed(before == null ? Lineage.EMPTY : Lineage.parse(before.lineage));
+        }
         if (before != null) {
             copies.polled(written && current.mark > before.mark, polledNanos);
         }
@@ -241,6 +249,11 @@ final class SlaveTerm implements Term {
         if (evidence.log != Decision.Log.SAME || evidence.isOfOtherCluster()) {
             commits.clear();
             failWaiters("this broker is a slave, and Tidemark has no offsets that refer to its log");
+        }
+        if (context.log.end() == logEndAtClaim) {
+            // Nothing has come from the claim's holder, whose log may have other messages after its checkpoint.
+            commits.forEach((row, positions) -> positions.replaceAll((queueId, offset) ->
+                    context.log.clamp(RowNames.topic(row), queueId, offset, evidence.provenPosition)));
         }
         List<Row> rows = new ArrayList<>();
         commits.forEach((row, positions) -> rows.add(Rows.of(row, false, positions)));

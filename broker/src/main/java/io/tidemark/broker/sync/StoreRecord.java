@@ -10,12 +10,16 @@ import java.util.regex.Pattern;
  * those that a crash or a stop left behind, or whether an operator or a run without the plug-in has changed them.
  *
  * <p>A table is <i>trusted</i> while its {@link TableMark} names this store's {@link #id}. Drawing a new id therefore withdraws
- * the trust from every copy of the table, saved or not. Only the thread {@code tidemark-sync} may write the record.
+ * the trust from every copy of the table, saved or not. Thread-safe; the methods that write wait for the disk.
  */
 final class StoreRecord {
     private static final String NUMBER = "=([0-9]{1,18})";
-    private static final Pattern TEXT = Pattern.compile("version=1 id" + NUMBER + " saves" + NUMBER + " mark" + NUMBER
-            + " file" + NUMBER + " backup" + NUMBER + " delayFile" + NUMBER + " delayBackup" + NUMBER);
+    private static final Pattern TEXT =
+            Pattern.compile("version=1 id" + NUMBER + " saves" + NUMBER + " mark" + NUMBER + " file" + NUMBER
+                    + " backup" + NUMBER + " delayFile" + NUMBER + " delayBackup" + NUMBER + " deleted" + NUMBER);
+
+    /** Is recorded in place of a digest, and equals none. */
+    private static final long NO_DIGEST = 999_999_999_999_999_999L;
     /** The start of the record of a plug-in without lineages, whose only content is its file time. */
     private static final String UNVERSIONED = "The Tidemark plug-in compares";
 
@@ -33,6 +37,11 @@ final class StoreRecord {
     private final PluginLog logger;
     private final Source source;
     private boolean loadedUnknownDelays;
+
+    /** Whether the delay file was replaced, and Tidemark may still have the offsets from before. */
+    private volatile boolean doubtsDelays;
+
+    private volatile long topicDeletedPosition;
 
     private volatile long id;
     /** The number of times that the broker has saved its offsets or has stopped, as far as the record on disk shows. */
@@ -79,7 +88,7 @@ final class StoreRecord {
     }
 
     /** @param loadedMark the mark of the table that the broker loaded */
-    StoreRecord(StoreFiles files, LongSupplier newId, long loadedMark, PluginLog logger) {
+    StoreRecord(StoreFiles files, LongSupplier newId, long loadedMark, long logEnd, PluginLog logger) {
         this.files = files;
         this.newId = newId;
         this.logger = logger;
@@ -93,6 +102,8 @@ final class StoreRecord {
             offsetFile.set(Long.parseLong(record.group(4)), Long.parseLong(record.group(5)));
             delayFile.set(Long.parseLong(record.group(6)), Long.parseLong(record.group(7)));
             loadedUnknownDelays = !delayFile.includeLoaded();
+            doubtsDelays = loadedUnknownDelays;
+            topicDeletedPosition = Math.min(Long.parseLong(record.group(8)), logEnd);
             boolean saved = offsetFile.includeLoaded() && !loadedUnknownDelays && loadedMark >= savedMark;
             source = saved ? Source.RECORDED : Source.UNKNOWN;
         } else {
@@ -133,13 +144,32 @@ final class StoreRecord {
         savedMark = 0;
     }
 
+    /** Reports that Tidemark's delay offsets follow from this broker's, or that a master's have replaced this broker's. */
+    void trustDelays() {
+        doubtsDelays = false;
+    }
+
+    /** Returns the end of the log when a topic was last deleted. Offsets mean something else on a log that ends earlier. */
+    long topicDeletedPosition() {
+        return topicDeletedPosition;
+    }
+
+    synchronized void recordTopicDeleted(long logPosition) {
+        topicDeletedPosition = logPosition;
+        try {
+            write(saves);
+        } catch (IOException e) {
+            report(e);
+        }
+    }
+
     /** Whether Tidemark knows of a save that this store lacks. The store, with its record, is then an older copy. */
     boolean isOlderThan(Lineage lineage) {
         return lineage.store == id && lineage.saves > savesAtStart;
     }
 
     /** Records that a master that has merged has saved a table with this mark, or will do so as it stops. */
-    void recordSave(long mark) {
+    synchronized void recordSave(long mark) {
         savesAtStart = Long.MAX_VALUE;
         savedMark = files.hasOffsetFile() ? 0 : mark;
         try {
@@ -155,7 +185,7 @@ final class StoreRecord {
      *
      * @param beforeRecording runs before a save is recorded, and may still {@link #disown} the saved table
      */
-    boolean update(Runnable beforeRecording) {
+    synchronized boolean update(Runnable beforeRecording) {
         try {
             long saved = files.offsetFile().pollSaved();
             if (saved != SavedFile.MISSING) {
@@ -184,8 +214,9 @@ final class StoreRecord {
 
     private void write(long newSaves) throws IOException {
         String text = "version=1 id=" + id + " saves=" + newSaves + " mark=" + savedMark + " file=" + offsetFile.last
-                + " backup=" + offsetFile.previous + " delayFile=" + delayFile.last + " delayBackup="
-                + delayFile.previous;
+                + " backup=" + offsetFile.previous + " delayFile=" + (doubtsDelays ? NO_DIGEST : delayFile.last)
+                + " delayBackup=" + (doubtsDelays ? NO_DIGEST : delayFile.previous) + " deleted="
+                + topicDeletedPosition;
         if (!text.equals(written)) {
             files.writeRecord(text);
             written = text;

@@ -79,6 +79,15 @@ class ObserveModeTest {
     }
 
     @Test
+    void anObserverCannotTellTheGainBeforeItsBrokerHasSavedOnce() {
+        play(PRODUCE.with(100), STOP.on(MASTER), SET_JAR.with(2), STARTS, CONSUME.with(80), STOP.on(MASTER));
+
+        play(OBSERVE, STARTS, CONSUME.with(20), ATTACH, CRASH.on(MASTER), STARTS, ATTACH);
+
+        assertThat(tidemark.observation).startsWith("cannot tell");
+    }
+
+    @Test
     void offsetsOfAnotherLogWouldHaveSavedNothing() {
         consumeAndCrash(OBSERVE);
 

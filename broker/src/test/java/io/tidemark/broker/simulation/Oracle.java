@@ -115,6 +115,11 @@ final class Oracle {
                 fault = mustNotSkip && offset >= twinStart ? "skips" : "";
                 // Luck: only a later fault can take the twin back to a message that it has passed.
                 states.put(key, OPTIONAL);
+            } else if (offset < Math.min(start, twinStart)
+                    && states.getOrDefault(key, NEW).need == Need.NEEDED
+                    && states.getOrDefault(key, NEW).reset != 0) {
+                // Luck: the same for a twin that has lost the reset.
+                states.put(key, OPTIONAL);
             } else if (offset >= start && need == Need.DONE) {
                 // Luck: an offset from before a message was processed passes that message only by accident.
                 boolean twinKnows = doneAt.getOrDefault(key, 0) <= tables.committedAt.getOrDefault(position, 0);

@@ -74,6 +74,8 @@ final class Simulation {
             case CRASH, POWER_CUT -> {
                 // The plug-in needs a moment to record a save. That moment is not routine.
                 world.pass(oracle.expectsProgress ? World.SLICE_MILLIS : 0);
+                // A slave saves a copy again once it trusts it.
+                world.pass(oracle.expectsProgress && world.copiedMillis == world.millis ? World.SLICE_MILLIS : 0);
                 world.end(host, event.kind() == Event.Kind.CRASH ? host.store.readable : host.store.flushed);
             }
             case PROMOTE -> promote();
@@ -212,8 +214,8 @@ final class Simulation {
         }
         Tables file = store.file.copy();
         Position.ofGroup(group).forEach(position -> Tables.put(file.own, position, share(store, position, percent)));
-        // An edit that changes nothing is no reset.
-        if (file.digest() != store.file.digest()) {
+        // An edit that changes nothing, or that undoes an earlier one, is no reset.
+        if (file.digest() != store.file.digest() && file.digest() != store.savedDigest) {
             int id = world.newId();
             Position.ofGroup(group)
                     .forEach(

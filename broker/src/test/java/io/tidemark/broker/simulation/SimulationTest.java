@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs random scripts. {@code -Dtidemark.test.seed=N} runs one, and {@code -Dtidemark.test.seeds=N} the first N. */
 class SimulationTest {
@@ -41,6 +42,13 @@ class SimulationTest {
         Script minimal = Script.of(failing.orElseThrow(), bug).minimize();
         assertThat(minimal.events()).hasSizeLessThan(25);
         assertThat(minimal.describe()).containsPattern("so it .*(skips|repeats) offset");
+    }
+
+    /** Each of these seeds plays a rare combination of faults that the first thousand lack. */
+    @ParameterizedTest
+    @ValueSource(longs = {25_582, 55_538, 63_220, 64_648, 84_507, 91_069, 92_852, 42_132})
+    void aRareSeedPasses(long seed) {
+        assertThat(Script.of(seed, Setup.Bug.NONE).violation(null)).isEmpty();
     }
 
     @Test

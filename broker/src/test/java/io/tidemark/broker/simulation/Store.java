@@ -33,6 +33,9 @@ final class Store {
      */
     final Set<Position> movedBack = new HashSet<>();
 
+    /** The digest of the file as a broker last saved it. */
+    long savedDigest;
+
     String record = "";
     boolean recordFollowsLastStart = true;
 
@@ -44,6 +47,7 @@ final class Store {
         copy.backup = backup;
         copy.delayFile = delayFile;
         copy.delayBackup = delayBackup;
+        copy.savedDigest = savedDigest;
         copy.record = record;
         copy.recordFollowsLastStart = recordFollowsLastStart;
         return copy;
@@ -64,6 +68,7 @@ final class Store {
     void save(Tables tables) {
         backup = file == null ? backup : file;
         file = tables.copy();
+        savedDigest = file.digest();
     }
 
     /** Returns what a starting broker loads. */

@@ -29,6 +29,9 @@ final class World {
     final List<Throwable> errors = new ArrayList<>();
 
     long millis;
+    /** When a slave last copied its master's offsets. */
+    long copiedMillis = -1;
+
     /** The host of the replica set that starts as master. */
     Host masterHost;
 
@@ -192,7 +195,10 @@ final class World {
             }
             if (oracle.expectsProgress && masterHost.broker != null) {
                 oracle.settle(millis);
-                delayOracle.settle(millis);
+                // A master without consumer offsets does not replace the checkpoint of an empty log.
+                if (!tidemark.dependency.isEmpty()) {
+                    delayOracle.settle(millis);
+                }
             }
         }
     }
@@ -232,6 +238,7 @@ final class World {
                     .forEach(queueId -> slave.store.movedBack.add(Position.of(row, queueId))));
             slave.store.movedBack.addAll(master.store.movedBack);
             slave.tables.putAll(master.tables);
+            copiedMillis = millis;
             slave.save();
             slave.delays.table = master.delays.table;
             slave.delays.save();

@@ -170,7 +170,7 @@ class ReplicatorTest {
 
     @Test
     void theSaveOfABrokerThatFailsToStartIsRecorded() {
-        broker.record = "version=1 id=5 saves=3 mark=0 file=9 backup=8 delayFile=0 delayBackup=0";
+        broker.record = "version=1 id=5 saves=3 mark=0 file=9 backup=8 delayFile=0 delayBackup=0 deleted=0";
         broker.fileDigest = 9;
         broker.role = Role.STARTING;
         start(60_000, false);
