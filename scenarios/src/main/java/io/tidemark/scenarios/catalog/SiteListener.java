@@ -2,17 +2,12 @@ package io.tidemark.scenarios.catalog;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.scenarios.rocketmq.Broker;
-import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import org.apache.rocketmq.common.message.MessageConst;
@@ -29,32 +24,14 @@ final class SiteListener {
 
     static void install(Broker broker) throws IOException {
         Path build = Files.createDirectories(broker.installation().home().resolve("site-listener"));
-        Path source = build.resolve("SiteListener.java");
-        try (InputStream in = Objects.requireNonNull(SiteListener.class.getResourceAsStream("SiteListener.java.txt"))) {
-            Files.copy(in, source);
-        }
-        EndedProgram javac = EndedProgram.of(List.of(
-                JavaRuntime.current().home().resolve("bin/javac").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "--release=8",
-                "-proc:none",
-                "-cp",
-                broker.installation().lib() + "/*",
-                "-d",
-                build.toString(),
-                source.toString()));
-        if (!javac.isGood()) {
-            throw new IOException("cannot compile " + source + ": " + javac.said());
-        }
+        broker.installation().compile(SiteListener.class, "SiteListener", build);
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar(broker)))) {
             out.putNextEntry(new JarEntry(CLASS_FILE));
             Files.copy(build.resolve(CLASS_FILE), out);
         }
         // The site's jar must not have this resource. RocketMQ reads only the first one that it finds, the order of
         // the jars in lib is undefined, and on java.ext.dirs they even precede conf.
-        Path names = broker.installation().conf().resolve(RESOURCE);
-        Files.createDirectories(names.getParent());
-        Files.writeString(names, "io.tidemark.broker.TidemarkPlugin\ncom.example.SiteListener\n");
+        broker.installation().writeResource(RESOURCE, "io.tidemark.broker.TidemarkPlugin\ncom.example.SiteListener\n");
         broker.set("transactionCheckInterval", 500);
         broker.set("transactionTimeOut", 100);
     }

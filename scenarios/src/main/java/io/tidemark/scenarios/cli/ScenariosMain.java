@@ -30,6 +30,7 @@ public final class ScenariosMain {
                 .addSubcommand(new ListCommand(out))
                 .addSubcommand(new RunCommand(out))
                 .addSubcommand(new DemoCommand(out))
+                .addSubcommand(new PlaygroundCommand(out))
                 .addSubcommand(new CostCommand(out))
                 .setOut(out);
     }

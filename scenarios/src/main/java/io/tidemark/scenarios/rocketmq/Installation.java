@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.rocketmq;
 
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.JavaProcess;
 import java.io.File;
 import java.io.IOException;
@@ -14,7 +15,7 @@ import java.util.Objects;
 /** A RocketMQ home directory with {@code lib} and {@code conf}, from which one program is started. */
 public final class Installation {
 
-    /** The address of every process. RocketMQ 4 and the proxy's gRPC port have no bind setting and listen on all. */
+    /** The address of every process. RocketMQ 4, a broker's replication port and the proxy's gRPC port listen on all. */
     public static final String HOST = "127.0.0.1";
 
     private final Path home;
@@ -59,6 +60,34 @@ public final class Installation {
                 settings.entrySet().stream()
                         .map(setting -> setting.getKey() + "=" + setting.getValue())
                         .toList());
+    }
+
+    /** Writes a file into {@code conf}, where the program finds it as a resource. */
+    public void writeResource(String name, String text) throws IOException {
+        Path file = conf().resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+
+    /** Compiles the resource {@code NAME.java.txt} in the package of {@code neighbour} against this installation's jars. */
+    public void compile(Class<?> neighbour, String name, Path classes) throws IOException {
+        Path source = classes.resolve(name + ".java");
+        try (InputStream in = Objects.requireNonNull(neighbour.getResourceAsStream(name + ".java.txt"), name)) {
+            Files.copy(in, source);
+        }
+        EndedProgram javac = EndedProgram.of(List.of(
+                JavaRuntime.current().home().resolve("bin/javac").toString(),
+                "-J-XX:TieredStopAtLevel=1",
+                "--release=8",
+                "-proc:none",
+                "-cp",
+                lib() + "/*",
+                "-d",
+                classes.toString(),
+                source.toString()));
+        if (!javac.isGood()) {
+            throw new IOException("cannot compile " + source + ": " + javac.said());
+        }
     }
 
     /**
