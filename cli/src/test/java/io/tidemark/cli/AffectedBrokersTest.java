@@ -98,6 +98,7 @@ class AffectedBrokersTest {
 
         Files.writeString(file, otherBroker + ",orders,billing,0,101\n");
         assertRejectedBecauseBrokerAObserves("offsets import " + file);
+        assertThat(messages("offsets import " + file)).contains("brokers forget broker-a --delete-positions");
 
         Files.writeString(file, otherBroker + ",orders,billing,0,100\n");
         assertThat(messages("offsets import " + file + " --execute")).contains("Committed 1 position");

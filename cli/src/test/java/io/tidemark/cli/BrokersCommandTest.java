@@ -7,6 +7,8 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.EventsBody;
+import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RequestCode;
 import java.io.IOException;
 import java.util.List;
@@ -164,5 +166,60 @@ class BrokersCommandTest {
 
         assertThat(command("forget broker-b --execute").exitCode()).isEqualTo(ExitCode.OUTCOME_UNKNOWN);
         assertThat(node.requests(RequestCode.FORGET_BROKER)).isOne();
+    }
+
+    @Test
+    void forgetDeletesThePositionsOfARetiredBrokerAsOneOperation() {
+        node.lists(ATTACHED, DETACHED);
+        node.with("broker-b", "orders", "billing", 0, 5)
+                .with("broker-b", "orders", "shipping", 0, 6)
+                .with("", "orders", "billing", 0, 7);
+        node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(List.of(), 0, true, "").encode());
+        assertThat(command("forget broker-b").err()).contains("--delete-positions");
+
+        CommandRun plan = command("forget broker-b --delete-positions");
+        assertThat(plan.rows()).endsWith("broker-b orders billing 0 5 - - no", "broker-b orders shipping 0 6 - - no");
+        assertThat(node.size()).isEqualTo(3);
+        assertThat(node.requests(RequestCode.FORGET_BROKER)).isZero();
+
+        assertThat(command("forget broker-b --delete-positions --execute").err())
+                .contains("Forgot broker-b", "Deleted 2 positions", "To undo: tidemark undo 103");
+        assertThat(node.table().values()).containsExactly(7L);
+        assertThat(node.fields(RequestCode.DELETE_OFFSETS).stream()
+                        .map(fields -> fields.require(FieldName.OPERATION))
+                        .distinct())
+                .singleElement()
+                .isNotEqualTo(node.fields(RequestCode.FORGET_BROKER).get(0).require(FieldName.OPERATION));
+    }
+
+    @Test
+    void anInterruptedDeletionOfPositionsCanBeRepeatedWithoutTheClaim() {
+        node.lists(DETACHED.withObserving(true));
+        node.with("broker-b", "orders", "billing", 0, 5).with("broker-b", "orders", "shipping", 0, 6);
+        node.fail(RequestCode.DELETE_OFFSETS, 1, ErrorKind.NO_SPACE);
+
+        CommandRun failed = command("forget broker-b --delete-positions --execute");
+        assertThat(failed.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(failed.err()).contains("1 of 2 positions were deleted").doesNotContain("Nothing was changed");
+
+        node.recover();
+        assertThat(command("forget broker-b --execute").err()).contains("--delete-positions");
+        assertThat(command("forget broker-b --delete-positions --execute").exitCode())
+                .isZero();
+        assertThat(node.size()).isZero();
+        assertThat(command("forget broker-b --delete-positions").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+    }
+
+    @Test
+    void forgetKeepsThePositionsOfAnAttachedBroker() {
+        node.lists(ATTACHED);
+        node.with("", "orders", "billing", 0, 7);
+
+        CommandRun result = command("forget broker-a --delete-positions --execute");
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(result.err()).contains("Nothing was changed: broker-a is attached");
+        assertThat(node.size()).isOne();
+        assertThat(node.requests(RequestCode.FORGET_BROKER)).isZero();
     }
 }

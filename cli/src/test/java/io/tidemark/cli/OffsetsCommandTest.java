@@ -137,6 +137,7 @@ class OffsetsCommandTest {
                         tidemark: This covers only the default broker. Left out: broker-b (1 position). \
                         Run the command again with --broker NAME for each of them.
                         tidemark: 3 positions: 1 new, 1 forwards, 1 backwards.
+                        tidemark: This skips 50 messages and repeats 50 messages.
                         tidemark: Committed at revision 101.
                         tidemark: To undo: tidemark undo 101 --server %s
                         """.formatted(node.address()));

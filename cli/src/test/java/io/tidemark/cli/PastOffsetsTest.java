@@ -60,6 +60,16 @@ class PastOffsetsTest {
     }
 
     @Test
+    void aDateAndItsTimeOfDayNeedNoQuotes() {
+        recorded(true);
+
+        command("offsets get --group billing --as-of 2026/01/01 08:05+08");
+
+        assertThat(node.fields(RequestCode.READ_AS_OF).get(0).requireLong("timeMillis"))
+                .isEqualTo(TIME + 300_000);
+    }
+
+    @Test
     void aRevisionThatDoesNotExistYetIsRejected() {
         recorded(true);
 

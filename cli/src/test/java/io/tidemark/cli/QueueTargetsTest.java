@@ -1,5 +1,6 @@
 package io.tidemark.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Resets whose targets are looked up on an attached broker. */
 class QueueTargetsTest {
@@ -21,11 +23,19 @@ class QueueTargetsTest {
     private static final int OFFSET_AT_TIME = 29;
     private static final int QUEUE_END = 30;
     private static final int QUEUE_START = 31;
+    private static final int ALL_TOPIC_CONFIGS = 21;
+    private static final int TOPIC_CONFIG = 351;
     private static final String RESET = "offsets reset --group billing --topic orders --execute ";
 
     private volatile long offsetAtTime = 500;
+    private volatile int readableQueues = 2;
+    private volatile boolean isRocketMq4;
 
     private final ScriptedNode broker = new ScriptedNode((request, peer) -> {
+        if (request.code() == TOPIC_CONFIG || request.code() == ALL_TOPIC_CONFIGS) {
+            peer.send(topicConfig(request));
+            return;
+        }
         // As RocketMQ 5 does, a search after the last message returns the queue's end.
         boolean afterLast =
                 Long.toString(Long.MAX_VALUE).equals(request.extFields().get("timestamp"));
@@ -42,6 +52,16 @@ class QueueTargetsTest {
     void close() throws IOException {
         node.close();
         broker.close();
+    }
+
+    private RemotingCommand topicConfig(RemotingCommand request) {
+        String config = "{\"readQueueNums\":" + readableQueues + ",\"writeQueueNums\":1}";
+        if (request.code() == ALL_TOPIC_CONFIGS) {
+            String all = "{\"topicConfigTable\":{\"orders\":" + config + "}}";
+            return RemotingCommand.response(request, 0, null, ExtFields.EMPTY, all.getBytes(UTF_8));
+        }
+        int code = isRocketMq4 ? 3 : "orders".equals(request.extFields().get("topic")) ? 0 : 17;
+        return RemotingCommand.response(request, code, null, ExtFields.EMPTY, config.getBytes(UTF_8));
     }
 
     private CommandRun command(String line) {
@@ -83,6 +103,7 @@ class QueueTargetsTest {
     @Test
     void createsThePositionsOfNamedQueuesAtTheGivenTime() {
         claimed(broker.address().toString(), true);
+        readableQueues = 8;
 
         command(RESET + "--broker broker-b --queue 5 --to-datetime 2026-01-01T08:00:00+08:00");
 
@@ -93,16 +114,69 @@ class QueueTargetsTest {
                 .endsWith("1767225600000");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void coversTheQueuesThatATopicHasGained(boolean rocketMq4) {
+        claimed(broker.address().toString(), true);
+        isRocketMq4 = rocketMq4;
+        readableQueues = 4;
+
+        assertThat(command(RESET + "--to-latest").err())
+                .contains(
+                        "no position yet in 2 queues (orders@billing@broker-b queue 2,", "skips 1,780 messages there");
+
+        assertThat(node.table().values()).containsExactlyInAnyOrder(900L, 901L, 902L, 903L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void leavesOutTheQueuesAndTopicsThatTheBrokerNoLongerHas(boolean rocketMq4) {
+        claimed(broker.address().toString(), true);
+        isRocketMq4 = rocketMq4;
+        readableQueues = 1;
+        node.with("broker-b", "deleted", "billing", 0, 7);
+
+        assertThat(command("offsets reset --group billing --all-topics --to-latest --execute")
+                        .err())
+                .contains("Left out, because the broker has no such readable queue: 2 positions");
+
+        assertThat(node.table().values()).containsExactlyInAnyOrder(900L, 100L, 7L);
+    }
+
+    @Test
+    void aNamedQueueNeedsNoPositionButMustBeReadable() {
+        claimed(broker.address().toString(), true);
+        readableQueues = 4;
+
+        command(RESET + "--queue 3,4 --to-latest");
+
+        assertThat(node.table().values()).containsExactlyInAnyOrder(100L, 100L, 903L);
+    }
+
+    @Test
+    void namesABrokerThatATopicHasSpreadTo() {
+        String owner = broker.address().toString();
+        node.lists(
+                new Broker("broker-b", false, true, owner, 1, false, 41, 0, 0, 0),
+                new Broker("broker-c", false, true, owner, 1, false, 42, 0, 0, 0));
+
+        assertThat(command(RESET + "--to-latest").err()).contains("broker-c also has", "--broker broker-c --queue 0-1");
+        assertThat(node.size()).isEqualTo(2);
+    }
+
     @Test
     void statesWhatIsNeededWithoutAnAttachedBroker() {
         assertThat(failure()).contains("--to-latest needs an attached broker", "tidemarkServers=");
         claimed(broker.address().toString(), false);
-        assertThat(failure()).contains("broker-b is detached");
+        assertThat(failure()).contains("broker-b is detached", "tidemark brokers forget broker-b --delete-positions");
         claimed("no address", true);
         assertThat(failure()).contains("expected HOST:PORT");
         claimed(broker.address().toString(), true);
         node.with("broker-c", "orders", "billing", 0, 1);
-        assertThat(failure()).contains("broker-c does not use the broker plug-in");
+        assertThat(failure())
+                .contains(
+                        "broker-c does not use the broker plug-in",
+                        "tidemark brokers forget broker-c --delete-positions");
 
         assertThat(broker.requests()).isEmpty();
         assertThat(node.requests(RequestCode.RESET_OFFSETS)).isZero();

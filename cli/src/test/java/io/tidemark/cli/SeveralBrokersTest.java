@@ -4,6 +4,7 @@ import static io.tidemark.cli.CommandRun.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.RequestCode;
 import java.io.IOException;
@@ -58,23 +59,99 @@ class SeveralBrokersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "get --group shipping, 5",
-        "reset --group shipping --all-topics --shift -1 --execute, 5",
-        "delete --group shipping --execute, 0"
-    })
-    void pointsToAGroupThatExistsOnlyOnAnotherBroker(String words, int exitCode) {
+    @ValueSource(
+            strings = {
+                "get --group shipping",
+                "get --group shipping --topic parcels --queue 0",
+                "reset --group shipping --all-topics --shift -1",
+                "reset --group shipping --topic parcels --to-offset 0",
+                "reset --group shipping --topic parcels --queue 0,1 --to-offset 0",
+                "set --group shipping --topic parcels --queue 0 --offset 1"
+            })
+    void coversTheOnlyBrokerThatHasAMatchingPosition(String words) {
         CommandRun result = command(words);
 
-        assertThat(result.exitCode()).isEqualTo(exitCode);
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(result.out()).isEqualTo(command(words + " --broker broker-b").out());
+        assertThat(result.err()).contains("this covers broker-b (1 position).").doesNotContain("Left out");
+        assertThat(command(words + " --broker " + TableNode.BROKER).out()).doesNotContain("broker-b");
+    }
+
+    @Test
+    void getAndResetCoverAllBrokersThatHaveAMatchingPositionButSetNeedsOne() {
+        node.with("broker-c", "parcels", "shipping", 0, 60);
+        String names = " --group shipping --topic parcels ";
+
+        assertThat(command("get" + names).out()).contains("broker-b", "broker-c");
+        assertThat(command("get" + names + "--queue 0,1").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(command("set" + names + "--queue 0 --offset 1 --execute").err())
+                .contains("exists on broker-b, broker-c, but not");
+        assertThat(command("reset" + names + "--shift -1 --execute").err())
+                .contains("this covers broker-b (1 position), broker-c (1 position).");
+
+        assertThat(node.offset("broker-b", "parcels", "shipping", 0)).isEqualTo(49);
+        assertThat(node.offset("broker-c", "parcels", "shipping", 0)).isEqualTo(59);
+    }
+
+    @Test
+    void aPlanCountsTheMessagesThatItSkipsAndRepeats() {
+        String reset = "reset --group billing --topic orders --all-brokers ";
+
+        assertThat(command(reset + "--to-offset 200").err())
+                .contains("This skips 100 messages and repeats 101 messages.");
+        assertThat(command(reset + "--shift 1000").err()).contains("This skips 4,000 messages.");
+        assertThat(command(reset + "--to-offset " + Long.MAX_VALUE).err()).contains("skips 9,223,372,036,854,775,807");
+        assertThat(command(reset + "--shift 0").err()).doesNotContain("skips", "repeats");
+        assertThat(command("set --group billing --topic orders --queue 0 --offset 99")
+                        .err())
+                .contains("This repeats 1 message.");
+    }
+
+    @Test
+    void deleteOnlyPointsToAGroupThatExistsOnAnotherBroker() {
+        CommandRun result = command("delete --group shipping --execute");
+
+        assertThat(result.exitCode()).isZero();
         assertThat(result.err()).contains("Left out: broker-b (1 position).");
+        assertThat(node.offset("broker-b", "parcels", "shipping", 0)).isEqualTo(50);
+    }
+
+    @Test
+    void importWarnsOfPositionsThatWouldShadowThoseOfAnotherBroker() throws IOException {
+        Path file =
+                Files.writeString(directory.resolve("to.csv"), "topic,group,queueId,offset\nparcels,shipping,0,1\n");
+
+        assertThat(command("import " + file).err()).contains("Warning: group shipping", "exists on broker-b, but not");
+        assertThat(command("import " + file + " --broker broker-b").err()).doesNotContain("Warning");
+        assertThat(command("import " + file + " --broker brokerb").err()).contains("Did you mean broker-b?");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "offsets reset --group billing --topic orders --queue 0 --to-offset 1",
+                "offsets set --group billing --topic orders --queue 0 --offset 1",
+                "offsets get --group billing",
+                "offsets delete --group billing",
+                "offsets export -",
+                "groups clone billing canary"
+            })
+    void warnsOfAnUnknownBroker(String words) {
+        String line = words + " --server " + node.address() + " --broker ";
+        node.lists(new Broker("claimed", false, false, "127.0.0.1:1", 1, false, 41, 0, 0, 0));
+
+        assertThat(run(line + "borker-c").err())
+                .containsOnlyOnce("Warning: broker borker-c is unknown")
+                .contains("Did you mean broker-c?");
+        for (String known : new String[] {"broker-c", "claimed", TableNode.BROKER}) {
+            assertThat(run(line + known).err()).doesNotContain("Warning");
+        }
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "--group shipping --topic parcels --queue 0 | group shipping, topic parcels, queue 0",
                 "--group billing --topic orders --queue 0,1 | group billing, topic orders, queue 1",
                 "--group billing --topic refunds --queue 5  | group billing, topic refunds",
                 "--group shipping --topic letters --queue 0 | group shipping"

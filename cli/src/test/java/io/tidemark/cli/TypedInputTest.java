@@ -5,11 +5,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.TidemarkClient;
 import java.io.File;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -17,6 +21,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Spellings and shell habits that people bring from other tools. */
 class TypedInputTest {
@@ -55,6 +61,58 @@ class TypedInputTest {
     }
 
     @Test
+    void takesTheOptionNamesOfMqadminAndKafka() {
+        String server = " --server " + node.address();
+
+        CommandRun plan = run("offsets reset -g billing -t orders -b broker-a -q 0 --shift-by -1 --dry-run" + server);
+
+        assertThat(plan.exitCode()).as(plan.err()).isZero();
+        assertThat(plan).isEqualTo(run("offsets reset --group billing --topic orders --shift -1" + server));
+    }
+
+    @Test
+    void everyCommandHasTheSameShortNames() {
+        PrintWriter unused = new PrintWriter(Writer.nullWriter());
+        Map<String, String> shortNames = Map.of("--group", "-g", "--topic", "-t", "--broker", "-b", "--queue", "-q");
+
+        assertThat(options(TidemarkCommand.commandLine(new Terminal(unused, unused, false, Map.of()))))
+                .filteredOn(option -> shortNames.containsKey(option.longestName()))
+                .isNotEmpty()
+                .allSatisfy(
+                        option -> assertThat(option.shortestName()).isEqualTo(shortNames.get(option.longestName())));
+    }
+
+    private static Stream<OptionSpec> options(CommandLine command) {
+        return Stream.concat(
+                command.getCommandSpec().options().stream(),
+                command.getSubcommands().values().stream().flatMap(TypedInputTest::options));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--dry-run --execute", "--execute --dry-run"})
+    void aDryRunIsNeverExecuted(String options) {
+        CommandRun result = run("groups delete billing " + options + " --server " + node.address());
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.err()).contains("--dry-run and --execute are mutually exclusive");
+        assertThat(node.requests()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "-t orders:0,1               | --topic orders --queue 0,1",
+                "-t orders -b 10.0.0.7:10911 | expected a broker's name"
+            })
+    void aValueInAnotherToolsFormGetsTheRightForm(String options, String form) {
+        CommandRun result = run("offsets reset -g billing --shift 1 " + options + " --server " + node.address());
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.err()).contains(form);
+    }
+
+    @Test
     void semicolonsSeparateServers() throws Exception {
         try (TableNode other = new TableNode()) {
             String both = node.address() + ";" + other.address() + ";";
@@ -82,6 +140,13 @@ class TypedInputTest {
                 "list                       | 'tidemark groups list' or 'tidemark bookmarks list' or 'tidemark brokers list' or 'tidemark member list'",
                 "offsets get --gruop g      | '--group'",
                 "offsets delete --all-broker | '--all-brokers'",
+                "offsets reset -g g -t t -s now | '--to-datetime'",
+                "offsets reset -g g --to-current | '--shift 0'",
+                "offsets reset -g g --offset 5 | '--to-offset'",
+                "offsets reset -g g --shift 1 --export | '--output csv'",
+                "offsets get -n ns1:9876    | '--server'",
+                "groups list --bootstrap-server=k:9092 | '--server'",
+                "offsets get --consumerGroup g | '--group'",
                 "offsets set --ofset 1      | '--offset'"
             })
     void mistypedWordGetsASuggestion(String line, String meant) {

@@ -2,14 +2,20 @@ package io.tidemark.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.JsonBody;
+import io.tidemark.core.protocol.ResponseCode;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A blocking connection to a RocketMQ broker, for reading the bounds of its queues. {@link BrokerStatus#owner} is an
@@ -20,11 +26,16 @@ import java.util.regex.Pattern;
 public final class BrokerQueues implements AutoCloseable {
 
     // From RocketMQ's RequestCode.
+    private static final int GET_ALL_TOPIC_CONFIG = 21;
     private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
     private static final int GET_MAX_OFFSET = 30;
     private static final int GET_MIN_OFFSET = 31;
     private static final int VIEW_MESSAGE_BY_ID = 33;
     private static final int QUERY_CONSUME_QUEUE = 321;
+    private static final int GET_TOPIC_CONFIG = 351;
+
+    /** The prefix of a light message queue, which has one queue and no configuration. */
+    private static final String LIGHT_TOPIC = "%LMQ%";
 
     private static final Pattern LOG_POSITION = Pattern.compile("\"physicOffset\":(\\d+)");
 
@@ -35,6 +46,13 @@ public final class BrokerQueues implements AutoCloseable {
     private static final int STORE_TIME_INDEX_IPV6 = 68;
 
     private final TidemarkConnection connection;
+
+    /** The topics of a RocketMQ 4 broker, which can only send all of them. Null until they are needed. */
+    private volatile @Nullable Map<String, TopicConfig> allTopics;
+
+    record TopicConfig(int readQueueNums) {}
+
+    record TopicTable(@Nullable Map<String, TopicConfig> topicConfigTable) {}
 
     private BrokerQueues(TidemarkConnection connection) {
         this.connection = connection;
@@ -51,6 +69,44 @@ public final class BrokerQueues implements AutoCloseable {
             ServerAddress broker, Duration timeout, Optional<TlsOptions> tls, Optional<Credentials> credentials)
             throws UnavailableException {
         return new BrokerQueues(TidemarkConnection.open(broker, timeout, tls, credentials));
+    }
+
+    /**
+     * Returns the number of a topic's queues that consumers read, or 0 if the broker has no such topic. RocketMQ 4 is asked
+     * only once per connection.
+     */
+    public int readableQueues(String topic) throws TidemarkException {
+        if (topic.startsWith(LIGHT_TOPIC)) {
+            return 1;
+        }
+        Map<String, TopicConfig> topics = allTopics;
+        if (topics == null) {
+            Optional<Integer> queues = connection.ask(
+                    Request.read(GET_TOPIC_CONFIG, ExtFields.of(FieldName.TOPIC, topic)),
+                    BrokerQueues::readableQueuesIn);
+            if (queues.isPresent()) {
+                return queues.get();
+            }
+            topics = connection.ask(
+                    Request.read(GET_ALL_TOPIC_CONFIG, ExtFields.EMPTY),
+                    answer -> Objects.requireNonNullElse(
+                            JsonBody.decode(answer.body(), TopicTable.class, "not a table of topics")
+                                    .topicConfigTable(),
+                            Map.of()));
+            allTopics = topics;
+        }
+        return topics.getOrDefault(topic, new TopicConfig(0)).readQueueNums();
+    }
+
+    /** Returns empty if the broker does not support the request. */
+    private static Optional<Integer> readableQueuesIn(Answer answer) throws TidemarkException {
+        if (answer.is(ErrorKind.UNSUPPORTED)) {
+            return Optional.empty();
+        } else if (answer.hasCode(ResponseCode.TOPIC_NOT_EXIST)) {
+            return Optional.of(0);
+        }
+        return Optional.of(JsonBody.decode(answer.body(), TopicConfig.class, "not a topic's configuration")
+                .readQueueNums());
     }
 
     /** Returns the offset of the oldest message that the broker keeps. */

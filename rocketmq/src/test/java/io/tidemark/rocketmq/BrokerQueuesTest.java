@@ -32,6 +32,8 @@ class BrokerQueuesTest {
 
         try (BrokerQueues queues = BrokerQueues.open(
                 ServerAddress.parse(broker.address()), ClusterNode.PATIENCE, Optional.empty(), Optional.empty())) {
+            assertThat(queues.readableQueues(topic)).isEqualTo(2);
+            assertThat(queues.readableQueues("no-such-topic")).isZero();
             assertThat(queues.start(topic, 1)).isZero();
             assertThat(queues.end(topic, 1)).isEqualTo(3);
             assertThat(queues.end(topic, 0)).isZero();

@@ -5,29 +5,35 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.plan.Deletion;
 import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.ReasonOption;
+import io.tidemark.cli.plan.UndoAdvice;
 import io.tidemark.client.BrokerStatus;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code tidemark brokers forget}. */
 @Command(
         name = "forget",
         description = {
-            "Removes a broker's claim, and keeps its positions.",
-            "Use it after you decommission a broker or remove its plug-in, or when RocketMQ's epoch has started "
+            "Removes a broker's claim, and with --delete-positions also its positions.",
+            "Use it after you retire or rename a broker or remove its plug-in, or when RocketMQ's epoch has started "
                     + "again from 1 and the new master is fenced. A running master claims the broker again."
         },
         footerHeading = "%nExample:%n",
-        footer = "  tidemark brokers forget broker-c --execute")
+        footer = "  tidemark brokers forget broker-c --delete-positions --execute")
 final class BrokersForgetCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -37,6 +43,11 @@ final class BrokersForgetCommand implements Callable<Integer> {
 
     @Parameters(paramLabel = "NAME", description = "The broker's name, as 'brokers list' shows it.")
     private String name = "";
+
+    @Option(
+            names = "--delete-positions",
+            description = "Also delete the broker's positions in all groups. 'tidemark undo' restores them.")
+    private boolean deletePositions;
 
     @Mixin
     private final PlanOptions plans = new PlanOptions();
@@ -51,27 +62,71 @@ final class BrokersForgetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         try (TidemarkClient client = servers.client()) {
-            BrokerStatus broker = client.listBrokers().brokers().stream()
+            Optional<BrokerStatus> claimed = client.listBrokers().brokers().stream()
                     .filter(listed -> listed.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> new CommandFailedException(
-                            ExitCode.NOT_FOUND,
-                            "there is no broker " + name + ". 'tidemark brokers list' shows the brokers."));
-            showPlan(broker);
+                    .findFirst();
+            if (deletePositions) {
+                forgetWithPositions(client, claimed);
+                return ExitCode.DONE;
+            }
+            showPlan(claimed.orElseThrow(
+                    () -> notFound(" --delete-positions removes the positions of a broker without a claim.")));
             if (plans.approves(terminal)) {
-                ChangeAnswer answer = client.operation(reason.text()).forgetBroker(name);
-                terminal.say(
-                        answer.changed() == 0
-                                ? name + " was already forgotten."
-                                : "Forgot " + name + " at revision " + answer.revision() + ".");
+                forget(client);
             }
         }
         return ExitCode.DONE;
     }
 
+    private CommandFailedException notFound(String advice) {
+        return new CommandFailedException(
+                ExitCode.NOT_FOUND,
+                "there is no broker " + name + ". 'tidemark brokers list' shows the brokers." + advice);
+    }
+
+    private void forgetWithPositions(TidemarkClient client, Optional<BrokerStatus> claimed)
+            throws TidemarkException, CommandFailedException, IOException {
+        Optional<String> broker = servers.brokerInPositions(Optional.of(name));
+        Deletion deletion = new Deletion(client, terminal, servers);
+        ChangePlan plan = deletion.plan(new PositionChoice(Optional.empty(), Optional.empty(), broker, Set.of()));
+        if (plan.isEmpty() && claimed.isEmpty()) {
+            throw notFound("");
+        }
+        UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
+        if (!plan.isEmpty() || !plans.output().forPeople()) {
+            plans.show(terminal, plan, plan.moves());
+        }
+        terminal.say(
+                claimed.isPresent()
+                        ? "This removes the claim of " + name + " and deletes its positions."
+                        : name
+                                + " has no claim, so Tidemark cannot tell whether it still runs. This deletes its positions.");
+        String objection = claimed.filter(BrokerStatus::attached).isPresent()
+                ? name
+                        + " is attached, so its positions are in use. Stop it first, and wait until 'tidemark brokers list' shows it as detached."
+                : "";
+        if (plans.admits(terminal, objection, "Nothing") && plans.approves(terminal)) {
+            // The claim goes first: it would pass the deletions on to a returning master, or reject them if it
+            // observes.
+            if (claimed.isPresent()) {
+                forget(client);
+            }
+            deletion.deleteGroups(plan, broker.orElseThrow(), reason, undo);
+        }
+    }
+
+    private void forget(TidemarkClient client) throws TidemarkException {
+        ChangeAnswer answer = client.operation(reason.text()).forgetBroker(name);
+        terminal.say(
+                answer.changed() == 0
+                        ? name + " was already forgotten."
+                        : "Forgot " + name + " at revision " + answer.revision() + ".");
+    }
+
     private void showPlan(BrokerStatus broker) throws IOException {
         BrokerRows.print(terminal, plans.output(), List.of(broker));
-        terminal.say("This removes the claim of " + name + " and keeps its positions.");
+        terminal.say("This removes the claim of " + name
+                + " and keeps its positions. If the broker was retired or renamed, add --delete-positions.");
         terminal.say(
                 broker.attached()
                         ? name + " is attached, so its master will claim it again at once. To retire the broker,"

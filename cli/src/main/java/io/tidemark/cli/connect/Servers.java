@@ -14,15 +14,17 @@ import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.client.TlsOptions;
 import io.tidemark.client.UnavailableException;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.tls.PemException;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -65,6 +67,8 @@ public final class Servers {
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command = CommandSpec.create();
+
+    private final Set<String> checkedBrokers = new HashSet<>();
 
     /** Returns a node's display name: the name it reported, else its name in {@code --server}, else its address. */
     public String nameOf(NodeReport node) {
@@ -150,8 +154,7 @@ public final class Servers {
 
     private Optional<Credentials> credentials() {
         try {
-            PrintWriter err = command.commandLine().getErr();
-            return account.credentials(warning -> err.println("tidemark: " + warning));
+            return account.credentials(this::warn);
         } catch (IOException e) {
             throw new ParameterException(command.commandLine(), FileFailure.describe(e), e);
         } catch (IllegalArgumentException e) {
@@ -164,10 +167,43 @@ public final class Servers {
         return new DefaultBroker(askAny(TidemarkConnection::status).brokerName());
     }
 
-    /** Returns a broker's name as position keys store it. An empty argument is returned without a request. */
+    /**
+     * Returns a broker's name as position keys store it, and warns once if that broker is unknown. An empty argument is
+     * returned without a request.
+     */
     public Optional<String> brokerInPositions(Optional<String> called)
             throws TidemarkException, CommandFailedException {
-        return called.isEmpty() ? called : Optional.of(defaultBroker().inPositions(called.get()));
+        if (called.isEmpty()) {
+            return called;
+        }
+        if (called.get().matches(".*:[0-9]+")) {
+            throw new ParameterException(
+                    command.commandLine(),
+                    "--broker " + called.get()
+                            + " is an address, expected a broker's name. 'tidemark brokers list' shows both.");
+        }
+        DefaultBroker defaultBroker = defaultBroker();
+        String name = RowKey.requireBroker(defaultBroker.inPositions(called.get()));
+        if (!name.isEmpty() && checkedBrokers.add(name)) {
+            try (TidemarkClient client = client()) {
+                BrokerNames.warning(client, defaultBroker, name).ifPresent(this::warn);
+            }
+        }
+        return Optional.of(name);
+    }
+
+    /** Warns if a broker is named and unknown. */
+    public void checkBroker(Optional<String> called) throws TidemarkException, CommandFailedException {
+        Optional<String> unused = brokerInPositions(called);
+    }
+
+    /** Skips the check of a broker's name, which needs a leader. */
+    public void trustBroker(String name) {
+        checkedBrokers.add(name);
+    }
+
+    private void warn(String warning) {
+        command.commandLine().getErr().println("tidemark: " + warning);
     }
 
     /** Tries the nodes in order until one is available. An unavailable node has changed nothing. */

@@ -2,12 +2,24 @@ package io.tidemark.cli.exit;
 
 import io.tidemark.core.spelling.NearestName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /** Finds the command or option that an unknown word was probably meant to be. */
 final class Suggestion {
+
+    /** The options of mqadmin and {@code kafka-consumer-groups.sh}, by the words that do their job here. */
+    private static final Map<String, List<String>> OTHER_TOOLS = Map.of(
+            "server", List.of("n", "namesrvAddr", "bootstrap-server"),
+            "group", List.of("consumerGroup", "groupName"),
+            "broker", List.of("brokerName", "brokerAddr"),
+            "queue", List.of("queueId", "partition"),
+            "to-datetime", List.of("s", "timestamp"),
+            "to-offset", List.of("offset"),
+            "shift 0", List.of("to-current"),
+            "output csv", List.of("export"));
 
     private Suggestion() {}
 
@@ -32,7 +44,13 @@ final class Suggestion {
                 .filter(name -> name.startsWith("--"))
                 .map(name -> name.substring(2))
                 .toList();
-        return NearestName.likely(word.replaceFirst("^-+", "").replaceFirst("=.*", ""), names);
+        String typed = word.replaceFirst("^-+", "").replaceFirst("=.*", "");
+        return OTHER_TOOLS.entrySet().stream()
+                .filter(other -> other.getValue().contains(typed))
+                .map(Map.Entry::getKey)
+                .filter(words -> names.contains(words.replaceFirst(" .*", "")))
+                .findFirst()
+                .or(() -> NearestName.likely(typed, names));
     }
 
     private static String quoted(CommandLine parent, String name) {

@@ -5,11 +5,13 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.client.TidemarkException;
 import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.Spec.Target;
+import picocli.CommandLine.TypeConversionException;
 
 /** The options that select positions by group, topic and broker. */
 final class NameOptions {
@@ -17,14 +19,21 @@ final class NameOptions {
     @Spec(Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "The consumer group.")
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            description = "The consumer group.")
     private Optional<String> group = Optional.empty();
 
-    @Option(names = "--topic", paramLabel = "TOPIC", description = "The topic.")
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "TOPIC",
+            converter = TopicConverter.class,
+            description = "The topic.")
     private Optional<String> topic = Optional.empty();
 
     @Option(
-            names = "--broker",
+            names = {"-b", "--broker"},
             paramLabel = "BROKER",
             description =
                     "The broker that hosts the queues. Default: the cluster's default broker, unless the command states otherwise.")
@@ -72,5 +81,17 @@ final class NameOptions {
 
     private ParameterException wrong(String problem) {
         return new ParameterException(spec.commandLine(), problem);
+    }
+
+    /** Rejects Kafka's form {@code TOPIC:0,1} with the options to use instead. */
+    static final class TopicConverter implements ITypeConverter<String> {
+
+        @Override
+        public String convert(String text) {
+            if (text.matches("[^:]+:[0-9,]+")) {
+                throw new TypeConversionException("'" + text + "', expected --topic " + text.replace(":", " --queue "));
+            }
+            return text;
+        }
     }
 }

@@ -67,11 +67,14 @@ final class OffsetsExportCommand implements Callable<Integer> {
                             + " --group, that group gets Tidemark's offsets. Without it, the broker's offsets stay, and only missing or held positions are written.")
     private Optional<Path> brokerFile = Optional.empty();
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Export only this group's offsets.")
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            description = "Export only this group's offsets.")
     private Optional<String> group = Optional.empty();
 
     @Option(
-            names = "--broker",
+            names = {"-b", "--broker"},
             paramLabel = "BROKER",
             description = "Export only this broker's offsets. Default: all brokers, or the default broker for"
                     + " the rocketmq format.")

@@ -33,6 +33,7 @@ import picocli.CommandLine.Option;
         name = "get",
         description = {
             "Shows a group's offsets: the next messages it will read.",
+            "Covers the default broker, or else the brokers that have a matching position.",
             "Exits with code 5 if there are none, or if a queue in --queue has none. With --as-of, covers all brokers unless --broker names one, and exits with code 1 if the history is incomplete."
         },
         footerHeading = "%nExample:%n",
@@ -83,6 +84,9 @@ final class OffsetsGetCommand implements Callable<Integer> {
         if (asOf != null) {
             return showPast(asOf);
         }
+        if (stale) {
+            names.broker().ifPresent(servers::trustBroker);
+        }
         PositionChoice choice =
                 new PositionChoice(names.group(), names.topic(), allBrokers.chosen(names, servers), queues.queues());
         GroupDescription group;
@@ -90,8 +94,13 @@ final class OffsetsGetCommand implements Callable<Integer> {
             group = GroupView.read(client, name, stale ? ReadOptions.stale() : ReadOptions.linearizable())
                     .description();
         }
+        OtherBrokers others = new OtherBrokers(choice);
+        if (allBrokers.isDefaulted(names)) {
+            group.positions().forEach(others::count);
+            choice = others.follow(terminal, OtherBrokers.INCLUDE);
+        }
         List<GroupPosition> found = choice.of(group.positions());
-        List<PositionKey> missing = missing(choice, found);
+        List<PositionKey> missing = missing(choice.broker().map(Set::of).orElse(others.substitutes()), found);
         try (PositionRows rows = new PositionRows(output, terminal, group.revision())) {
             for (GroupPosition position : found) {
                 rows.found(position);
@@ -100,12 +109,7 @@ final class OffsetsGetCommand implements Callable<Integer> {
                 rows.missing(key);
             }
         }
-        OtherBrokers others = new OtherBrokers(choice);
-        if (allBrokers.isDefaulted(names)) {
-            group.positions().forEach(others::count);
-        }
-        others.report(terminal, OtherBrokers.INCLUDE);
-        if (found.isEmpty() && missing.isEmpty() && others.isEmpty()) {
+        if (found.isEmpty() && missing.isEmpty()) {
             terminal.say("the group has no such position at revision " + group.revision()
                     + ". 'tidemark groups list' shows the groups that have offsets.");
         }
@@ -137,17 +141,14 @@ final class OffsetsGetCommand implements Callable<Integer> {
         return ExitCode.DONE;
     }
 
-    /** Returns the queues in {@code --queue} that have no position. Always empty with {@code --all-brokers}. */
-    private List<PositionKey> missing(PositionChoice choice, List<GroupPosition> found) {
-        if (choice.broker().isEmpty()) {
-            return List.of();
-        }
+    /** Returns the queues in {@code --queue} that have no position on any of these brokers. */
+    private List<PositionKey> missing(Set<String> brokers, List<GroupPosition> found) {
         Set<Integer> there =
                 found.stream().map(position -> position.key().queueId()).collect(Collectors.toSet());
         return queues.queues().stream()
                 .filter(queue -> !there.contains(queue))
-                .map(queue ->
-                        PositionKey.of(choice.broker().get(), names.requiredTopic(), names.requiredGroup(), queue))
+                .flatMap(queue -> brokers.stream()
+                        .map(broker -> PositionKey.of(broker, names.requiredTopic(), names.requiredGroup(), queue)))
                 .toList();
     }
 }

@@ -57,16 +57,22 @@ final class OffsetsImportCommand implements Callable<Integer> {
     private Path path = Path.of("");
 
     @Option(
-            names = "--broker",
+            names = {"-b", "--broker"},
             paramLabel = "BROKER",
             description = "The broker for a RocketMQ broker's file, and for CSV lines that name none. "
                     + "Default: the cluster's default broker.")
-    private String broker = "";
+    private Optional<String> broker = Optional.empty();
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Import only this group's positions.")
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            description = "Import only this group's positions.")
     private Optional<String> group = Optional.empty();
 
-    @Option(names = "--topic", paramLabel = "TOPIC", description = "Import only this topic's positions.")
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "TOPIC",
+            description = "Import only this topic's positions.")
     private Optional<String> topic = Optional.empty();
 
     @Option(
@@ -96,7 +102,8 @@ final class OffsetsImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
-        PositionFile file = new PositionFileReader(servers.defaultBroker()).read(path, broker);
+        servers.checkBroker(broker);
+        PositionFile file = new PositionFileReader(servers.defaultBroker()).read(path, broker.orElse(""));
         file.messages(path).forEach(terminal::say);
         if (file.refused().count() > 0) {
             terminal.say(
@@ -104,7 +111,11 @@ final class OffsetsImportCommand implements Callable<Integer> {
         }
         List<Position> selected = selected(file);
         try (TidemarkClient client = servers.client()) {
-            ChangePlan plan = ChangePlan.of(new PresentOffsets(client, terminal).movesTo(selected));
+            PresentOffsets present = new PresentOffsets(client, terminal);
+            ChangePlan plan = ChangePlan.of(present.movesTo(selected));
+            if (broker.isEmpty() && !file.namesBrokers()) {
+                ShadowCheck.warn(plan.moves(), present, terminal);
+            }
             AffectedBrokers brokers = AffectedBrokers.read(client, plan);
             brokers.report(terminal, reset ? AffectedBrokers.Change.RESET : AffectedBrokers.Change.COMMIT);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);

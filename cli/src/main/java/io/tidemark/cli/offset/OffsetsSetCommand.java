@@ -8,7 +8,6 @@ import io.tidemark.cli.plan.AffectedBrokers;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PlannedMove;
-import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.plan.QueueBounds;
 import io.tidemark.cli.plan.ReasonOption;
@@ -32,7 +31,8 @@ import picocli.CommandLine.Option;
             "Commits an offset for some queues of a topic.",
             "The commit is atomic. It is an ordinary commit, so a running consumer overwrites it with "
                     + "its next one. To prevent that, use 'offsets reset', which holds the offset until a "
-                    + "consumer reads it."
+                    + "consumer reads it.",
+            "Without --broker, applies to the default broker, or else to the only broker that has a matching position."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark offsets set --group billing --topic orders --queue 0,1 --offset 1000 --execute")
@@ -67,18 +67,21 @@ final class OffsetsSetCommand implements Callable<Integer> {
         String group = names.requiredGroup();
         String topic = names.requiredTopic();
         names.require(!queues.queues().isEmpty(), "--queue is missing");
-        String broker = names.namedBroker(servers).orElse("");
-        List<Position> wanted = queues.queues().stream()
-                .map(queue -> new Position(PositionKey.of(broker, topic, group, queue), offset))
-                .toList();
+        Optional<String> named = names.namedBroker(servers);
+        List<Position> wanted = positions(named.orElse(""), topic, group);
         try (TidemarkClient client = servers.client()) {
             PresentOffsets present = new PresentOffsets(client, terminal);
+            if (named.isEmpty()) {
+                OtherBrokers others = OtherBrokers.read(present, names.onAnyBroker(servers, queues));
+                // One offset cannot be right for the queues of several brokers, so ShadowCheck rejects that case.
+                String broker = others.substitutes().size() > 1
+                        ? ""
+                        : others.follow(terminal, OtherBrokers.CHOOSE).broker().orElseThrow();
+                wanted = positions(broker, topic, group);
+            }
             List<PlannedMove> moves = present.movesTo(wanted);
-            if (names.broker().isEmpty()) {
+            if (named.isEmpty()) {
                 ShadowCheck.require(moves, present, servers, false);
-                PositionChoice choice =
-                        new PositionChoice(names.group(), names.topic(), Optional.of(broker), queues.queues());
-                OtherBrokers.read(present, choice).report(terminal, OtherBrokers.CHOOSE);
             }
             ChangePlan plan = ChangePlan.of(moves);
             AffectedBrokers brokers = AffectedBrokers.read(client, plan);
@@ -92,5 +95,11 @@ final class OffsetsSetCommand implements Callable<Integer> {
             }
         }
         return ExitCode.DONE;
+    }
+
+    private List<Position> positions(String broker, String topic, String group) {
+        return queues.queues().stream()
+                .map(queue -> new Position(PositionKey.of(broker, topic, group, queue), offset))
+                .toList();
     }
 }

@@ -9,11 +9,12 @@ import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.RowKey;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Counts the positions that a command without {@code --broker} leaves out because they belong to other brokers. */
+/** Counts the matching positions outside the default broker, which a command without {@code --broker} leaves out or follows. */
 final class OtherBrokers {
 
     /** The remedy for commands that have {@code --all-brokers}. */
@@ -24,13 +25,14 @@ final class OtherBrokers {
 
     private final PositionChoice onAnyBroker;
     private final SortedMap<String, Long> positionsByBroker = new TreeMap<>();
+    private boolean matchesOnDefault;
 
     /** Why the positions could not be read; empty if they could. */
     private Optional<String> denial = Optional.empty();
 
     /** Starts with no positions; the broker of {@code choice} is ignored. */
     OtherBrokers(PositionChoice choice) {
-        onAnyBroker = new PositionChoice(choice.group(), choice.topic(), Optional.empty(), choice.queues());
+        onAnyBroker = choice.withBroker(Optional.empty());
     }
 
     /** Counts the positions in the cluster. An account may be allowed to change positions that it cannot list. */
@@ -44,12 +46,33 @@ final class OtherBrokers {
         return others;
     }
 
-    /** Counts a position if the command would have chosen it but for its broker. */
+    /** Counts a position if it matches on any broker. */
     void count(GroupPosition position) {
-        String broker = RowKey.broker(position.key().row());
-        if (!broker.isEmpty() && onAnyBroker.matches(position.key())) {
-            positionsByBroker.merge(broker, 1L, Long::sum);
+        if (onAnyBroker.matches(position.key())) {
+            String broker = RowKey.broker(position.key().row());
+            if (broker.isEmpty()) {
+                matchesOnDefault = true;
+            } else {
+                positionsByBroker.merge(broker, 1L, Long::sum);
+            }
         }
+    }
+
+    /** Returns the brokers that stand in for the default broker: none if it has a matching position itself. */
+    Set<String> substitutes() {
+        return matchesOnDefault ? Set.of() : positionsByBroker.keySet();
+    }
+
+    /** Selects the positions on the {@link #substitutes}, or else on the default broker, and names the other brokers. */
+    PositionChoice follow(Terminal terminal, String remedy) {
+        if (substitutes().isEmpty()) {
+            report(terminal, remedy);
+            return onAnyBroker.withBroker(Optional.of(""));
+        }
+        terminal.say("The default broker has no such position, so this covers " + counts() + ".");
+        return substitutes().size() == 1
+                ? onAnyBroker.withBroker(Optional.of(positionsByBroker.firstKey()))
+                : onAnyBroker;
     }
 
     boolean isEmpty() {
@@ -61,10 +84,13 @@ final class OtherBrokers {
         denial.ifPresent(
                 why -> terminal.say("This covers only the default broker; other brokers could not be checked: " + why));
         if (!isEmpty()) {
-            String brokers = positionsByBroker.entrySet().stream()
-                    .map(broker -> broker.getKey() + " (" + ChangePlan.count(broker.getValue(), "position") + ")")
-                    .collect(Collectors.joining(", "));
-            terminal.say("This covers only the default broker. Left out: " + brokers + ". " + remedy);
+            terminal.say("This covers only the default broker. Left out: " + counts() + ". " + remedy);
         }
+    }
+
+    private String counts() {
+        return positionsByBroker.entrySet().stream()
+                .map(broker -> broker.getKey() + " (" + ChangePlan.count(broker.getValue(), "position") + ")")
+                .collect(Collectors.joining(", "));
     }
 }

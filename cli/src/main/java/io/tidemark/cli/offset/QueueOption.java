@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 final class QueueOption {
 
     @Option(
-            names = "--queue",
+            names = {"-q", "--queue"},
             split = ",",
             paramLabel = "N",
             converter = QueueRange.Converter.class,

@@ -23,7 +23,7 @@ final class ResetTarget {
     private @Nullable Long toOffset;
 
     @Option(
-            names = "--shift",
+            names = {"--shift", "--shift-by"},
             paramLabel = "N",
             description = "Move by N messages: backwards if N is negative, but not below 0.")
     private @Nullable Long shift;

@@ -3,6 +3,7 @@ package io.tidemark.cli.offset;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
@@ -58,32 +59,52 @@ final class ShadowCheck {
     }
 
     /**
-     * Checks the positions that these moves would create.
+     * Checks the positions that these moves would create on the default broker, because the user named none.
      *
-     * @param moves on the default broker, because the user named none
      * @param mustCheck whether to fail if the account may not list the group
      * @throws CommandFailedException if a new position would shadow a real one
      */
     static void require(List<PlannedMove> moves, PresentOffsets present, Servers servers, boolean mustCheck)
             throws TidemarkException, CommandFailedException {
-        List<PositionKey> created = moves.stream()
-                .filter(move -> move.from() == null)
-                .map(PlannedMove::key)
-                .toList();
-        ShadowCheck check = new ShadowCheck();
+        Optional<String> shadowed;
         try {
-            check.read(created, present);
+            shadowed = find(moves, present);
         } catch (NoPermissionException e) {
             if (!mustCheck) {
                 return; // OtherBrokers reports that the account cannot see other brokers
             }
-            throw rejection("cannot check whether the group is on another broker (" + e.getMessage() + ")", servers);
+            throw rejection(unchecked(e), servers);
         }
-        Optional<String> shadowed =
-                created.stream().flatMap(key -> check.shadowedBy(key).stream()).findFirst();
         if (shadowed.isPresent()) {
             throw rejection(shadowed.get(), servers);
         }
+    }
+
+    /** Only warns, because an import is also the way to move a broker's positions to the default broker. */
+    static void warn(List<PlannedMove> moves, PresentOffsets present, Terminal terminal) throws TidemarkException {
+        Optional<String> problem;
+        try {
+            problem = find(moves, present);
+        } catch (NoPermissionException e) {
+            problem = Optional.of(unchecked(e));
+        }
+        problem.ifPresent(text -> terminal.say("Warning: " + text
+                + ". If the offsets are not the default broker's, name their broker with --broker."));
+    }
+
+    private static String unchecked(NoPermissionException denial) {
+        return "cannot check whether the group is on another broker (" + denial.getMessage() + ")";
+    }
+
+    private static Optional<String> find(List<PlannedMove> moves, PresentOffsets present) throws TidemarkException {
+        List<PositionKey> created = moves.stream()
+                .filter(move ->
+                        move.from() == null && RowKey.isOfBroker(move.key().row(), ""))
+                .map(PlannedMove::key)
+                .toList();
+        ShadowCheck check = new ShadowCheck();
+        check.read(created, present);
+        return created.stream().flatMap(key -> check.shadowedBy(key).stream()).findFirst();
     }
 
     private void read(List<PositionKey> created, PresentOffsets present) throws TidemarkException {

@@ -89,7 +89,16 @@ public final class AffectedBrokers {
      * batches needs this check to change nothing: the nodes reject only the batches with an observing broker.
      */
     public String objection() {
-        return observing.isEmpty() ? "" : ObservingRemark.of(observing) + ".";
+        if (observing.isEmpty()) {
+            return "";
+        }
+        return ObservingRemark.of(observing) + "."
+                + withPlugin.stream()
+                        .filter(broker -> !broker.attached() && observing.contains(broker.name()))
+                        .findFirst()
+                        .map(broker -> " If it was renamed or retired, run 'tidemark brokers forget " + broker.name()
+                                + " --delete-positions'.")
+                        .orElse("");
     }
 
     Set<String> attachedNames() {

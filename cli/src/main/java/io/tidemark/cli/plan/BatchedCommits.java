@@ -29,7 +29,7 @@ public final class BatchedCommits {
      * Positions between two waits for the history. A node records history in the background, and leaves a gap that
      * cannot be undone if it falls about 350,000 positions behind.
      */
-    private static final int UNRECORDED_POSITIONS_MAX = 200_000;
+    static final int UNRECORDED_POSITIONS_MAX = 200_000;
 
     private final TidemarkClient client;
     private final Terminal terminal;

@@ -5,6 +5,8 @@ import io.tidemark.core.offset.PositionKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The changes that a command would make. The plan is based on a read, so it does not reflect later commits. */
@@ -65,6 +67,25 @@ public final class ChangePlan {
         add(parts, deleted, "deleted");
         add(parts, unchanged, "unchanged");
         return count(changing + unchanged, "position") + (parts.isEmpty() ? "" : ": " + String.join(", ", parts));
+    }
+
+    /** Returns a sentence that counts the messages between the old and the new offsets, or empty if there are none. */
+    public Optional<String> effectOnMessages() {
+        long skipped = 0;
+        long repeated = 0;
+        for (PlannedMove move : moves) {
+            long difference = Objects.requireNonNullElse(move.difference(), 0L);
+            skipped += Math.min(Math.max(0, difference), Long.MAX_VALUE - skipped);
+            repeated += Math.min(Math.max(0, -difference), Long.MAX_VALUE - repeated);
+        }
+        List<String> parts = new ArrayList<>();
+        if (skipped > 0) {
+            parts.add("skips " + count(skipped, "message"));
+        }
+        if (repeated > 0) {
+            parts.add("repeats " + count(repeated, "message"));
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of("This " + String.join(" and ", parts) + ".");
     }
 
     private static void add(List<String> parts, long count, String what) {

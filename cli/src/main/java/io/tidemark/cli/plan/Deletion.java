@@ -2,16 +2,24 @@ package io.tidemark.cli.plan;
 
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.exit.FailureReport;
+import io.tidemark.cli.output.Progress;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.ChangeAnswer;
 import io.tidemark.client.OffsetSelection;
+import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
-import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Deletes positions by group or topic. The plan shows the current matches; the leader deletes those that match when it
@@ -38,11 +46,7 @@ public final class Deletion {
             throws TidemarkException, CommandFailedException, IOException {
         Optional<String> broker = selection.allBrokers() ? Optional.empty() : selection.broker();
         PositionChoice choice = new PositionChoice(selection.group(), selection.topic(), broker, Set.of());
-        List<PlannedMove> moves = new PresentOffsets(client, terminal)
-                .chosen(choice).stream()
-                        .map(position -> PlannedMove.deleting(new Position(position.key(), position.offset())))
-                        .toList();
-        ChangePlan plan = ChangePlan.of(moves);
+        ChangePlan plan = plan(choice);
         AffectedBrokers brokers = AffectedBrokers.read(client, plan);
         brokers.report(terminal, AffectedBrokers.Change.DELETE);
         UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
@@ -55,6 +59,59 @@ public final class Deletion {
             terminal.say("Deleted " + ChangePlan.count(answer.changed(), "position") + " at revision "
                     + answer.revision() + ".");
             undo.print(answer.revision());
+        }
+    }
+
+    /** Plans the deletion of the positions that match now. */
+    public ChangePlan plan(PositionChoice choice) throws TidemarkException {
+        return ChangePlan.of(new PresentOffsets(client, terminal)
+                .chosen(choice).stream()
+                        .map(position -> PlannedMove.deleting(new Position(position.key(), position.offset())))
+                        .toList());
+    }
+
+    /**
+     * Deletes a plan's groups on one broker, as one operation. A request cannot select a whole broker, so each group takes
+     * one.
+     *
+     * @param broker the name in position keys
+     */
+    public void deleteGroups(ChangePlan plan, String broker, ReasonOption reason, UndoAdvice undo)
+            throws CommandFailedException {
+        Map<String, PositionKey> anyByGroup = new TreeMap<>();
+        plan.moves().forEach(move -> anyByGroup.put(RowKey.group(move.key().row()), move.key()));
+        Operation operation = client.operation(reason.text());
+        long deleted = 0;
+        long recorded = 0;
+        long revision = 0;
+        try (Progress progress = new Progress(terminal, "deleting", plan.moves().size())) {
+            for (Map.Entry<String, PositionKey> group : anyByGroup.entrySet()) {
+                if (deleted - recorded >= BatchedCommits.UNRECORDED_POSITIONS_MAX) {
+                    undo.awaitRecorded(group.getValue());
+                    recorded = deleted;
+                }
+                ChangeAnswer answer =
+                        operation.delete(OffsetSelection.ofGroup(group.getKey()).onBroker(broker));
+                deleted += answer.changed();
+                revision = answer.changed() > 0 ? answer.revision() : revision;
+                progress.advance(answer.changed());
+            }
+        } catch (TidemarkException e) {
+            throw new CommandFailedException(
+                    FailureReport.exitCode(e) == ExitCode.OUTCOME_UNKNOWN ? ExitCode.OUTCOME_UNKNOWN : ExitCode.FAILED,
+                    String.format(
+                            Locale.ROOT,
+                            "%,d of %,d positions were deleted before a failure: %s. Run the same command again to delete the rest.",
+                            deleted,
+                            plan.moves().size(),
+                            e.getMessage()),
+                    e);
+        } finally {
+            if (deleted > 0) {
+                terminal.say("Deleted " + ChangePlan.count(deleted, "position") + ", the last of them at revision "
+                        + revision + ".");
+                undo.print(revision);
+            }
         }
     }
 }

@@ -15,7 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The options of every command that makes a change. Such a command is a dry run without {@code --execute}. */
 public final class PlanOptions {
@@ -29,10 +32,31 @@ public final class PlanOptions {
     @Mixin
     private final OutputOption output = new OutputOption();
 
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
+
+    private boolean execute;
+    private boolean dryRun;
+
     @Option(
             names = "--execute",
             description = "Apply the change. Without this option, only the plan is shown (dry run).")
-    private boolean execute;
+    void setExecute(boolean given) {
+        execute = given;
+        requireOneMode();
+    }
+
+    @Option(names = "--dry-run", description = "Only show the plan. This is the default.")
+    void setDryRun(boolean given) {
+        dryRun = given;
+        requireOneMode();
+    }
+
+    private void requireOneMode() {
+        if (execute && dryRun) {
+            throw new ParameterException(spec.commandLine(), "--dry-run and --execute are mutually exclusive");
+        }
+    }
 
     /** Prints a plan and returns whether to execute it. Handles its brokers' objection like {@link #admits}. */
     public boolean approves(Terminal terminal, ChangePlan plan, AffectedBrokers brokers)
@@ -66,6 +90,7 @@ public final class PlanOptions {
                     Locale.ROOT, "and %,d more, which --output csv or json shows.", shown.size() - ROWS_MAX));
         }
         terminal.say(plan.summary() + ".");
+        plan.effectOnMessages().ifPresent(terminal::say);
         if (plan.isEmpty()) {
             terminal.say("There is nothing to change.");
         }

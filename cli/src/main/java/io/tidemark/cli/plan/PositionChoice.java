@@ -27,6 +27,11 @@ public record PositionChoice(
         return group.isEmpty() && topic.isEmpty() && broker.isEmpty() && queues.isEmpty();
     }
 
+    /** Returns the same filter for another broker, or for all brokers. */
+    public PositionChoice withBroker(Optional<String> other) {
+        return new PositionChoice(group, topic, other, queues);
+    }
+
     /** Returns the positions that match. */
     public List<GroupPosition> of(List<GroupPosition> positions) {
         return positions.stream().filter(position -> matches(position.key())).toList();

@@ -43,7 +43,7 @@ public sealed interface PastPoint {
         }
     }
 
-    /** Reads a plain number as a revision, and anything else as a time. */
+    /** Reads a number as a revision, unless it has the 13 or more digits of a time and no prefix such as {@code r}. */
     final class Converter implements ITypeConverter<PastPoint> {
 
         private static final Pattern REVISION = Pattern.compile("(?i)\\s*(?:r|rev|revision)? *([0-9]{1,18})\\s*");
@@ -51,7 +51,7 @@ public sealed interface PastPoint {
         @Override
         public PastPoint convert(String text) {
             Matcher revision = REVISION.matcher(text);
-            return revision.matches()
+            return revision.matches() && !PastTimes.isNumericTime(text.strip())
                     ? new Revision(Long.parseLong(revision.group(1)))
                     : new Time(new PastTimes().convert(text, "a revision or a time: " + PastTimes.FORMS));
         }

@@ -28,6 +28,11 @@ class PastTimesTest {
         "2026-12-01T14:00:00.000, 2026-12-01T13:00:00Z",
         "'2026-12-01 14:00:00,123', 2026-12-01T13:00:00.123Z",
         "2026-12-01#14:00:00:500, 2026-12-01T13:00:00.500Z",
+        "1796133600123, 2026-12-01T14:00:00.123Z",
+        "20261201140000, 2026-12-01T13:00:00Z",
+        "20261201140000250, 2026-12-01T13:00:00.250Z",
+        "2026/12/01 14:00, 2026-12-01T13:00:00Z",
+        "2026/3/1, 2026-02-28T23:00:00Z",
         "2026-12-01, 2026-11-30T23:00:00Z",
         "9:30, 2026-12-01T08:30:00Z",
         "14:00Z, 2026-12-01T14:00:00Z",
@@ -57,6 +62,9 @@ class PastTimesTest {
         "999999999w, expected a time",
         "01/12/2026, expected a time",
         "2026-02-30, not a valid time",
+        "20261301140000, not a valid time",
+        "1796133600, milliseconds since 1970",
+        "20261201, 20261201140000",
         "25:00, not a valid time",
         "2026-03-29 02:30, the clocks in Europe/Berlin skipped it",
         "16:30, 'is 2026-12-01T15:30:00Z, which is in the future'",
@@ -72,5 +80,12 @@ class PastTimesTest {
     @CsvSource({"PT0.9S, 0s", "PT45S, 45s", "PT12M5S, 12m5s", "PT2H0M9S, 2h", "P3DT4H5M, 3d4h"})
     void formatsADurationWithItsTwoLargestUnits(Duration duration, String expected) {
         assertThat(Durations.format(duration)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"48211, true", "r1700000000000, true", "1700000000000, false", "20231114221320, false"})
+    void aNumberIsARevisionUnlessItHasTheLengthOfATime(String typed, boolean isRevision) {
+        assertThat(new PastPoint.Converter().convert(typed))
+                .isInstanceOf(isRevision ? PastPoint.Revision.class : PastPoint.Time.class);
     }
 }
