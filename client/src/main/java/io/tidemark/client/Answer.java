@@ -69,6 +69,11 @@ final class Answer {
         return errorKind() == kind;
     }
 
+    /** Returns whether the response has this code. For RocketMQ's brokers, which send no error kind. */
+    boolean hasCode(int code) {
+        return command.code() == code;
+    }
+
     /** Returns the fields of a successful response. */
     ExtFields fields() throws TidemarkException {
         requireSuccess();

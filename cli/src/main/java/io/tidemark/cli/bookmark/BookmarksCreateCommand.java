@@ -47,7 +47,10 @@ final class BookmarksCreateCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", converter = Name.class, description = "The new bookmark's name.")
     private String name = "";
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Save only this group. Default: all groups.")
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            description = "Save only this group. Default: all groups.")
     private Optional<String> group = Optional.empty();
 
     @Mixin

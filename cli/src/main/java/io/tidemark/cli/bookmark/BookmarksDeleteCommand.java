@@ -35,7 +35,10 @@ final class BookmarksDeleteCommand implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "The bookmark's name.")
     private String name = "";
 
-    @Option(names = "--group", paramLabel = "GROUP", description = "Fail unless the bookmark is of this group alone.")
+    @Option(
+            names = {"-g", "--group"},
+            paramLabel = "GROUP",
+            description = "Fail unless the bookmark is of this group alone.")
     private Optional<String> group = Optional.empty();
 
     @Mixin

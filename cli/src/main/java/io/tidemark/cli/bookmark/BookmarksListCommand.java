@@ -41,7 +41,7 @@ final class BookmarksListCommand implements Callable<Integer> {
     private @Nullable String name;
 
     @Option(
-            names = "--group",
+            names = {"-g", "--group"},
             paramLabel = "GROUP",
             description =
                     "Show only the bookmarks of this group or of all groups; with NAME, only this group's offsets.")

@@ -56,11 +56,14 @@ final class GroupsCloneCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "TO", description = "The destination group; it may be new.")
     private String destination = "";
 
-    @Option(names = "--topic", paramLabel = "TOPIC", description = "Copy only this topic.")
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "TOPIC",
+            description = "Copy only this topic.")
     private Optional<String> topic = Optional.empty();
 
     @Option(
-            names = "--broker",
+            names = {"-b", "--broker"},
             paramLabel = "BROKER",
             description = "Copy only this broker's queues. Default: all brokers.")
     private Optional<String> broker = Optional.empty();

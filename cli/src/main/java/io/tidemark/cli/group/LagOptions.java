@@ -28,10 +28,16 @@ final class LagOptions {
         worst
     }
 
-    @Option(names = "--topic", paramLabel = "TOPIC", description = "Only those with this topic.")
+    @Option(
+            names = {"-t", "--topic"},
+            paramLabel = "TOPIC",
+            description = "Only those with this topic.")
     private Optional<String> topic = Optional.empty();
 
-    @Option(names = "--broker", paramLabel = "BROKER", description = "Only those on this broker.")
+    @Option(
+            names = {"-b", "--broker"},
+            paramLabel = "BROKER",
+            description = "Only those on this broker.")
     private Optional<String> broker = Optional.empty();
 
     @Option(
