@@ -28,7 +28,8 @@ final class LagResources {
             boolean stale,
             List<GroupLagSummary> groups,
             Map<GroupStatus, Long> statuses,
-            @Nullable String next) {}
+            @Nullable String next,
+            long unknown) {}
 
     private record Group(
             long timeMillis,
@@ -37,7 +38,9 @@ final class LagResources {
             GroupLagSummary summary,
             List<GroupLagBody.Position> positions,
             Map<GroupStatus, Long> statuses,
-            @Nullable String next) {}
+            @Nullable String next,
+            long unknown,
+            List<GroupLagBody.Position> queuesWithoutOffset) {}
 
     void list(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(
@@ -64,7 +67,8 @@ final class LagResources {
                             page.stale(),
                             body.groups(),
                             body.statuses(),
-                            RemotingResponses.next(body.next()));
+                            RemotingResponses.next(body.next()),
+                            body.unknown());
                 });
     }
 
@@ -85,7 +89,9 @@ final class LagResources {
                             body.summary(),
                             body.positions(),
                             body.statuses(),
-                            RemotingResponses.next(body.next()));
+                            RemotingResponses.next(body.next()),
+                            body.unknown(),
+                            body.queuesWithoutOffset());
                 });
     }
 }

@@ -1,37 +1,57 @@
 package io.tidemark.server.lag;
 
 import static io.tidemark.server.lag.PositionLag.UNKNOWN;
+import static io.tidemark.server.lag.PositionLag.orNull;
 
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
+import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Adds up the rows of one group. Not thread-safe. */
 public final class GroupTally {
-    /** Orders groups by severity, then by lag. */
+    /** Orders groups by severity, then by their last known lag. */
     static final Comparator<GroupTally> WORST_FIRST = Comparator.<GroupTally>comparingInt(
-                    tally -> -tally.status.severity())
-            .thenComparingLong(tally -> -tally.lag())
+                    tally -> -tally.standing().severity())
+            .thenComparingLong(tally -> -tally.lastKnown.lag())
             .thenComparing(GroupTally::group);
 
     private final String group;
 
-    /** Row keys, which the table owns. Names are extracted from them only for the groups in a response. */
-    private final List<String> rows = new ArrayList<>(1);
+    /** The table owns their keys. Names are extracted from them only for the groups in a response. */
+    private final List<LagSample.Row> rows = new ArrayList<>(1);
+
+    private final LagSum current = new LagSum();
+
+    /** Also covers silent brokers, so that no metric falls because a report is missing. */
+    private final LagSum lastKnown = new LagSum();
+
+    /** The brokers whose dead letters have been added; null while there is none. */
+    private @Nullable Set<String> counted;
 
     private GroupStatus status = GroupStatus.IDLE;
     private long positions;
     private long unknownPositions;
-    private long lag;
-    private long lagMillis;
-    private boolean someAgeUnknown;
     private long movedSeconds;
     private long committedSeconds;
+    private long silentMillis = UNKNOWN;
+    private boolean stalledNow;
+    private boolean someStatusLost;
+    private long consumers = UNKNOWN;
+    private boolean someConsumersUnknown;
+    private long deadLetters = UNKNOWN;
+    private long deadLettersPerMinute = UNKNOWN;
+    private boolean someDeadLettersLost;
+    private long expired = UNKNOWN;
 
     public GroupTally(String group) {
         this.group = group;
@@ -39,23 +59,56 @@ public final class GroupTally {
 
     public void add(RowLag row) {
         OffsetRow offsets = row.offsets();
-        rows.add(row.key());
         positions += offsets.size();
         movedSeconds = Math.max(movedSeconds, offsets.movedSeconds());
         committedSeconds = Math.max(committedSeconds, offsets.committedSeconds());
-        boolean counts = !row.isUnreadDeadLetters();
+        silentMillis = Math.max(silentMillis, row.unknownMillis());
+        LagSum ofRow = new LagSum();
         for (int i = 0; i < offsets.size(); i++) {
-            PositionLag position = row.position(i);
-            if (position.status().severity() > status.severity()) {
-                status = position.status();
-            }
-            if (position.lag() == UNKNOWN) {
+            PositionLag position = row.lastKnown(i);
+            if (row.isUnknown() || !position.isReported()) {
                 unknownPositions++;
-            } else if (counts) {
-                lag += Math.min(position.lag(), Long.MAX_VALUE - lag);
-                lagMillis = Math.max(lagMillis, position.lagMillis());
-                someAgeUnknown |= position.lagMillis() == UNKNOWN;
             }
+            someStatusLost |= row.hasNoLastStatus(i);
+            expired = LagSum.plus(expired, row.expired(offsets.queueId(i)));
+            add(row, position, ofRow);
+        }
+        for (Queue queue : row.queuesWithoutOffset()) {
+            add(row, row.lastKnown(queue), ofRow);
+        }
+        rows.add(new LagSample.Row(row.key(), ofRow.lag(), ofRow.lagMillis()));
+        lastKnown.add(ofRow.lag(), ofRow.lagMillis());
+        current.add(row.isUnknown() ? UNKNOWN : ofRow.lag(), row.isUnknown() ? UNKNOWN : ofRow.lagMillis());
+        addBroker(row);
+    }
+
+    private void add(RowLag row, PositionLag position, LagSum ofRow) {
+        if (position.status().severity() > status.severity()) {
+            status = position.status();
+        }
+        stalledNow |= position.status() == GroupStatus.STALLED && !row.isUnknown();
+        if (!position.isReported() || !row.isUnreadDeadLetters()) {
+            ofRow.add(position.lag(), position.lagMillis());
+        }
+    }
+
+    /** Adds the group's figures on the row's broker, unless another row has done so. */
+    private void addBroker(RowLag row) {
+        QueueDetails.Group figures = row.details().group();
+        long online = row.isUnknown() ? UNKNOWN : figures.consumers();
+        consumers = Math.max(consumers, online);
+        someConsumersUnknown |= online == UNKNOWN;
+        someDeadLettersLost |= figures.deadLetters() == UNKNOWN
+                && (row.isUnknown() || row.details().isPresent());
+        if (figures.deadLetters() > 0) {
+            counted = counted == null ? new HashSet<>() : counted;
+            if (!counted.add(RowKey.broker(row.key()))) {
+                return;
+            }
+        }
+        deadLetters = LagSum.plus(deadLetters, figures.deadLetters());
+        if (!row.isUnknown()) {
+            deadLettersPerMinute = LagSum.plus(deadLettersPerMinute, figures.deadLettersPerMinute());
         }
     }
 
@@ -63,19 +116,32 @@ public final class GroupTally {
         return group;
     }
 
-    /** Returns the status of the worst position. */
-    public GroupStatus status() {
-        return status;
+    /** Returns the status of the worst position, and what else decides the group's place in a listing. */
+    public Standing standing() {
+        return new Standing(status, unknownMillis() != UNKNOWN, deadLettersPerMinute > 0 || expired > 0);
+    }
+
+    /** No silent broker can make a stalled group's status better or worse, so that status is known. */
+    private long unknownMillis() {
+        return stalledNow ? UNKNOWN : silentMillis;
+    }
+
+    private boolean hasNoLastStatus() {
+        return someStatusLost && !standing().hasStatus();
     }
 
     /** Returns the sum of the known lags, or {@link PositionLag#UNKNOWN} if it is 0 and some lag is unknown. */
     public long lag() {
-        return lag == 0 && unknownPositions > 0 ? UNKNOWN : lag;
+        return current.lag();
     }
 
-    /** Returns the highest known age, or {@link PositionLag#UNKNOWN} if it is 0 and some age is unknown. */
-    public long lagMillis() {
-        return lagMillis == 0 && (someAgeUnknown || unknownPositions > 0) ? UNKNOWN : lagMillis;
+    private long consumers() {
+        return consumers == 0 && someConsumersUnknown ? UNKNOWN : consumers;
+    }
+
+    /** A sum without one of its brokers would jump when that broker reports again. */
+    private long deadLetters() {
+        return someDeadLettersLost ? UNKNOWN : deadLetters;
     }
 
     /** Returns when an offset last moved, in milliseconds since the epoch; 0 if that is unknown. */
@@ -83,23 +149,52 @@ public final class GroupTally {
         return 1_000 * movedSeconds;
     }
 
-    /** Whether a broker has reported any of the group's queues. */
+    /** Whether a broker has reported any of the group's queues, or is expected to. */
     boolean isReported() {
-        return unknownPositions < positions;
+        return unknownPositions < positions || silentMillis != UNKNOWN;
+    }
+
+    List<LagSample.Row> rows() {
+        return rows;
+    }
+
+    LagSample.Group sample() {
+        return new LagSample.Group(
+                group,
+                hasNoLastStatus() ? null : status,
+                lastKnown.lag(),
+                lastKnown.lagMillis(),
+                unknownMillis(),
+                consumers(),
+                deadLetters(),
+                deadLettersPerMinute,
+                expired);
     }
 
     public GroupLagSummary summary(LagSeries series) {
         return new GroupLagSummary(
                 group,
-                (int) rows.stream().map(RowKey::topic).distinct().count(),
+                (int) rows.stream()
+                        .map(row -> RowKey.topic(row.key()))
+                        .distinct()
+                        .count(),
                 positions,
-                (int) rows.stream().map(RowKey::broker).distinct().count(),
+                (int) rows.stream()
+                        .map(row -> RowKey.broker(row.key()))
+                        .distinct()
+                        .count(),
                 movedMillis(),
                 1_000 * committedSeconds,
                 status,
-                PositionLag.orNull(lag()),
-                PositionLag.orNull(lagMillis()),
+                orNull(current.lag()),
+                orNull(current.lagMillis()),
                 unknownPositions,
-                series);
+                series,
+                orNull(unknownMillis()),
+                hasNoLastStatus() ? true : null,
+                orNull(consumers()),
+                orNull(deadLetters()),
+                orNull(deadLettersPerMinute),
+                orNull(expired));
     }
 }

@@ -50,6 +50,7 @@ public final class Lag implements AutoCloseable {
 
     private final OffsetStore store;
     private final int groupMetricsMax;
+    private final boolean groupTopicMetrics;
     private final LongSupplier wallMillis;
     private final LongSupplier nanoClock;
     private final AtomicReference<LevelSince> level = new AtomicReference<>(new LevelSince(0, 0));
@@ -70,17 +71,29 @@ public final class Lag implements AutoCloseable {
 
     private record LevelSince(int formatLevel, long millis) {}
 
+    /** Creates an instance without metrics per topic. */
+    public Lag(OffsetStore store, int groupMetricsMax) {
+        this(store, groupMetricsMax, false);
+    }
+
     /**
      * @param store a store that does not have to be open yet
      * @param groupMetricsMax the number of groups that get metrics of their own
+     * @param groupTopicMetrics whether those groups also get lag metrics per topic and broker
      */
-    public Lag(OffsetStore store, int groupMetricsMax) {
-        this(store, groupMetricsMax, System::currentTimeMillis, System::nanoTime);
+    public Lag(OffsetStore store, int groupMetricsMax, boolean groupTopicMetrics) {
+        this(store, groupMetricsMax, groupTopicMetrics, System::currentTimeMillis, System::nanoTime);
     }
 
-    Lag(OffsetStore store, int groupMetricsMax, LongSupplier wallMillis, LongSupplier nanoClock) {
+    Lag(
+            OffsetStore store,
+            int groupMetricsMax,
+            boolean groupTopicMetrics,
+            LongSupplier wallMillis,
+            LongSupplier nanoClock) {
         this.store = store;
         this.groupMetricsMax = groupMetricsMax;
+        this.groupTopicMetrics = groupTopicMetrics;
         this.wallMillis = wallMillis;
         this.nanoClock = nanoClock;
         this.nextScanNanos = nanoClock.getAsLong();
@@ -105,7 +118,7 @@ public final class Lag implements AutoCloseable {
         return inbox.fromBroker(broker, token, sequence, body);
     }
 
-    /** Returns the reports that are fresh now. A report of a deposed master is not. */
+    /** Returns what is known now. A report that has expired, or is a deposed master's, gives only last known statuses. */
     public LagView view() {
         long nowNanos = nanoClock.getAsLong();
         return new LagView(reports.current(store.claims(), nowNanos), wallMillis.getAsLong(), nowNanos);
@@ -154,11 +167,11 @@ public final class Lag implements AutoCloseable {
         return Optional.of(totals);
     }
 
-    /** Takes a sample now. Scans the table, unless no broker has a fresh report or the pause after a scan lasts. */
+    /** Takes a sample now. Scans the table, unless no broker has a claim or the pause after a scan lasts. */
     public synchronized void sample() {
         try {
             long startNanos = nanoClock.getAsLong();
-            reports.expire(startNanos);
+            reports.expire(store.claims(), startNanos);
             inbox.writeLog();
             // Notes a new format level without waiting for a request.
             movesKnownSinceMillis(store.status().table().formatLevel());
@@ -171,15 +184,16 @@ public final class Lag implements AutoCloseable {
                 long endNanos = nanoClock.getAsLong();
                 nextScanNanos = endNanos + SCAN_PAUSE_FACTOR * Math.max(0, endNanos - startNanos - SCAN_FREE_NANOS);
             }
+            latest = LagSample.of(sampled.groups().values(), groupMetricsMax, groupTopicMetrics);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException | RuntimeException e) {
             sampled = TableTally.NONE;
-            LOG.warn("cannot sample the groups' lag; their metrics are absent until the next sample", e);
+            latest = latest.olderBy(RecentLag.STEP_MILLIS);
+            LOG.warn("cannot sample the groups' lag; their metrics show them as unknown until the next sample", e);
         }
         shared = sampled;
         recent.add(wallMillis.getAsLong(), sampled.groups());
-        latest = LagSample.of(sampled.groups().values(), groupMetricsMax);
     }
 
     private FrozenOffsets readTable() throws InterruptedException, ExecutionException, TimeoutException {

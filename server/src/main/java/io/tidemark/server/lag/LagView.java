@@ -4,13 +4,13 @@ import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import java.util.Map;
 
-/** The fresh reports at one moment. Immutable. */
+/** The reports of the brokers that have a claim, at one moment. Immutable. */
 public final class LagView {
-    private final Map<String, Report> reports;
+    private final Map<String, BrokerReport> reports;
     private final long nowMillis;
     private final long nowNanos;
 
-    LagView(Map<String, Report> reports, long nowMillis, long nowNanos) {
+    LagView(Map<String, BrokerReport> reports, long nowMillis, long nowNanos) {
         this.reports = reports;
         this.nowMillis = nowMillis;
         this.nowNanos = nowNanos;
@@ -27,6 +27,7 @@ public final class LagView {
 
     /** Joins a row of the table with its broker's report. */
     public RowLag row(String key, OffsetRow offsets) {
-        return new RowLag(key, offsets, reports.get(RowKey.broker(key)), nowMillis, nowNanos);
+        return new RowLag(
+                key, offsets, reports.getOrDefault(RowKey.broker(key), BrokerReport.UNCLAIMED), nowMillis, nowNanos);
     }
 }

@@ -17,6 +17,11 @@ public record PositionLag(
         return new PositionLag(status, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
     }
 
+    /** Whether the broker has reported the queue. */
+    boolean isReported() {
+        return lag != UNKNOWN;
+    }
+
     /** Converts a number that may be {@link #UNKNOWN} to the form that responses use. */
     public static @Nullable Long orNull(long value) {
         return value == UNKNOWN ? null : value;

@@ -1,6 +1,7 @@
 package io.tidemark.server.lag;
 
 import io.tidemark.core.protocol.InvalidFieldException;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import java.util.concurrent.TimeUnit;
 
@@ -11,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  * @param heapBytes its estimated heap usage
  */
 record Report(long token, long sequence, long receivedNanos, QueueReportBody body, long heapBytes) {
-    /** The age from which a report is ignored. Brokers report every 5 s. */
+    /** The age from which a report gives only the last known status. Brokers report every 5 s. */
     private static final long EXPIRY_MILLIS = 20_000;
 
     /** Heap usage of a decoded body, beyond its bytes: in all, and for each topic and row. */
@@ -23,6 +24,12 @@ record Report(long token, long sequence, long receivedNanos, QueueReportBody bod
     static Report of(long token, long sequence, long receivedNanos, byte[] encoded) {
         QueueReportBody body = QueueReportBody.decode(encoded);
         long entries = (long) body.topics().size() + body.rows().size();
+        QueueDetails details = body.details();
+        if (details != null) {
+            entries += (long) details.readable().size()
+                    + details.groups().size()
+                    + details.rows().size();
+        }
         return new Report(token, sequence, receivedNanos, body, BODY_BYTES + encoded.length + ENTRY_BYTES * entries);
     }
 

@@ -9,6 +9,7 @@ import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -37,27 +38,56 @@ public final class RowLag {
 
     private final String key;
     private final OffsetRow offsets;
+    private final BrokerReport broker;
+    private final RowDetails details;
+
+    /** The present, or the time of the last report if the broker is silent. */
     private final long nowMillis;
+
     private final long reportAgeMillis;
     private final boolean truncated;
+    private final long unreadableFrom;
     private final List<Queue> queues;
+    private final List<Queue> withoutOffset;
     private final List<Backlog> backlogs;
     private final long activeMillis;
+    private final @Nullable LaggingRow beforeRestart;
 
-    /** @param report null if the row's broker has no fresh report */
-    RowLag(String key, OffsetRow offsets, @Nullable Report report, long nowMillis, long nowNanos) {
+    RowLag(String key, OffsetRow offsets, BrokerReport broker, long nowMillis, long nowNanos) {
+        Report report = broker.latest();
         this.key = key;
         this.offsets = offsets;
-        this.nowMillis = nowMillis;
+        this.broker = broker;
+        this.details = RowDetails.of(key, report);
+        this.nowMillis = report != null && broker.isSilent() ? nowMillis - broker.silentMillis() : nowMillis;
         this.reportAgeMillis = report == null ? UNKNOWN : report.ageMillis(nowNanos);
         this.truncated = report != null && report.body().truncated();
+        this.unreadableFrom = details.unreadableFrom();
         this.queues = report == null ? List.of() : report.body().topics().getOrDefault(RowKey.topic(key), List.of());
+        this.withoutOffset = details.isPresent() ? withoutOffset(offsets, queues, unreadableFrom) : List.of();
         // Most rows have no lag, and the lookup is a large part of a scan's cost.
-        LaggingRow lagging = report == null || !hasLag(offsets, queues)
+        LaggingRow lagging = report == null || (withoutOffset.isEmpty() && !hasLag(offsets, queues))
                 ? null
                 : report.body().rows().get(RowKey.topicAtGroup(key));
         this.backlogs = lagging == null ? List.of() : lagging.backlogs();
         this.activeMillis = lagging == null ? QueueReportBody.NONE : lagging.activeMillis();
+        Report before = lagging == null ? null : broker.beforeRestart();
+        this.beforeRestart = before == null ? null : before.body().rows().get(RowKey.topicAtGroup(key));
+    }
+
+    private static List<Queue> withoutOffset(OffsetRow offsets, List<Queue> queues, long unreadableFrom) {
+        List<Queue> found = new ArrayList<>(0);
+        int i = 0;
+        for (Queue queue : queues) {
+            while (i < offsets.size() && offsets.queueId(i) < queue.queueId()) {
+                i++;
+            }
+            boolean hasOffset = i < offsets.size() && offsets.queueId(i) == queue.queueId();
+            if (!hasOffset && queue.queueId() < unreadableFrom && queue.start() < queue.end()) {
+                found.add(queue);
+            }
+        }
+        return found;
     }
 
     private static boolean hasLag(OffsetRow offsets, List<Queue> queues) {
@@ -78,6 +108,35 @@ public final class RowLag {
         return offsets;
     }
 
+    public RowDetails details() {
+        return details;
+    }
+
+    /** Returns for how long the row's broker has not reported, or {@link PositionLag#UNKNOWN} unless it is silent. */
+    public long unknownMillis() {
+        return broker.silentMillis();
+    }
+
+    /** Whether the broker has a claim but no fresh report, so that the statuses are only the last known ones. */
+    public boolean isUnknown() {
+        return broker.isSilent();
+    }
+
+    /** Whether the i-th position's status is unknown, and this node has no last known one. */
+    public boolean hasNoLastStatus(int i) {
+        return isUnknown() && find(queues, offsets.queueId(i), Queue::queueId) == null;
+    }
+
+    /** Returns the readable queues that have messages, but no offset in this row. */
+    public List<Queue> queuesWithoutOffset() {
+        return withoutOffset;
+    }
+
+    /** Returns the number of a queue's messages that were deleted unread, or {@link PositionLag#UNKNOWN}. */
+    public long expired(int queueId) {
+        return Math.min(details.expired(queueId), isUnreadDeadLetters() ? 0 : Long.MAX_VALUE);
+    }
+
     /** Whether this is the group's own dead-letter topic without a running consumer. Such messages are not lag. */
     boolean isUnreadDeadLetters() {
         return activeMillis == QueueReportBody.NONE
@@ -92,12 +151,48 @@ public final class RowLag {
 
     /** Returns the lag and status of the row's i-th position. */
     public PositionLag position(int i) {
+        return current(lastKnown(i));
+    }
+
+    /** Returns the lag and status of one of the {@link #queuesWithoutOffset}. */
+    public PositionLag position(Queue queue) {
+        return current(lastKnown(queue));
+    }
+
+    private PositionLag current(PositionLag lastKnown) {
+        return isUnknown() ? PositionLag.unknown(lastKnown.status()) : lastKnown;
+    }
+
+    /**
+     * Derives a queue without an offset from the last report. It never stalls, because running consumers may have started
+     * at its end, or may read only some queues by design.
+     */
+    PositionLag lastKnown(Queue queue) {
+        Backlog backlog = find(backlogs, queue.queueId(), Backlog::queueId);
+        GroupStatus status = GroupStatus.IDLE;
+        long lagMillis = UNKNOWN;
+        if (backlog != null && backlog.filtered()) {
+            lagMillis = 0;
+        } else if (backlog != null && !isUnreadDeadLetters()) {
+            lagMillis = backlog.ageMillis();
+            if (activeMillis == QueueReportBody.NONE && backlog.waitingMillis() >= WAITING_MILLIS_MAX) {
+                status = GroupStatus.STOPPED;
+            } else {
+                status = trend(queue, backlog);
+            }
+        }
+        return new PositionLag(
+                status, queue.start(), queue.end(), queue.end() - queue.start(), lagMillis, reportAgeMillis);
+    }
+
+    /** Derives the i-th position from the last report, however old that is. */
+    PositionLag lastKnown(int i) {
         Queue queue = find(queues, offsets.queueId(i), Queue::queueId);
         if (queue == null) {
             return PositionLag.unknown(withoutLag(i));
         }
         long offset = offsets.offset(i);
-        long lag = Math.max(0, queue.end() - Math.max(offset, queue.start()));
+        long lag = queue.queueId() >= unreadableFrom ? 0 : Math.max(0, queue.end() - Math.max(offset, queue.start()));
         Backlog backlog = find(backlogs, offsets.queueId(i), Backlog::queueId);
         if (lag == 0 || (backlog != null && backlog.filtered() && !isResetBack(i, backlog))) {
             // A consumer that has passed the reported end shows that the queue has grown since.
@@ -123,12 +218,35 @@ public final class RowLag {
         if (isResetBack(i, backlog)) {
             return GroupStatus.REWOUND;
         }
-        if (offsets.offset(i) <= backlog.offset() && backlog.waitingMillis() >= WAITING_MILLIS_MAX) {
-            return activeMillis >= STARTING_MILLIS_MAX ? GroupStatus.STALLED : GroupStatus.STOPPED;
+        GroupStatus stuck = stuck(i, backlog, activeMillis);
+        GroupStatus before = stuck == GroupStatus.STALLED ? null : stuckBeforeRestart(i);
+        if (before != null) {
+            return before;
         }
-        if (backlog.rewound()) {
-            return GroupStatus.REWOUND;
+        if (stuck != null) {
+            return stuck;
         }
+        return backlog.rewound() ? GroupStatus.REWOUND : trend(queue, backlog);
+    }
+
+    /** Returns {@code STALLED} or {@code STOPPED}, or null if no message has waited at the i-th position for long. */
+    private @Nullable GroupStatus stuck(int i, @Nullable Backlog backlog, long runningMillis) {
+        if (backlog == null || offsets.offset(i) > backlog.offset() || backlog.waitingMillis() < WAITING_MILLIS_MAX) {
+            return null;
+        }
+        return runningMillis >= STARTING_MILLIS_MAX ? GroupStatus.STALLED : GroupStatus.STOPPED;
+    }
+
+    /** A broker that has restarted measures from zero, so a position that has not moved keeps its status meanwhile. */
+    private @Nullable GroupStatus stuckBeforeRestart(int i) {
+        LaggingRow row = beforeRestart;
+        Backlog backlog = row == null ? null : find(row.backlogs(), offsets.queueId(i), Backlog::queueId);
+        return row == null || backlog == null || backlog.offset() != offsets.offset(i)
+                ? null
+                : stuck(i, backlog, row.activeMillis());
+    }
+
+    private static GroupStatus trend(Queue queue, Backlog backlog) {
         // The lag of a healthy consumer also rises and falls, but that consumer has long passed the earlier end.
         // That end is 30 to 60 s old, so without the age a consumer in that range would alternate between two statuses.
         boolean behind = backlog.consumed() < backlog.earlierLag()
@@ -142,7 +260,7 @@ public final class RowLag {
         return offsets.held(i) && offsets.offset(i) < backlog.offset();
     }
 
-    private static <T> @Nullable T find(List<T> sorted, int queueId, ToIntFunction<T> idOf) {
+    static <T> @Nullable T find(List<T> sorted, int queueId, ToIntFunction<T> idOf) {
         int low = 0;
         int high = Math.min(queueId, sorted.size() - 1);
         // Queue ids nearly always equal their index, so the search starts there.

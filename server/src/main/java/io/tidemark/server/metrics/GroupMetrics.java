@@ -1,48 +1,95 @@
 package io.tidemark.server.metrics;
 
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.server.lag.LagSample;
+import io.tidemark.server.lag.LagSample.Group;
+import io.tidemark.server.lag.LagSample.Row;
 import io.tidemark.server.lag.PositionLag;
+import io.tidemark.server.request.BrokerNames;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * Writes the metrics of consumer groups in Prometheus's text format. They bypass the registry, where replacing
- * thousands of meters on each scrape is slow. Group names contain no character that needs escaping.
+ * thousands of meters on each scrape is slow. The names in a row's key contain no character that needs escaping.
  */
 final class GroupMetrics {
     private static final String GROUPS = "tidemark_groups";
     private static final String OMITTED = "tidemark_groups_omitted";
     private static final String STATUS = "tidemark_group_status";
-    private static final String LAG = "tidemark_group_lag_messages";
-    private static final String LAG_SECONDS = "tidemark_group_lag_seconds";
+    private static final String UNKNOWN = "tidemark_groups_unknown";
 
     private final StringBuilder text = new StringBuilder();
+    private final LagSample sample;
+    private final BrokerNames brokers;
 
-    private GroupMetrics() {}
+    private GroupMetrics(LagSample sample, BrokerNames brokers) {
+        this.sample = sample;
+        this.brokers = brokers;
+    }
 
-    /** Returns the metrics of a sample; "" if no broker has a fresh report. */
-    static String text(LagSample sample) {
-        GroupMetrics metrics = new GroupMetrics();
+    /** Returns the metrics of a sample; "" if no broker has a claim. */
+    static String text(LagSample sample, BrokerNames brokers) {
+        GroupMetrics metrics = new GroupMetrics(sample, brokers);
         if (!sample.statuses().isEmpty()) {
-            metrics.write(sample);
+            metrics.write();
         }
         return metrics.text.toString();
     }
 
-    private void write(LagSample sample) {
+    private void write() {
         header(GROUPS, "Consumer groups with each status");
         sample.statuses().forEach((status, count) -> line(GROUPS, '{' + label(status) + '}', count));
+        header(UNKNOWN, "Consumer groups whose status is unknown because a broker does not report");
+        line(UNKNOWN, "", sample.unknown());
         header(OMITTED, "Groups that have no series of their own because of groupMetricsMax or permissions");
         line(OMITTED, "", sample.omitted());
-        header(STATUS, "1 for the group's current status");
-        sample.worst().forEach(group -> line(STATUS, '{' + label(group) + ',' + label(group.status()) + '}', 1));
-        header(LAG, "Messages after the group's offsets; absent if unknown");
-        sample.worst().stream()
-                .filter(group -> group.lag() != PositionLag.UNKNOWN)
-                .forEach(group -> line(LAG, '{' + label(group) + '}', group.lag()));
-        header(LAG_SECONDS, "Age of the group's oldest unconsumed message; absent if unknown");
-        sample.worst().stream()
-                .filter(group -> group.lagMillis() != PositionLag.UNKNOWN)
-                .forEach(group -> line(LAG_SECONDS, '{' + label(group) + '}', group.lagMillis() / 1e3));
+        header(STATUS, "1 for the group's current or last known status");
+        for (Group group : sample.worst()) {
+            if (group.status() != null) {
+                line(STATUS, '{' + label(group) + ',' + label(group.status()) + '}', 1);
+            }
+        }
+        perGroup("lag_messages", "Messages after the group's offsets", Group::lag);
+        perGroup("lag_seconds", "Age of the group's oldest unconsumed message", Group::lagMillis);
+        perGroup("unknown_seconds", "For how long the group's status has been unknown", Group::unknownMillis);
+        perGroup("consumers", "The group's connected consumers", Group::consumers);
+        perGroup("dead_letters", "Messages that have entered the group's dead-letter queues", Group::deadLetters);
+        perGroup("dead_letters_per_minute", "New dead letters, as a mean of 5 minutes", Group::deadLettersPerMinute);
+        perGroup("expired_messages", "Messages recently deleted before the group read them", Group::expired);
+        perRow("topic_lag_messages", "Messages after the group's offsets in one topic of one broker", Row::lag);
+        perRow("topic_lag_seconds", "Age of the oldest of those messages", Row::lagMillis);
+    }
+
+    private void perGroup(String suffix, String help, ToLongFunction<Group> value) {
+        gauge(suffix, help, sample.worst(), GroupMetrics::label, value);
+    }
+
+    private void perRow(String suffix, String help, ToLongFunction<Row> value) {
+        gauge(suffix, help, sample.rows(), this::labels, value);
+    }
+
+    /** Writes the values that are known. Those of a gauge in seconds are given in milliseconds. */
+    private <T> void gauge(
+            String suffix, String help, List<T> items, Function<T, String> labels, ToLongFunction<T> value) {
+        String name = "tidemark_group_" + suffix;
+        header(name, help);
+        for (T item : items) {
+            long number = value.applyAsLong(item);
+            if (number != PositionLag.UNKNOWN) {
+                line(
+                        name,
+                        '{' + labels.apply(item) + '}',
+                        name.endsWith("_seconds") ? (Number) (number / 1e3) : (Number) number);
+            }
+        }
+    }
+
+    private String labels(Row row) {
+        return "group=\"" + RowKey.group(row.key()) + "\",topic=\"" + RowKey.topic(row.key()) + "\",broker=\""
+                + brokers.told(RowKey.broker(row.key())) + '"';
     }
 
     private void header(String name, String help) {
@@ -53,7 +100,7 @@ final class GroupMetrics {
         text.append(name).append(labels).append(' ').append(value).append('\n');
     }
 
-    private static String label(LagSample.Group group) {
+    private static String label(Group group) {
         return "group=\"" + group.name() + '"';
     }
 

@@ -40,6 +40,9 @@ public final class NodeMetrics implements AutoCloseable {
     /** Null until {@link #watchBrokers} is called. */
     private @Nullable BrokerGauges brokers;
 
+    /** Has no name for the default broker until {@link #watchBrokers} is called. */
+    private BrokerNames brokerNames = new BrokerNames("");
+
     /** Null until {@link #watchGroups} is called. */
     private @Nullable Lag lag;
 
@@ -71,6 +74,7 @@ public final class NodeMetrics implements AutoCloseable {
 
     /** Registers the gauges of the brokers that have a claim in the store. Call once. */
     public synchronized void watchBrokers(OffsetStore store, BrokerNames names) {
+        brokerNames = names;
         brokers = new BrokerGauges(registry, store, names);
     }
 
@@ -113,7 +117,7 @@ public final class NodeMetrics implements AutoCloseable {
     private synchronized String groups(boolean named) {
         return lag == null
                 ? ""
-                : GroupMetrics.text(named ? lag.latest() : lag.latest().withoutNames());
+                : GroupMetrics.text(named ? lag.latest() : lag.latest().withoutNames(), brokerNames);
     }
 
     /** Returns all metrics except those of groups, in Prometheus's text format. */

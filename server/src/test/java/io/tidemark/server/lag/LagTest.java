@@ -11,6 +11,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
@@ -22,6 +23,7 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.lag.LagSample.Group;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +52,7 @@ class LagTest {
     private long sequence;
 
     private Lag newLag() {
-        return new Lag(store, 2, () -> TABLE_MILLIS + elapsedMillis.get(), () -> elapsedMillis.get() * 1_000_000);
+        return new Lag(store, 2, true, () -> TABLE_MILLIS + elapsedMillis.get(), () -> elapsedMillis.get() * 1_000_000);
     }
 
     @BeforeEach
@@ -87,6 +89,27 @@ class LagTest {
 
     private static Backlog waiting(long offset, long millis) {
         return new Backlog(0, offset, false, false, 45_000, millis, 0, 0);
+    }
+
+    /** Returns the group as a report without details gives it. */
+    private static Group known(GroupStatus status, long lag, long lagMillis) {
+        return new Group(GROUP, status, lag, lagMillis, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
+    }
+
+    private void report(QueueDetails details, long activeMillis, Backlog... backlogs) {
+        QueueReportBody plain = QueueReportBody.decode(
+                body(TOPIC, Map.of(TOPIC + '@' + GROUP, new LaggingRow(activeMillis, List.of(backlogs)))));
+        byte[] body = new QueueReportBody(false, plain.topics(), plain.rows(), details).encode();
+        assertThat(lag.report(BROKER, token, ++sequence, body).join()).isEmpty();
+    }
+
+    private static QueueDetails details(Map<String, Long> readable, Map<String, QueueDetails.Group> groups) {
+        return new QueueDetails(false, readable, groups, Map.of());
+    }
+
+    private void stall() {
+        commit(TOPIC, GROUP, 0, 40);
+        report(TOPIC, 90_000, waiting(40, 30_000));
     }
 
     private static Group sampled(Lag node) {
@@ -133,7 +156,7 @@ class LagTest {
         commit(TOPIC, GROUP, 1, 95);
         report(TOPIC, 90_000, waiting(40, 30_000), new Backlog(1, 95, false, false, 20, 0, 0, 0));
 
-        assertThat(sampled(lag)).isEqualTo(new Group(GROUP, GroupStatus.STALLED, 65, 45_000));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.STALLED, 65, 45_000));
     }
 
     @Test
@@ -150,10 +173,10 @@ class LagTest {
     void aGroupWithoutLagIsOkAndThenIdle() {
         commit(TOPIC, GROUP, 0, 100);
         report(TOPIC, 90_000);
-        assertThat(sampled(lag)).isEqualTo(new Group(GROUP, GroupStatus.OK, 0, 0));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.OK, 0, 0));
         elapsedMillis.addAndGet(3_600_000);
         report(TOPIC, 90_000);
-        assertThat(sampled(lag)).isEqualTo(new Group(GROUP, GroupStatus.IDLE, 0, 0));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.IDLE, 0, 0));
     }
 
     @Test
@@ -168,7 +191,7 @@ class LagTest {
         commit(TOPIC, GROUP, 0, 40);
         report(TOPIC, NONE, waiting(40, 90_000));
         store.changeAndWait(TableChange.reset(List.of(new Position(PositionKey.of(BROKER, TOPIC, GROUP, 0), 20))));
-        assertThat(sampled(lag)).isEqualTo(new Group(GROUP, GroupStatus.REWOUND, 80, UNKNOWN));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.REWOUND, 80, UNKNOWN));
     }
 
     @Test
@@ -176,9 +199,9 @@ class LagTest {
         String deadLetters = "%DLQ%" + GROUP;
         commit(deadLetters, GROUP, 0, 40);
         report(deadLetters, NONE, waiting(40, 90_000));
-        assertThat(sampled(lag)).isEqualTo(new Group(GROUP, GroupStatus.IDLE, 0, 0));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.IDLE, 0, 0));
         report(deadLetters, 90_000, waiting(40, 90_000));
-        assertThat(sampled(lag)).isEqualTo(new Group(GROUP, GroupStatus.STALLED, 60, 45_000));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.STALLED, 60, 45_000));
     }
 
     @Test
@@ -186,7 +209,7 @@ class LagTest {
         commit(TOPIC, GROUP, 0, 100);
         commit(TOPIC, GROUP, 7, 1);
         report(TOPIC, NONE);
-        assertThat(sampled(lag)).isEqualTo(new Group(GROUP, GroupStatus.OK, UNKNOWN, UNKNOWN));
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.OK, UNKNOWN, UNKNOWN));
         commit(TOPIC, GROUP, 0, 40);
         assertThat(sampled(lag).lag()).isEqualTo(60);
     }
@@ -200,21 +223,157 @@ class LagTest {
         elapsedMillis.addAndGet(1);
         lag.sample();
 
-        assertThat(lag.latest()).isEqualTo(LagSample.NONE);
+        assertThat(lag.latest().worst()).map(Group::unknownMillis).containsExactly(20_000L);
+        assertThat(lag.latest().statuses().values()).containsOnly(0L);
         assertThat(lag.series(GROUP).lags()).containsExactly(60L, LagSeries.UNKNOWN);
     }
 
     @Test
-    void aDeposedMasterIsFencedAndItsLastReportIsIgnored() {
-        report(TOPIC, NONE);
+    void aDeadBrokersGroupKeepsItsLastStatusAndLagUntilTheBrokerIsForgotten() {
+        stall();
+        for (int hours = 1; hours <= 2; hours++) {
+            elapsedMillis.addAndGet(3_600_000);
+            assertThat(sampled(lag))
+                    .extracting(Group::status, Group::lag, Group::lagMillis, Group::unknownMillis)
+                    .containsExactly(GroupStatus.STALLED, 60L, 45_000L, hours * 3_600_000L);
+        }
+        assertThat(lag.latest().unknown()).isEqualTo(1);
+        assertThat(lag.latest().statuses()).containsEntry(GroupStatus.STALLED, 1L);
+
+        store.changeAndWait(TableChange.forget(BROKER));
+        lag.sample();
+        assertThat(lag.latest()).isEqualTo(LagSample.NONE);
+    }
+
+    @Test
+    void aNodeThatHasRestartedHasNoLastStatus() {
+        stall();
+        try (Lag restarted = newLag()) {
+            restarted.sample();
+            elapsedMillis.addAndGet(10_000);
+
+            assertThat(sampled(restarted))
+                    .extracting(Group::status, Group::lag, Group::unknownMillis)
+                    .containsExactly(null, UNKNOWN, 10_000L);
+            assertThat(restarted.latest().statuses().values()).containsOnly(0L);
+        }
+    }
+
+    @Test
+    void oneSilentBrokerMakesAGroupUnknownUnlessAnotherReportsItStalled() {
+        store.changeAndWait(TableChange.claim("silent", 0, new Claimant(0, "10.0.0.9:10911", 1, false)));
+        store.commitAndWait(List.of(new Position(PositionKey.of("silent", TOPIC, GROUP, 0), 1)));
+        commit(TOPIC, GROUP, 0, 100);
+        commit(TOPIC, GROUP, 1, 100);
+        report(details(Map.of(), Map.of(GROUP, new QueueDetails.Group(1, 9, 0))), NONE);
+        assertThat(sampled(lag))
+                .extracting(Group::status, Group::unknownMillis, Group::deadLetters)
+                .containsExactly(null, 0L, UNKNOWN);
+
+        stall();
+        assertThat(sampled(lag)).isEqualTo(known(GroupStatus.STALLED, 60, 45_000));
+    }
+
+    @Test
+    void aFailedSampleKeepsTheGroupsAsUnknown() {
+        stall();
+        lag.sample();
+        store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "loading"));
+
+        assertThat(sampled(lag))
+                .extracting(Group::status, Group::unknownMillis)
+                .containsExactly(GroupStatus.STALLED, RecentLag.STEP_MILLIS);
+    }
+
+    @Test
+    void aStalledQueueStaysStalledWhileItsRestartedBrokerMeasuresFromZero() {
+        stall();
+        for (int restarts = 0; restarts < 2; restarts++) {
+            elapsedMillis.addAndGet(300_000);
+            lag.sample();
+            claimAgain();
+            report(TOPIC, NONE, waiting(40, 0));
+            assertThat(sampled(lag)).isEqualTo(known(GroupStatus.STALLED, 60, 45_000));
+        }
+        for (long millis = 15_000; millis <= 60_000; millis += 15_000) {
+            elapsedMillis.addAndGet(15_000);
+            report(TOPIC, NONE, waiting(40, millis));
+            assertThat(sampled(lag).status()).isEqualTo(millis < 60_000 ? GroupStatus.STALLED : GroupStatus.STOPPED);
+        }
+    }
+
+    @Test
+    void aQueueThatMovesAfterItsBrokersRestartIsOkAtOnce() {
+        stall();
+        claimAgain();
+        commit(TOPIC, GROUP, 0, 41);
+        report(TOPIC, 0, waiting(41, 0));
+        assertThat(sampled(lag).status()).isEqualTo(GroupStatus.OK);
+    }
+
+    @Test
+    void lagFollowsTheReadableQueues() {
+        commit(TOPIC, GROUP, 0, 100);
+        Backlog unread = new Backlog(1, 0, false, false, 45_000, 30_000, 0, 0);
+        report(details(Map.of(), Map.of()), NONE, unread);
+        assertThat(sampled(lag)).extracting(Group::status, Group::lag).containsExactly(GroupStatus.STOPPED, 90L);
+        report(details(Map.of(), Map.of()), 90_000, unread);
+        assertThat(sampled(lag)).extracting(Group::status, Group::lag).containsExactly(GroupStatus.OK, 90L);
+
+        report(details(Map.of(TOPIC, 1L), Map.of()), NONE);
+        assertThat(sampled(lag).lag()).isZero();
+        commit(TOPIC, GROUP, 1, 20);
+        assertThat(sampled(lag).lag()).isZero();
+    }
+
+    @Test
+    void deadLettersCountOncePerBrokerAndRankAGroupBeforeHealthyOnes() {
+        commit(TOPIC, GROUP, 0, 100);
+        commit(TOPIC, GROUP, 1, 100);
+        commit("%RETRY%" + GROUP, GROUP, 0, 0);
+        commit(TOPIC, "busy", 0, 20);
+        report(details(Map.of(), Map.of(GROUP, new QueueDetails.Group(3, 200, 40))), NONE);
+
+        assertThat(sampled(lag))
+                .extracting(Group::name, Group::consumers, Group::deadLetters, Group::deadLettersPerMinute)
+                .containsExactly(GROUP, 3L, 200L, 40L);
+        elapsedMillis.addAndGet(20_000);
+        lag.sample();
+        assertThat(lag.latest().worst().get(1))
+                .extracting(Group::name, Group::consumers, Group::deadLetters, Group::deadLettersPerMinute)
+                .containsExactly(GROUP, UNKNOWN, 200L, UNKNOWN);
+    }
+
+    @Test
+    void theMetricsPerTopicHaveTheRowsWithTheHighestLagWithinTheSameBound() {
+        Map<String, List<Queue>> topics = new HashMap<>();
+        for (int end = 1; end <= 3; end++) {
+            commit("t" + end, GROUP, 0, 0);
+            topics.put("t" + end, List.of(new Queue(0, 0, end)));
+        }
+        assertThat(lag.report(BROKER, token, 1, new QueueReportBody(false, topics, Map.of()).encode())
+                        .join())
+                .isEmpty();
+        lag.sample();
+
+        assertThat(lag.latest().rows())
+                .map(LagSample.Row::key)
+                .containsExactly("t3@billing@broker-b", "t2@billing@broker-b");
+    }
+
+    @Test
+    void aDeposedMasterIsFencedAndItsLastReportGivesOnlyTheLastKnownStatus() {
+        stall();
         long deposed = token;
         claimAgain();
 
-        assertThat(lag.view().isEmpty()).isTrue();
+        assertThat(sampled(lag).unknownMillis()).isZero();
         assertThat(lag.report(BROKER, deposed, 9, body(TOPIC, Map.of())).join())
                 .map(StoreFailure::kind)
                 .contains(FailureKind.FENCED);
-        assertThat(lag.view().isEmpty()).isTrue();
+        assertThat(sampled(lag))
+                .extracting(Group::status, Group::unknownMillis)
+                .containsExactly(GroupStatus.STALLED, 0L);
     }
 
     @Test
@@ -278,7 +437,12 @@ class LagTest {
     private static GroupTally lagging(String group, long messages) {
         QueueReportBody body = new QueueReportBody(false, Map.of(TOPIC, List.of(new Queue(0, 0, messages))), Map.of());
         GroupTally tally = new GroupTally(group);
-        tally.add(new RowLag(TOPIC + '@' + group, new AtStart(), Report.of(1, 1, 0, body.encode()), 0, 0));
+        tally.add(new RowLag(
+                TOPIC + '@' + group,
+                new AtStart(),
+                new BrokerReport(Report.of(1, 1, 0, body.encode()), null, UNKNOWN),
+                0,
+                0));
         return tally;
     }
 
@@ -300,8 +464,9 @@ class LagTest {
         assertThat(reports.add("a", first)).isTrue();
         assertThat(reports.add("a", Report.of(1, 2, 0, body.encode()))).isTrue();
         assertThat(reports.add("b", first)).isFalse();
-        reports.expire(TimeUnit.MINUTES.toNanos(1));
-        assertThat(reports.add("b", first)).isTrue();
+        assertThat(reports.add("b", Report.of(1, 1, TimeUnit.MINUTES.toNanos(1), body.encode())))
+                .as("in place of an expired report")
+                .isTrue();
     }
 
     /** A row whose only position is at offset 0. */

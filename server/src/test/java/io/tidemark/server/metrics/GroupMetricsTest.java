@@ -5,32 +5,51 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.server.lag.LagSample;
 import io.tidemark.server.lag.PositionLag;
+import io.tidemark.server.request.BrokerNames;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class GroupMetricsTest {
+    private static final long UNKNOWN = PositionLag.UNKNOWN;
+    private static final BrokerNames BROKERS = new BrokerNames("broker-a");
+    private static final LagSample SAMPLE = new LagSample(
+            Map.of(GroupStatus.STALLED, 1L),
+            1,
+            List.of(
+                    new LagSample.Group("billing", GroupStatus.STALLED, 12, 31_500, UNKNOWN, 2, 200, 40, 7),
+                    new LagSample.Group("a%|b", null, UNKNOWN, UNKNOWN, 25_000, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN)),
+            List.of(new LagSample.Row("orders@billing", 12, 31_500), new LagSample.Row("t@billing@b", 0, UNKNOWN)),
+            3);
+
     @Test
     void unknownValuesHaveNoSeries() {
-        LagSample sample = new LagSample(
-                Map.of(GroupStatus.STALLED, 1L),
-                List.of(
-                        new LagSample.Group("billing", GroupStatus.STALLED, 12, 31_500),
-                        new LagSample.Group("a%|b", GroupStatus.OK, PositionLag.UNKNOWN, PositionLag.UNKNOWN)),
-                3);
-
-        assertThat(GroupMetrics.text(sample).lines().filter(line -> !line.startsWith("#")))
+        assertThat(GroupMetrics.text(SAMPLE, BROKERS).lines().filter(line -> !line.startsWith("#")))
                 .containsExactly(
                         "tidemark_groups{status=\"STALLED\"} 1",
+                        "tidemark_groups_unknown 1",
                         "tidemark_groups_omitted 3",
                         "tidemark_group_status{group=\"billing\",status=\"STALLED\"} 1",
-                        "tidemark_group_status{group=\"a%|b\",status=\"OK\"} 1",
                         "tidemark_group_lag_messages{group=\"billing\"} 12",
-                        "tidemark_group_lag_seconds{group=\"billing\"} 31.5");
+                        "tidemark_group_lag_seconds{group=\"billing\"} 31.5",
+                        "tidemark_group_unknown_seconds{group=\"a%|b\"} 25.0",
+                        "tidemark_group_consumers{group=\"billing\"} 2",
+                        "tidemark_group_dead_letters{group=\"billing\"} 200",
+                        "tidemark_group_dead_letters_per_minute{group=\"billing\"} 40",
+                        "tidemark_group_expired_messages{group=\"billing\"} 7",
+                        "tidemark_group_topic_lag_messages{group=\"billing\",topic=\"orders\",broker=\"broker-a\"} 12",
+                        "tidemark_group_topic_lag_messages{group=\"billing\",topic=\"t\",broker=\"b\"} 0",
+                        "tidemark_group_topic_lag_seconds{group=\"billing\",topic=\"orders\",broker=\"broker-a\"} 31.5");
     }
 
     @Test
-    void withoutAReportThereAreNoCountsEither() {
-        assertThat(GroupMetrics.text(new LagSample(Map.of(), List.of(), 0))).isEmpty();
+    void aReaderWithoutPermissionGetsNoName() {
+        assertThat(GroupMetrics.text(SAMPLE.withoutNames(), BROKERS)).doesNotContain("billing", "orders");
+    }
+
+    @Test
+    void withoutAClaimThereAreNoCountsEither() {
+        assertThat(GroupMetrics.text(new LagSample(Map.of(), 0, List.of(), List.of(), 0), BROKERS))
+                .isEmpty();
     }
 }

@@ -70,8 +70,8 @@ class MonitoringFilesTest {
             store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
             store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.7:10911", 1, false)));
             store.changeAndWait(TableChange.note("", "failed", "text"));
-            LagSample groups = new LagSample(Map.of(GroupStatus.OK, 1L), List.of(), 1);
-            exported = found(TYPE, metrics.scrape() + GroupMetrics.text(groups));
+            LagSample groups = new LagSample(Map.of(GroupStatus.OK, 1L), 0, List.of(), List.of(), 1);
+            exported = found(TYPE, metrics.scrape() + GroupMetrics.text(groups, new BrokerNames("")));
         }
         Set<String> documented = documented();
 

@@ -15,6 +15,7 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
@@ -118,6 +119,50 @@ class LagRequestsTest {
             } while (!after.isEmpty());
             assertThat(String.join(" ", groups)).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void withoutAReportAStalledGroupStaysStalledAndNoGroupCountsAsHealthy() throws Exception {
+        new BrokerSession(served, REPORTING).claimed();
+
+        assertThat(list("status=stalled").groups()).map(GroupLagSummary::group).containsExactly("stuck");
+        assertThat(list("bname=broker-b").statuses()).containsOnlyKeys(GroupStatus.STALLED, GroupStatus.STOPPED);
+        GroupLagListBody unknown = list("status=unknown");
+        assertThat(unknown.groups()).map(GroupLagSummary::group).containsExactly("current", "gone", "stuck");
+        assertThat(unknown.groups()).allMatch(group -> group.unknownMillis() != null && group.lag() == null);
+        assertThat(unknown.unknown()).isEqualTo(3);
+        assertThat(describe("consumerGroup=stuck status=unknown").positions())
+                .hasSize(2)
+                .allMatch(position -> position.unknownMillis() != null && position.noLastStatus() == null);
+    }
+
+    @Test
+    void describesTheClientOfALaggingQueueAndTheQueuesWithoutAnOffset() throws Exception {
+        QueueDetails.Client client = new QueueDetails.Client("worker@7", "10.0.0.9:5000");
+        QueueDetails details = new QueueDetails(
+                false,
+                Map.of(),
+                Map.of("gone", new QueueDetails.Group(2, 0, 0), "current", new QueueDetails.Group(1, 30, 6)),
+                Map.of("orders@gone", List.of(new QueueDetails.Position(0, 7, client))));
+        succeeded(broker.call(
+                RequestCode.REPORT_QUEUES,
+                new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
+                new QueueReportBody(false, REPORT.topics(), REPORT.rows(), details).encode()));
+
+        GroupLagBody gone = describe("consumerGroup=gone");
+
+        assertThat(gone.positions())
+                .singleElement()
+                .extracting("client", "clientAddress", "consumers", "expired")
+                .containsExactly("worker@7", "10.0.0.9:5000", 2L, 7L);
+        assertThat(gone.queuesWithoutOffset())
+                .singleElement()
+                .extracting("queueId", "offset", "lag")
+                .containsExactly(1, -1L, 100L);
+        assertThat(gone.summary()).extracting("lag", "consumers", "expired").containsExactly(180L, 2L, 7L);
+        assertThat(describe("consumerGroup=current").summary())
+                .extracting("deadLetters", "deadLettersPerMinute")
+                .containsExactly(30L, 6L);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -32,17 +33,18 @@ final class EncodedMap<V> extends AbstractMap<String, V> {
     /**
      * Indexes the next entries of a body. If a name is repeated, its last value counts.
      *
-     * @param check reads one value and throws if it is malformed
+     * @param check takes a name, reads its value, and throws if either is malformed
      * @param value reads one value
      */
-    EncodedMap(byte[] bytes, BodyReader in, int entries, Runnable check, Function<BodyReader, V> value) {
+    EncodedMap(byte[] bytes, BodyReader in, int entries, Consumer<String> check, Function<BodyReader, V> value) {
         this.bytes = bytes;
         this.value = value;
         Map<String, Integer> sorted = new TreeMap<>(ORDER);
         for (int left = entries; left > 0; left--) {
             int place = in.position();
-            sorted.put(in.text(), place);
-            check.run();
+            String name = in.text();
+            sorted.put(name, place);
+            check.accept(name);
         }
         places = sorted.values().stream().mapToInt(Integer::intValue).toArray();
         hashes = sorted.keySet().stream().mapToInt(String::hashCode).toArray();

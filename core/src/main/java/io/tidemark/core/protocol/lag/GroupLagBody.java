@@ -1,6 +1,8 @@
 package io.tidemark.core.protocol.lag;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.JsonBody;
 import io.tidemark.core.protocol.PageResponseHeader;
@@ -19,18 +21,33 @@ import org.jspecify.annotations.Nullable;
  * @param positions one page. The order by name is that of the row keys, then of the queue ids
  * @param statuses the number of positions with each status, on all pages and regardless of the status filter
  * @param next the cursor for the next page; "" on the last page
+ * @param unknown the number of positions whose status is unknown, counted like {@code statuses}
+ * @param queuesWithoutOffset readable queues that have messages but no offset of the group, each with the offset -1.
+ *     Only the first page has them
  */
 public record GroupLagBody(
-        GroupLagSummary summary, List<Position> positions, Map<GroupStatus, Long> statuses, String next) {
+        GroupLagSummary summary,
+        List<Position> positions,
+        Map<GroupStatus, Long> statuses,
+        String next,
+        long unknown,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<Position> queuesWithoutOffset) {
     public GroupLagBody {
         Objects.requireNonNull(summary, "summary");
         positions = List.copyOf(positions);
         statuses = Collections.unmodifiableMap(new TreeMap<>(statuses));
         Objects.requireNonNull(next, "next");
+        queuesWithoutOffset = List.copyOf(queuesWithoutOffset);
+    }
+
+    /** Creates a body with only the members that older nodes send. */
+    public GroupLagBody(
+            GroupLagSummary summary, List<Position> positions, Map<GroupStatus, Long> statuses, String next) {
+        this(summary, positions, statuses, next, 0, List.of());
     }
 
     /**
-     * One position. The last five components are null unless its broker has recently reported its queue.
+     * One position. What comes from its broker is null unless that has recently reported the queue.
      *
      * @param broker the broker's name in the table; "" for the default broker
      * @param movedMillis when the offset last changed, in milliseconds since the epoch; 0 if unknown
@@ -39,6 +56,9 @@ public record GroupLagBody(
      * @param lag the number of messages that the queue has at or after the offset
      * @param lagMillis the age of the oldest unconsumed message; also null until the broker has looked it up
      * @param reportAgeMillis the time since the broker's report arrived
+     * @param unknownMillis as in {@link GroupLagSummary}, like the next three
+     * @param client the id of the consumer that has the queue; null if the position has no lag or the id is unknown
+     * @param clientAddress that consumer's address, as the broker sees it
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Position(
@@ -53,11 +73,52 @@ public record GroupLagBody(
             @Nullable Long queueEnd,
             @Nullable Long lag,
             @Nullable Long lagMillis,
-            @Nullable Long reportAgeMillis) {
+            @Nullable Long reportAgeMillis,
+            @Nullable Long unknownMillis,
+            @Nullable Boolean noLastStatus,
+            @Nullable Long consumers,
+            @Nullable Long expired,
+            @Nullable String client,
+            @Nullable String clientAddress) {
         public Position {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
             Objects.requireNonNull(status, "status");
+        }
+
+        /** Creates a position with only the members that older nodes send. */
+        public Position(
+                String broker,
+                String topic,
+                int queueId,
+                long offset,
+                boolean held,
+                long movedMillis,
+                GroupStatus status,
+                @Nullable Long queueStart,
+                @Nullable Long queueEnd,
+                @Nullable Long lag,
+                @Nullable Long lagMillis,
+                @Nullable Long reportAgeMillis) {
+            this(
+                    broker,
+                    topic,
+                    queueId,
+                    offset,
+                    held,
+                    movedMillis,
+                    status,
+                    queueStart,
+                    queueEnd,
+                    lag,
+                    lagMillis,
+                    reportAgeMillis,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null);
         }
     }
 

@@ -15,12 +15,19 @@ import java.util.TreeMap;
  *
  * @param statuses the number of groups with each status, on all pages and regardless of the status filter
  * @param next the cursor for the next page; "" on the last page
+ * @param unknown the number of groups whose status is unknown, counted like {@code statuses}
  */
-public record GroupLagListBody(List<GroupLagSummary> groups, Map<GroupStatus, Long> statuses, String next) {
+public record GroupLagListBody(
+        List<GroupLagSummary> groups, Map<GroupStatus, Long> statuses, String next, long unknown) {
     public GroupLagListBody {
         groups = List.copyOf(groups);
         statuses = Collections.unmodifiableMap(new TreeMap<>(statuses));
         Objects.requireNonNull(next, "next");
+    }
+
+    /** Creates a body with only the members that older nodes send. */
+    public GroupLagListBody(List<GroupLagSummary> groups, Map<GroupStatus, Long> statuses, String next) {
+        this(groups, statuses, next, 0);
     }
 
     public byte[] encode() {

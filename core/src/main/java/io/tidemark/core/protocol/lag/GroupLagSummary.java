@@ -13,6 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param lagMillis the age of the oldest unconsumed message; null if unknown
  * @param unknownPositions the number of positions whose lag is unknown
  * @param series the last 5 minutes in a listing, and the last hour in a description. Always covers the whole group
+ * @param unknownMillis for how long a broker of the group has not reported; null unless that makes the status unknown.
+ *     {@code status} is then the last known one
+ * @param noLastStatus true if the status is unknown and the node has no last known one; otherwise null
+ * @param consumers the highest number of consumers that are connected to one of the group's brokers; null if unknown
+ * @param deadLetters the number of messages that have ever entered the group's dead-letter queues; null if unknown
+ * @param deadLettersPerMinute the mean of the last 5 minutes, rounded up; null if unknown
+ * @param expired the number of messages that brokers recently deleted before the group read them; null if unknown
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GroupLagSummary(
@@ -26,10 +33,49 @@ public record GroupLagSummary(
         @Nullable Long lag,
         @Nullable Long lagMillis,
         long unknownPositions,
-        LagSeries series) {
+        LagSeries series,
+        @Nullable Long unknownMillis,
+        @Nullable Boolean noLastStatus,
+        @Nullable Long consumers,
+        @Nullable Long deadLetters,
+        @Nullable Long deadLettersPerMinute,
+        @Nullable Long expired) {
     public GroupLagSummary {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(status, "status");
         Objects.requireNonNull(series, "series");
+    }
+
+    /** Creates a summary with only the members that older nodes send. */
+    public GroupLagSummary(
+            String group,
+            int topics,
+            long positions,
+            int brokers,
+            long movedMillis,
+            long committedMillis,
+            GroupStatus status,
+            @Nullable Long lag,
+            @Nullable Long lagMillis,
+            long unknownPositions,
+            LagSeries series) {
+        this(
+                group,
+                topics,
+                positions,
+                brokers,
+                movedMillis,
+                committedMillis,
+                status,
+                lag,
+                lagMillis,
+                unknownPositions,
+                series,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null);
     }
 }

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *     last item's place in the order, so an item whose lag changes meanwhile may be missed or repeated, except in the
  *     order {@link LagOrder#NAME}
  * @param max the page size, 1 to {@link #MAX_MOST}
+ * @param unknown whether to list only items whose status is unknown; {@code status} is then null
  */
-public record LagPaging(@Nullable GroupStatus status, LagOrder sort, String after, int max) {
+public record LagPaging(@Nullable GroupStatus status, LagOrder sort, String after, int max, boolean unknown) {
     /** Maximum page size. */
     public static final int MAX_MOST = 10_000;
 
@@ -28,9 +29,16 @@ public record LagPaging(@Nullable GroupStatus status, LagOrder sort, String afte
     /** The first page of all items, by name. */
     public static final LagPaging FIRST = new LagPaging(null, LagOrder.NAME, "", MAX_DEFAULT);
 
+    private static final String UNKNOWN = "UNKNOWN";
+
+    /** Creates a paging that is not restricted to unknown items. */
+    public LagPaging(@Nullable GroupStatus status, LagOrder sort, String after, int max) {
+        this(status, sort, after, max, false);
+    }
+
     /** Returns the paging for the page that follows a cursor. */
     public LagPaging withAfter(String cursor) {
-        return new LagPaging(status, sort, cursor, max);
+        return new LagPaging(status, sort, cursor, max, unknown);
     }
 
     static LagPaging from(ExtFields fields) {
@@ -38,14 +46,16 @@ public record LagPaging(@Nullable GroupStatus status, LagOrder sort, String afte
         if (max < 1 || max > MAX_MOST) {
             throw InvalidFieldException.bad(FieldName.MAX, Integer.toString(max), "1 to " + MAX_MOST);
         }
+        boolean unknown = fields.getOr(FieldName.STATUS, "").equalsIgnoreCase(UNKNOWN);
         return new LagPaging(
-                choice(fields, FieldName.STATUS, GroupStatus.values()),
-                Objects.requireNonNullElse(choice(fields, FieldName.SORT, LagOrder.values()), LagOrder.NAME),
+                unknown ? null : choice(fields, FieldName.STATUS, GroupStatus.values(), " or unknown"),
+                Objects.requireNonNullElse(choice(fields, FieldName.SORT, LagOrder.values(), ""), LagOrder.NAME),
                 fields.getOr(FieldName.AFTER, ""),
-                max);
+                max,
+                unknown);
     }
 
-    private static <T extends Enum<T>> @Nullable T choice(ExtFields fields, String name, T[] choices) {
+    private static <T extends Enum<T>> @Nullable T choice(ExtFields fields, String name, T[] choices, String others) {
         String value = fields.getOr(name, "");
         if (value.isEmpty()) {
             return null;
@@ -56,13 +66,13 @@ public record LagPaging(@Nullable GroupStatus status, LagOrder sort, String afte
             }
         }
         throw InvalidFieldException.bad(
-                name, value, "one of " + Arrays.toString(choices).toLowerCase(Locale.ROOT));
+                name, value, "one of " + Arrays.toString(choices).toLowerCase(Locale.ROOT) + others);
     }
 
     /** Returns a builder with these fields and a read's consistency. */
     ExtFields.Builder toFields(Consistency consistency) {
         ExtFields.Builder fields = ExtFields.builder()
-                .addUnlessEmpty(FieldName.STATUS, status == null ? "" : status.name())
+                .addUnlessEmpty(FieldName.STATUS, unknown ? UNKNOWN : status == null ? "" : status.name())
                 .addUnlessEmpty(
                         FieldName.SORT, sort == LagOrder.NAME ? "" : sort.name().toLowerCase(Locale.ROOT))
                 .addUnlessEmpty(FieldName.AFTER, after)

@@ -3,11 +3,9 @@ package io.tidemark.core.protocol.lag;
 import io.tidemark.core.protocol.BodyReader;
 import io.tidemark.core.protocol.BodyWriter;
 import io.tidemark.core.protocol.InvalidFieldException;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The binary body of {@code REPORT_QUEUES}: a broker's queues, and its positions that have lag. The layout is in
@@ -16,12 +14,17 @@ import java.util.function.IntFunction;
  * @param truncated whether the broker left out topics or rows to stay within the limits
  * @param topics each topic's queues, in ascending order of queue id
  * @param rows the rows that have lag, by {@code topic@group}
+ * @param details null in the report of an older plug-in
  */
-public record QueueReportBody(boolean truncated, Map<String, List<Queue>> topics, Map<String, LaggingRow> rows) {
+public record QueueReportBody(
+        boolean truncated,
+        Map<String, List<Queue>> topics,
+        Map<String, LaggingRow> rows,
+        @Nullable QueueDetails details) {
     /** Maximum size of the body. */
     public static final int BYTES_MAX = 4 << 20;
 
-    /** Maximum number of topics, queues, rows and backlogs together, which bounds the memory for decoding. */
+    /** Maximum number of topics, queues, rows, backlogs and details together, which bounds the memory for decoding. */
     public static final int ELEMENTS_MAX = 500_000;
 
     /** The value of a duration that is unknown or does not apply. */
@@ -31,10 +34,11 @@ public record QueueReportBody(boolean truncated, Map<String, List<Queue>> topics
     private static final int TRUNCATED = 1;
     private static final int REWOUND = 1;
     private static final int FILTERED = 2;
-    private static final int QUEUE_IDS = 65_536;
 
-    /** Smallest size of any element, each of which has at least two parts. */
-    private static final int ELEMENT_BYTES_MIN = 2;
+    /** Creates a report without details. */
+    public QueueReportBody(boolean truncated, Map<String, List<Queue>> topics, Map<String, LaggingRow> rows) {
+        this(truncated, topics, rows, null);
+    }
 
     /** A queue that holds the messages from {@code start} to before {@code end}. */
     public record Queue(int queueId, long start, long end) {}
@@ -51,7 +55,7 @@ public record QueueReportBody(boolean truncated, Map<String, List<Queue>> topics
      * A position that has lag, as its broker has observed it.
      *
      * @param rewound whether the offset recently moved backward, and is still below its earlier value
-     * @param filtered whether the group's tag filter matches none of the unconsumed messages
+     * @param filtered whether the group's filter matches none of the unconsumed messages
      * @param ageMillis the age of the oldest unconsumed message, or {@link #NONE}
      * @param waitingMillis for how long a message has been waiting at this offset
      * @param earlierLag the lag 30 to 60 s ago; 0 if the position has caught up since
@@ -71,7 +75,15 @@ public record QueueReportBody(boolean truncated, Map<String, List<Queue>> topics
         BodyWriter out = new BodyWriter(256);
         out.version(VERSION);
         out.uint8(truncated ? TRUNCATED : 0);
-        out.varint(topics.size());
+        out.varint(topics.size() + (details == null ? 0 : 1));
+        if (details != null) {
+            byte[] encoded = details.encode();
+            out.varint(encoded.length);
+            for (byte next : encoded) {
+                out.uint8(next);
+            }
+            out.varint(0);
+        }
         topics.forEach((topic, queues) -> {
             out.text(topic);
             out.varint(queues.size());
@@ -119,89 +131,43 @@ public record QueueReportBody(boolean truncated, Map<String, List<Queue>> topics
      */
     public static QueueReportBody decode(byte[] bytes) {
         requireSize(bytes);
-        BodyReader in = new BodyReader(bytes);
-        Counts counts = new Counts(in);
-        in.version(VERSION);
-        boolean truncated = in.flags(TRUNCATED) != 0;
-        Map<String, List<Queue>> topics = new EncodedMap<>(
-                bytes, in, counts.next("topics"), () -> readQueues(in, counts), at -> readQueues(at, new Counts(at)));
-        Map<String, LaggingRow> rows = new EncodedMap<>(
-                bytes, in, counts.next("rows"), () -> readRow(in, counts), at -> readRow(at, new Counts(at)));
-        in.end();
-        return new QueueReportBody(truncated, topics, rows);
+        ReportReader reader = new ReportReader(bytes, new BodyReader(bytes));
+        reader.in().version(VERSION);
+        boolean truncated = reader.in().flags(TRUNCATED) != 0;
+        int entries = reader.count("topics");
+        QueueDetails details = entries == 0 ? null : QueueDetails.decodeIfPresent(bytes, reader);
+        Map<String, List<Queue>> topics = reader.byName(
+                details == null ? entries : entries - 1, at -> at.byQueueId(queueId -> readQueue(at, queueId)));
+        Map<String, LaggingRow> rows = reader.byName(reader.count("rows"), QueueReportBody::readRow);
+        reader.in().end();
+        return new QueueReportBody(truncated, topics, rows, details);
     }
 
-    private static List<Queue> readQueues(BodyReader in, Counts counts) {
-        return byQueueId(in, counts, queueId -> readQueue(in, queueId));
+    private static LaggingRow readRow(ReportReader reader) {
+        long activeMillis = reader.number("active") - 1;
+        return new LaggingRow(activeMillis, reader.byQueueId(queueId -> readBacklog(reader, queueId)));
     }
 
-    private static LaggingRow readRow(BodyReader in, Counts counts) {
-        long activeMillis = number(in, "active") - 1;
-        return new LaggingRow(activeMillis, byQueueId(in, counts, queueId -> readBacklog(in, queueId)));
-    }
-
-    private static <T> List<T> byQueueId(BodyReader in, Counts counts, IntFunction<T> element) {
-        int count = counts.next("queues");
-        List<T> elements = new ArrayList<>(count);
-        int previous = -1;
-        for (int left = count; left > 0; left--) {
-            int queueId = in.index("queueId", QUEUE_IDS);
-            if (queueId <= previous) {
-                throw BodyReader.damaged("queueId=" + queueId + " follows " + previous + ", expected ascending ids");
-            }
-            previous = queueId;
-            elements.add(element.apply(queueId));
-        }
-        return Collections.unmodifiableList(elements);
-    }
-
-    private static Queue readQueue(BodyReader in, int queueId) {
-        long start = number(in, "start");
-        long end = number(in, "end");
+    private static Queue readQueue(ReportReader reader, int queueId) {
+        long start = reader.number("start");
+        long end = reader.number("end");
         if (start > end) {
             throw BodyReader.damaged("start=" + start + ", expected at most end=" + end);
         }
         return new Queue(queueId, start, end);
     }
 
-    private static Backlog readBacklog(BodyReader in, int queueId) {
-        long offset = number(in, "offset");
-        int flags = in.flags(REWOUND | FILTERED);
+    private static Backlog readBacklog(ReportReader reader, int queueId) {
+        long offset = reader.number("offset");
+        int flags = reader.in().flags(REWOUND | FILTERED);
         return new Backlog(
                 queueId,
                 offset,
                 (flags & REWOUND) != 0,
                 (flags & FILTERED) != 0,
-                number(in, "age") - 1,
-                number(in, "waitingMillis"),
-                number(in, "earlierLag"),
-                number(in, "consumed"));
-    }
-
-    /** Reads the element counts, and limits their sum. */
-    private static final class Counts {
-        private final BodyReader in;
-        private int total;
-
-        Counts(BodyReader in) {
-            this.in = in;
-        }
-
-        int next(String what) {
-            int count = in.count(what, ELEMENT_BYTES_MIN);
-            total += count;
-            if (total > ELEMENTS_MAX) {
-                throw BodyReader.damaged("elements=" + total + ", expected at most " + ELEMENTS_MAX);
-            }
-            return count;
-        }
-    }
-
-    private static long number(BodyReader in, String what) {
-        long value = in.varint();
-        if (value < 0) {
-            throw BodyReader.damaged(what + "=" + Long.toUnsignedString(value) + ", expected at most 63 bits");
-        }
-        return value;
+                reader.number("age") - 1,
+                reader.number("waitingMillis"),
+                reader.number("earlierLag"),
+                reader.number("consumed"));
     }
 }

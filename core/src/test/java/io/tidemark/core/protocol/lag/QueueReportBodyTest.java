@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QueueReportBodyTest {
     /** The example in docs/reference/broker-protocol.md. */
@@ -23,6 +24,15 @@ class QueueReportBodyTest {
             false,
             Map.of("t", List.of(new Queue(0, 5, 300))),
             Map.of("t@g", new LaggingRow(20_000, List.of(new Backlog(0, 100, true, false, -1, 30_000, 50, 7)))));
+
+    private static final String DETAILS_EXAMPLE =
+            "0100 01 1a 4000 01 0174 02 01 0167 04 09 02 01 0163 0161 01 03744067 01 00 07 01 00 00";
+
+    private static final QueueDetails DETAILS = new QueueDetails(
+            false,
+            Map.of("t", 2L),
+            Map.of("g", new QueueDetails.Group(3, 9, 2)),
+            Map.of("t@g", List.of(new QueueDetails.Position(0, 7, new QueueDetails.Client("c", "a")))));
 
     private static byte[] bytes(String hex) {
         return HexFormat.of().parseHex(hex.replace(" ", ""));
@@ -49,8 +59,24 @@ class QueueReportBodyTest {
     }
 
     @Test
-    void rejectsEveryTruncation() {
-        byte[] whole = bytes(EXAMPLE);
+    void theDetailsHaveTheLayoutOfATopicWithoutQueues() {
+        QueueReportBody report = new QueueReportBody(false, Map.of(), Map.of(), DETAILS);
+
+        assertThat(report.encode()).isEqualTo(bytes(DETAILS_EXAMPLE));
+        assertThat(QueueReportBody.decode(bytes(DETAILS_EXAMPLE))).isEqualTo(report);
+    }
+
+    @Test
+    void skipsWhatALaterVersionAppendsToTheDetails() {
+        assertThat(QueueReportBody.decode(bytes("0100 02 08 4000 00000000 ffff 00 0174 00 00"))
+                        .topics())
+                .containsOnlyKeys("t");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {EXAMPLE, DETAILS_EXAMPLE})
+    void rejectsEveryTruncation(String example) {
+        byte[] whole = bytes(example);
         for (int length = 0; length < whole.length; length++) {
             byte[] part = Arrays.copyOf(whole, length);
             assertThatThrownBy(() -> QueueReportBody.decode(part)).isInstanceOf(InvalidFieldException.class);
@@ -65,6 +91,9 @@ class QueueReportBodyTest {
         "0100 01 0174 02 010000 010000 00, ascending",
         "0100 01 0174 01 808004 00 00 00, queueId=65536",
         "0100 01 0174 01 00 00 ffffffffffffffffff01 00, 63 bits",
+        "0100 01 02 4000 00000000 00 00, exceed their length=2",
+        "0100 01 0c 4000 000000 01 0174 01 000001 00 00, client=1",
+        "0100 02 0174 00 0140 00 00, marks the details",
         "0100 ffffffff07, topics="
     })
     void namesWhatIsMalformed(String hex, String problem) {

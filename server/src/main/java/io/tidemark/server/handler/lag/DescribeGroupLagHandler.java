@@ -1,7 +1,5 @@
 package io.tidemark.server.handler.lag;
 
-import static io.tidemark.server.lag.PositionLag.orNull;
-
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
@@ -10,10 +8,10 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.lag.DescribeGroupLagRequestHeader;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.LagPaging;
+import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.server.lag.GroupTally;
 import io.tidemark.server.lag.Lag;
 import io.tidemark.server.lag.LagView;
-import io.tidemark.server.lag.PositionLag;
 import io.tidemark.server.lag.RowLag;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
@@ -21,6 +19,9 @@ import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.TableAnswer;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Handles {@code DESCRIBE_GROUP_LAG}: returns a group's lag and status, and one page of its positions. */
@@ -40,28 +41,11 @@ public final class DescribeGroupLagHandler implements RequestHandler {
         scans.submit(exchange, header.consistency(), new GroupScan(group, header.paging()));
     }
 
-    /** The i-th position of a row. */
-    private record Item(RowLag row, int i, PositionLag lag) {
-        GroupLagBody.Position toPosition() {
-            return new GroupLagBody.Position(
-                    RowKey.broker(row.key()),
-                    RowKey.topic(row.key()),
-                    row.offsets().queueId(i),
-                    row.offsets().offset(i),
-                    row.offsets().held(i),
-                    row.movedMillis(i),
-                    lag.status(),
-                    orNull(lag.queueStart()),
-                    orNull(lag.queueEnd()),
-                    orNull(lag.lag()),
-                    orNull(lag.lagMillis()),
-                    orNull(lag.reportAgeMillis()));
-        }
-    }
-
     private final class GroupScan implements TableScan {
         private final GroupTally tally;
-        private final LagPage<Item> page;
+        private final LagPage<QueueItem> page;
+        private final List<QueueItem> withoutOffset = new ArrayList<>();
+        private final int withoutOffsetMax;
         private final boolean large;
 
         /** Null until the group's first row. */
@@ -70,6 +54,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
         GroupScan(String group, LagPaging paging) {
             this.tally = new GroupTally(group);
             this.page = new LagPage<>(paging);
+            this.withoutOffsetMax = paging.after().isEmpty() ? paging.max() : 0;
             this.large = paging.max() > LagPaging.MAX_DEFAULT;
         }
 
@@ -84,8 +69,14 @@ public final class DescribeGroupLagHandler implements RequestHandler {
             RowLag row = view.row(key, offsets);
             tally.add(row);
             for (int i = 0; i < offsets.size(); i++) {
-                PositionLag position = row.position(i);
-                page.offer(position.status(), position.lag(), key, offsets.queueId(i), new Item(row, i, position));
+                QueueItem item = new QueueItem(row, i, offsets.queueId(i), row.position(i));
+                page.offer(item.standing(), item.lag().lag(), key, item.queueId(), item);
+            }
+            for (Queue queue : row.queuesWithoutOffset()) {
+                QueueItem item = new QueueItem(row, QueueItem.NO_OFFSET, queue.queueId(), row.position(queue));
+                if (withoutOffset.size() < withoutOffsetMax && page.admits(item.standing())) {
+                    withoutOffset.add(item);
+                }
             }
         }
 
@@ -102,9 +93,14 @@ public final class DescribeGroupLagHandler implements RequestHandler {
             }
             GroupLagBody body = new GroupLagBody(
                     tally.summary(lag.series(tally.group())),
-                    page.items().stream().map(Item::toPosition).toList(),
+                    page.items().stream().map(QueueItem::toPosition).toList(),
                     page.statuses(),
-                    page.next());
+                    page.next(),
+                    page.unknown(),
+                    withoutOffset.stream()
+                            .sorted(Comparator.comparing(item -> item.row().key()))
+                            .map(QueueItem::toPosition)
+                            .toList());
             page.respond(answer, answer.revision(), body.encode());
         }
     }

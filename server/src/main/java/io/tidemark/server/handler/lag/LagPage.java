@@ -6,6 +6,7 @@ import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagOrder;
 import io.tidemark.core.protocol.lag.LagPaging;
+import io.tidemark.server.lag.Standing;
 import io.tidemark.server.scan.TableAnswer;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -24,6 +25,7 @@ final class LagPage<T> {
     private final @Nullable Place after;
     private final Map<GroupStatus, Long> statuses = new EnumMap<>(GroupStatus.class);
     private final NavigableMap<Place, T> items = new TreeMap<>(Place.ORDER);
+    private long unknown;
     private boolean more;
 
     /** An item's place in the order. Keys that the order ignores are 0. */
@@ -67,14 +69,17 @@ final class LagPage<T> {
     }
 
     /** @param name a group's name or a row's key */
-    void offer(GroupStatus status, long lag, String name, int queueId, T item) {
-        statuses.merge(status, 1L, Long::sum);
+    void offer(Standing standing, long lag, String name, int queueId, T item) {
+        if (standing.hasStatus()) {
+            statuses.merge(standing.status(), 1L, Long::sum);
+        }
+        unknown += standing.unknown() ? 1 : 0;
         Place place = new Place(
-                paging.sort() == LagOrder.WORST ? status.severity() : 0,
+                paging.sort() == LagOrder.WORST ? standing.severity() : 0,
                 paging.sort() == LagOrder.NAME ? 0 : lag,
                 queueId,
                 name);
-        if ((paging.status() != null && paging.status() != status)
+        if (!admits(standing)
                 || (after != null && Place.ORDER.compare(place, after) <= 0)
                 || (more && Place.ORDER.compare(place, items.lastKey()) > 0)) {
             return;
@@ -84,6 +89,18 @@ final class LagPage<T> {
             more = true;
             items.pollLastEntry();
         }
+    }
+
+    /** Whether an item passes the status filter. */
+    boolean admits(Standing standing) {
+        return paging.unknown()
+                ? standing.unknown()
+                : paging.status() == null || (paging.status() == standing.status() && standing.hasStatus());
+    }
+
+    /** Returns the number of items whose status is unknown. */
+    long unknown() {
+        return unknown;
     }
 
     /** Returns the page's items, in order. */

@@ -103,7 +103,10 @@ public final class ListGroupLagHandler implements RequestHandler {
                     .map(tally -> tally.summary(lag.shortSeries(tally.group())))
                     .toList();
             long revision = sampled.map(TableTally::revision).orElse(answer.revision());
-            page.respond(answer, revision, new GroupLagListBody(groups, page.statuses(), page.next()).encode());
+            page.respond(
+                    answer,
+                    revision,
+                    new GroupLagListBody(groups, page.statuses(), page.next(), page.unknown()).encode());
         }
 
         private void scan(FrozenOffsets table) {
@@ -118,7 +121,7 @@ public final class ListGroupLagHandler implements RequestHandler {
         }
 
         private void offer(GroupTally tally) {
-            page.offer(tally.status(), tally.lag(), tally.group(), 0, tally);
+            page.offer(tally.standing(), tally.lag(), tally.group(), 0, tally);
         }
 
         private boolean matches(String group) {

@@ -1,0 +1,141 @@
+package io.tidemark.core.protocol.lag;
+
+import io.tidemark.core.protocol.BodyReader;
+import io.tidemark.core.protocol.BodyWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of a queue report that older plug-ins do not send. It is encoded as the name of the report's first topic, so
+ * older nodes accept and relay it. The layout is in docs/reference/broker-protocol.md.
+ *
+ * @param truncated whether the broker left out groups or rows. Otherwise, the values of those that are absent are 0
+ * @param readable the number of readable queues of each topic that also has unreadable queues in the report
+ * @param groups by name
+ * @param rows by {@code topic@group}, each in ascending order of queue id
+ */
+public record QueueDetails(
+        boolean truncated, Map<String, Long> readable, Map<String, Group> groups, Map<String, List<Position>> rows) {
+    /** The first byte. No topic in a row's key can contain it. */
+    static final char MARK = '@';
+
+    private static final int TRUNCATED = 1;
+    private static final int CLIENT_LENGTH_MAX = 255;
+
+    /**
+     * A group on one broker.
+     *
+     * @param consumers the number of connected consumers, or {@link QueueReportBody#NONE} if the broker cannot see them
+     * @param deadLetters the sum of the ends of the group's dead-letter queues
+     * @param deadLettersPerMinute the mean of the last 5 minutes, rounded up
+     */
+    public record Group(long consumers, long deadLetters, long deadLettersPerMinute) {}
+
+    /**
+     * A position that has a client or has lost messages.
+     *
+     * @param expired the number of messages that the broker deleted before the group read them
+     */
+    public record Position(
+            int queueId, long expired, @Nullable Client client) {}
+
+    /** The consumer that has a queue. Either part is "" if it is unknown. */
+    public record Client(String id, String address) {}
+
+    byte[] encode() {
+        BodyWriter out = new BodyWriter(256);
+        out.uint8(MARK);
+        out.uint8(truncated ? TRUNCATED : 0);
+        out.varint(readable.size());
+        readable.forEach((topic, queues) -> {
+            out.text(topic);
+            out.varint(queues);
+        });
+        out.varint(groups.size());
+        groups.forEach((name, group) -> {
+            out.text(name);
+            out.varint(group.consumers() + 1);
+            out.varint(group.deadLetters());
+            out.varint(group.deadLettersPerMinute());
+        });
+        List<Client> clients = rows.values().stream()
+                .flatMap(List::stream)
+                .map(Position::client)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        out.varint(clients.size());
+        clients.forEach(client -> {
+            out.text(client.id());
+            out.text(client.address());
+        });
+        out.varint(rows.size());
+        rows.forEach((key, positions) -> {
+            out.text(key);
+            out.varint(positions.size());
+            for (Position position : positions) {
+                out.varint(position.queueId());
+                out.varint(position.expired());
+                out.varint(position.client() == null ? 0 : clients.indexOf(position.client()) + 1);
+            }
+        });
+        return out.toBytes();
+    }
+
+    /** Reads the next topic if it holds details. Otherwise returns null and leaves the reader where it was. */
+    static @Nullable QueueDetails decodeIfPresent(byte[] bytes, ReportReader reader) {
+        int start = reader.in().position();
+        int length = reader.in().count("stringBytes", 1);
+        int first = reader.in().position();
+        if (length == 0 || bytes[first] != MARK) {
+            reader.seek(start);
+            return null;
+        }
+        reader.seek(first + 1);
+        QueueDetails details = decode(bytes, reader);
+        if (reader.in().position() > first + length) {
+            throw BodyReader.damaged("the details exceed their length=" + length);
+        }
+        // Later versions may append more.
+        reader.seek(first + length);
+        reader.in().index("queues of the details", 1);
+        return details;
+    }
+
+    private static QueueDetails decode(byte[] bytes, ReportReader reader) {
+        boolean truncated = reader.in().flags(TRUNCATED) != 0;
+        Map<String, Long> readable = reader.byName(reader.count("topics"), at -> at.number("readable"));
+        Map<String, Group> groups = reader.byName(
+                reader.count("groups"),
+                at -> new Group(at.number("consumers") - 1, at.number("deadLetters"), at.number("perMinute")));
+        int[] clients = new int[reader.count("clients")];
+        for (int i = 0; i < clients.length; i++) {
+            clients[i] = reader.in().position();
+            Client unused = readClient(reader.in());
+        }
+        Map<String, List<Position>> rows = reader.byName(
+                reader.count("rows"),
+                at -> at.byQueueId(queueId -> {
+                    long expired = at.number("expired");
+                    int client = at.in().index("client", clients.length + 1) - 1;
+                    return new Position(
+                            queueId, expired, client < 0 ? null : readClient(new BodyReader(bytes, clients[client])));
+                }));
+        return new QueueDetails(truncated, readable, groups, rows);
+    }
+
+    private static Client readClient(BodyReader in) {
+        return new Client(readShort(in), readShort(in));
+    }
+
+    /** Many positions can refer to one client, so a long text would multiply the cost of decoding. */
+    private static String readShort(BodyReader in) {
+        String text = in.text();
+        if (text.length() > CLIENT_LENGTH_MAX) {
+            throw BodyReader.damaged("client length=" + text.length() + ", expected at most " + CLIENT_LENGTH_MAX);
+        }
+        return text;
+    }
+}

@@ -1,0 +1,47 @@
+package io.tidemark.server.handler.lag;
+
+import static io.tidemark.server.lag.PositionLag.orNull;
+
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.server.lag.PositionLag;
+import io.tidemark.server.lag.RowLag;
+import io.tidemark.server.lag.Standing;
+
+/**
+ * One queue in a group's description.
+ *
+ * @param i the index of its position in the row, or {@link #NO_OFFSET}
+ */
+record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
+    static final int NO_OFFSET = -1;
+
+    Standing standing() {
+        return new Standing(lag.status(), row.isUnknown(), row.expired(queueId) > 0);
+    }
+
+    GroupLagBody.Position toPosition() {
+        boolean hasOffset = i != NO_OFFSET;
+        QueueDetails.Client client = lag.lag() == 0 ? null : row.details().client(queueId);
+        return new GroupLagBody.Position(
+                RowKey.broker(row.key()),
+                RowKey.topic(row.key()),
+                queueId,
+                hasOffset ? row.offsets().offset(i) : -1,
+                hasOffset && row.offsets().held(i),
+                hasOffset ? row.movedMillis(i) : 0,
+                lag.status(),
+                orNull(lag.queueStart()),
+                orNull(lag.queueEnd()),
+                orNull(lag.lag()),
+                orNull(lag.lagMillis()),
+                orNull(lag.reportAgeMillis()),
+                orNull(row.unknownMillis()),
+                (hasOffset && row.hasNoLastStatus(i)) ? true : null,
+                row.isUnknown() ? null : orNull(row.details().group().consumers()),
+                orNull(row.expired(queueId)),
+                client == null || client.id().isEmpty() ? null : client.id(),
+                client == null || client.address().isEmpty() ? null : client.address());
+    }
+}

@@ -1,0 +1,73 @@
+package io.tidemark.server.lag;
+
+import static io.tidemark.server.lag.PositionLag.UNKNOWN;
+
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.QueueDetails;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What the details of a broker's last report say about one row. Immutable. */
+public final class RowDetails {
+    private static final RowDetails NONE = new RowDetails("", null, List.of());
+    private static final QueueDetails.Group UNKNOWN_GROUP = new QueueDetails.Group(UNKNOWN, UNKNOWN, UNKNOWN);
+    private static final QueueDetails.Group QUIET_GROUP = new QueueDetails.Group(0, 0, 0);
+
+    private final String key;
+    private final @Nullable QueueDetails details;
+    private final List<QueueDetails.Position> positions;
+
+    private RowDetails(String key, @Nullable QueueDetails details, List<QueueDetails.Position> positions) {
+        this.key = key;
+        this.details = details;
+        this.positions = positions;
+    }
+
+    /** @param report null if the node has none */
+    static RowDetails of(String key, @Nullable Report report) {
+        QueueDetails details = report == null ? null : report.body().details();
+        if (details == null) {
+            return NONE;
+        }
+        return new RowDetails(
+                key,
+                details,
+                details.rows().isEmpty()
+                        ? List.of()
+                        : details.rows().getOrDefault(RowKey.topicAtGroup(key), List.of()));
+    }
+
+    /** Whether the report has details, and therefore lists every readable queue. */
+    boolean isPresent() {
+        return details != null;
+    }
+
+    /** Returns the lowest queue id that consumers are known not to read. */
+    long unreadableFrom() {
+        return details == null || details.readable().isEmpty()
+                ? Long.MAX_VALUE
+                : details.readable().getOrDefault(RowKey.topic(key), Long.MAX_VALUE);
+    }
+
+    /** Returns the figures of the row's group on its broker, each of which may be {@link PositionLag#UNKNOWN}. */
+    public QueueDetails.Group group() {
+        return details == null
+                ? UNKNOWN_GROUP
+                : details.groups().getOrDefault(RowKey.group(key), details.truncated() ? UNKNOWN_GROUP : QUIET_GROUP);
+    }
+
+    /** Returns the number of a queue's messages that were deleted unread, or {@link PositionLag#UNKNOWN}. */
+    public long expired(int queueId) {
+        QueueDetails.Position position = RowLag.find(positions, queueId, QueueDetails.Position::queueId);
+        if (position != null) {
+            return position.expired();
+        }
+        return details == null || details.truncated() ? UNKNOWN : 0;
+    }
+
+    /** Returns the consumer that has a queue, or null if that is unknown. */
+    public QueueDetails.@Nullable Client client(int queueId) {
+        QueueDetails.Position position = RowLag.find(positions, queueId, QueueDetails.Position::queueId);
+        return position == null ? null : position.client();
+    }
+}
