@@ -1,10 +1,9 @@
 package io.tidemark.server.http;
 
+import static io.tidemark.server.http.PageResponses.NOW;
+import static io.tidemark.server.http.PageResponses.lastPage;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.tidemark.core.protocol.BookmarkListBody.Bookmark;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.EventsBody.Change;
@@ -12,58 +11,24 @@ import io.tidemark.core.protocol.EventsBody.Event;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagSeries;
-import io.tidemark.failover.cluster.Browser;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The group views in a browser, with fixed responses for states that a node rarely has. */
 @Tag("slow")
-class GroupViewsTest {
-
-    private static final long NOW = 1_800_000_000_000L;
-
-    static Browser browser;
-
-    ServedPage page;
-
-    @BeforeAll
-    static void open() throws Exception {
-        assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
-        browser = Browser.open();
-    }
-
-    @AfterAll
-    static void end() throws Exception {
-        if (browser != null) {
-            browser.close();
-        }
-    }
-
-    @BeforeEach
-    void listen() throws Exception {
-        page = new ServedPage();
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        page.close();
-    }
+class GroupViewsTest extends PageInBrowser {
 
     @Test
     void linksWithAGroupNameAsCursorOrAPositionFilterWork() throws Exception {
         page.commit(CommitOffsetsBody.builder().add("", "orders", "audit", 0, 1).add("", "orders", "billing", 0, 1));
 
-        page.show(browser, "#after=audit");
+        show("#after=audit");
         browser.awaitText("#groups tbody", "billing");
         assertThat(browser.text("#groups tbody")).doesNotContain("audit");
 
-        page.show(browser, "#group=billing&show=back&from=100&topics=a%40billing");
+        show("#group=billing&show=back&from=100&topics=a%40billing");
         browser.awaitText("#positions", "None.");
         assertThat(browser.text("#positions [aria-current]")).isEqualTo("Rewound 0");
     }
@@ -76,7 +41,7 @@ class GroupViewsTest {
         }
         page.commit(batch);
 
-        page.show(browser, "");
+        show("");
         browser.awaitText("#groups", "Next page");
         browser.evaluate("document.querySelector('#groups .pages a').click()");
         browser.awaitText("#groups", "First page");
@@ -91,7 +56,7 @@ class GroupViewsTest {
     @Test
     void focusStaysOnItsGroupWhenTheOrderChanges() throws Exception {
         list(group("audit", GroupStatus.LAGGING, 0), group("billing", GroupStatus.OK, 0));
-        page.show(browser, "");
+        show("");
         browser.awaitText("#groups tbody", "billing");
         browser.type("/\uE015\uE004"); // Down, Tab
 
@@ -119,7 +84,7 @@ class GroupViewsTest {
                 "/api/v1/as-of/", lastPage(Map.of("samples", List.of(), "complete", true)),
                 "/api/v1/bookmarks", lastPage(Map.of("bookmarks", List.of(bookmark)))));
 
-        page.show(browser, "#group=a%7Cb");
+        show("#group=a%7Cb");
 
         browser.awaitText("#events .message", "History is incomplete");
         browser.awaitText("#chart-limits", "History is incomplete");
@@ -144,10 +109,5 @@ class GroupViewsTest {
 
     private static Change change(int queueId, long before, long after) {
         return new Change("", "orders", "a|b", queueId, before, after);
-    }
-
-    private static ObjectNode lastPage(Map<String, ?> members) {
-        ObjectNode body = new JsonMapper().valueToTree(members);
-        return body.put("timeMillis", NOW).putNull("next");
     }
 }

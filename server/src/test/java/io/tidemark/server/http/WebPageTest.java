@@ -1,7 +1,6 @@
 package io.tidemark.server.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.core.offset.Claimant;
@@ -9,51 +8,14 @@ import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.BrokerListBody.Broker;
 import io.tidemark.core.protocol.CommitOffsetsBody;
-import io.tidemark.failover.cluster.Browser;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The web page in a browser, with one store in this process behind it. */
-class WebPageTest {
-
-    static Browser browser;
-
-    ServedPage page;
-
-    @BeforeAll
-    static void open() throws Exception {
-        assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
-        browser = Browser.open();
-    }
-
-    @AfterAll
-    static void end() throws Exception {
-        if (browser != null) {
-            browser.close();
-        }
-    }
-
-    @BeforeEach
-    void listen() throws Exception {
-        page = new ServedPage();
-    }
-
-    @AfterEach
-    void close() throws Exception {
-        page.close();
-    }
-
-    private void show(String view) throws IOException {
-        page.show(browser, view);
-    }
+class WebPageTest extends PageInBrowser {
 
     @Test
     void aGroupIsFoundAndOpenedByTheKeyboardAlone() throws Exception {

@@ -1,9 +1,10 @@
 /**
  * The page's view state, kept in the URL fragment so that links can be shared and the back button works.
  *
- * view: "cluster", or "" for groups.
+ * view: "cluster", "changes", or "" for groups.
  * search, topic, broker, idle, status, sort, after: which groups are listed.
- * group: the open group, or ""; show, cursor: which of its positions are listed; range: the charts' time range.
+ * group: the open group, or ""; show, cursor: which of its positions are listed.
+ * range: the time range of the charts or changes.
  */
 
 const LIST_NAMES = ["search", "topic", "broker", "idle", "status", "sort", "after"];

@@ -10,6 +10,12 @@ export class BrokersView {
 
     #section = document.getElementById("brokers");
     #brokers = [];
+    #defaultName = "";
+
+    /** Returns the default broker's name, or "" until it has been listed. */
+    defaultName() {
+        return this.#defaultName;
+    }
 
     /** Returns the brokers of the last refresh; none if it failed. */
     brokers() {
@@ -24,15 +30,15 @@ export class BrokersView {
             this.#show([], `The brokers cannot be shown: ${failure.message}`);
             return;
         }
+        this.#defaultName = list.brokers.find((broker) => broker.defaultBroker)?.broker ?? "";
         this.#show(list.brokers, list.brokers.length > 0 ? totals(list.brokers) : nothing(list));
     }
 
     #show(brokers, message) {
         this.#brokers = brokers;
-        // A long list scrolls, so the brokers that need attention come first.
+        // A long list is folded, so the brokers that need attention come first.
         const ordered = brokers.toSorted((a, b) => urgency(b) - urgency(a));
         fillTable(this.#section.querySelector("table"), ordered.map(brokerRow));
-        this.#section.querySelector(".scrolling").hidden = brokers.length === 0;
         setText(this.#section.querySelector(".message"), message);
         this.#showNotices(ordered.filter(hasNotice));
     }

@@ -1,10 +1,10 @@
 /** The health summary and the member table. */
 
-import {fillTable, keepChildren, setText} from "./rows.js";
+import {fillLinks, fillTable, keepChildren, setText} from "./rows.js";
 import {number, timeOfDay} from "./words.js";
 import {judge, judgeSilence} from "./verdict.js";
 
-const SIGNS = {well: "✓", warning: "▲", failure: "✕"};
+const SIGNS = {well: "✓", warning: "▲", failure: "✕", unknown: "?"};
 const ROLES = {LEADER: "Leader", FOLLOWER: "Follower", LEARNER: "Learner", CANDIDATE: "Candidate"};
 
 /** The title while the page is hidden. Polling stops then, so a health summary would become outdated. */
@@ -14,6 +14,10 @@ export class ClusterView {
 
     #node = "";
     #answeredAt = "";
+
+    /** The arguments of the last call of show, or null while the node does not respond. */
+    #last = null;
+    #groups;
 
     constructor() {
         document.addEventListener("visibilitychange", () => {
@@ -34,10 +38,20 @@ export class ClusterView {
         document.body.classList.remove("outdated");
         setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}, version ${cluster.version}`);
         fillTable(document.getElementById("members"), cluster.members.map(memberRow));
-        showVerdict(judge(cluster, health, brokers));
+        this.#last = [cluster, health, brokers];
+        showVerdict(judge(...this.#last, this.#groups));
+    }
+
+    /** @param groups a result of GroupWatch */
+    showGroups(groups) {
+        this.#groups = groups;
+        if (this.#last !== null) {
+            showVerdict(judge(...this.#last, groups));
+        }
     }
 
     showSilence() {
+        this.#last = null;
         document.body.classList.add("outdated");
         showVerdict(judgeSilence(this.#node, this.#answeredAt));
     }
@@ -61,12 +75,14 @@ function memberRow(member) {
     ];
 }
 
-function showVerdict({level, headline, summary, findings}) {
+function showVerdict({level, headline, summary, findings, links = []}) {
     document.title = document.hidden ? NO_VERDICT : `${SIGNS[level]} ${headline} · Tidemark`;
     document.getElementById("verdict").dataset.level = level;
     setText(document.getElementById("headline"), headline);
     setText(document.getElementById("summary"), summary);
     setText(document.getElementById("verdict-details"), findings[0]?.what ?? "Details");
+    document.getElementById("verdict-details").hidden = findings.length === 0 && links.length > 0;
+    fillLinks(document.getElementById("verdict-groups"), links);
     const list = document.getElementById("findings");
     keepChildren(list, findings.length, () => {
         const item = document.createElement("li");

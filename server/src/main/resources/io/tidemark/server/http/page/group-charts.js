@@ -4,20 +4,10 @@ import {askPages} from "./ask.js";
 import {Chart} from "./chart.js";
 import {count, dayAndTime, number} from "./words.js";
 import {fillLinks, setText} from "./rows.js";
+import {HOUR, MINUTE, RANGES} from "./ranges.js";
 import {hrefOf} from "./address.js";
 import {lagPoints, lagText, timeLagText} from "./lag.js";
 import {offsetSums} from "./history.js";
-
-const MINUTE = 60_000;
-const HOUR = 60 * MINUTE;
-
-/** The time ranges, by their name in the URL. */
-const RANGES = new Map([
-    ["", {text: "1 hour", millis: HOUR, stepMillis: MINUTE}],
-    ["6h", {text: "6 hours", millis: 6 * HOUR, stepMillis: 10 * MINUTE}],
-    ["24h", {text: "24 hours", millis: 24 * HOUR, stepMillis: 10 * MINUTE}],
-    ["7d", {text: "7 days", millis: 168 * HOUR, stepMillis: HOUR}],
-]);
 
 /** Bounds what one chart loads, at about 1 MB per page. */
 const PAGE_SAMPLES = 10_000;

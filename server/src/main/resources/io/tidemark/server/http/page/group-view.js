@@ -1,33 +1,38 @@
-/** One group: its status, charts, positions and history. */
+/** One group: its status, next steps, charts, positions and history. */
 
-import {ask, askPages, LONG_TIMEOUT_MILLIS} from "./ask.js";
+import {ask, LONG_TIMEOUT_MILLIS} from "./ask.js";
+import {askEvents} from "./events.js";
 import {backOff, repeat} from "./repeat.js";
 import {count, number, rate, since} from "./words.js";
-import {fillLinks, fillTable, setText} from "./rows.js";
+import {fillLinks, fillSteps, fillTable, setText} from "./rows.js";
 import {GroupCharts} from "./group-charts.js";
 import {HistoryView} from "./history-view.js";
 import {hrefOf, listOf} from "./address.js";
+import {isUnknown, lagCell, showsLastCommit, statusCell, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {keyOf} from "./history.js";
-import {lagText, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
+import {nextSteps, stepsAfterDeletion} from "./next-steps.js";
 
 const PAGE_POSITIONS = 100;
-
-/** Bounds the changed positions that are loaded for the list of events. */
-const PAGE_CHANGES = 2_000;
-const EVENT_PAGES_MAX = 5;
 
 export class GroupView {
 
     #details = document.getElementById("group-details");
     #positions = document.getElementById("positions");
     #message = document.getElementById("group-message");
+    #steps = document.getElementById("steps");
     #charts = new GroupCharts();
     #history = new HistoryView();
+    #brokers;
     #group = "";
 
     /** From the last response of /api/v1/groups/NAME: the rates by position, and the number of held positions. */
     #rates = new Map();
     #held = 0;
+
+    /** @param brokers the BrokersView, which knows the default broker's name */
+    constructor(brokers) {
+        this.#brokers = brokers;
+    }
 
     /** Starts polling a view, and returns a function that stops it. */
     open(view) {
@@ -35,7 +40,7 @@ export class GroupView {
             this.#group = view.group;
             this.#rates = new Map();
             this.#held = 0;
-            this.#details.hidden = true;
+            this.#showDetails(false);
             this.#charts.clear();
             this.#history.clear();
             setText(document.getElementById("group-title"), view.group);
@@ -54,26 +59,56 @@ export class GroupView {
     }
 
     async #refreshLag(view, name, signal) {
-        const fields = {status: view.show, sort: "worst", after: view.cursor, max: PAGE_POSITIONS, consistency: "stale"};
+        const positions = (status, after) => ask(`/api/v1/lag/${name}`,
+            {status, after, sort: "worst", max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
         let page;
+        let worst;
         try {
-            page = await ask(`/api/v1/lag/${name}`, fields, signal, LONG_TIMEOUT_MILLIS);
+            // The next steps are about the worst positions, which a filter or a later page may leave out.
+            const listed = positions(view.show, view.cursor);
+            [page, worst] = await Promise.all([listed, view.show + view.cursor === "" ? listed : positions("", "")]);
         } catch (failure) {
-            if (!signal.aborted) {
-                this.#details.hidden ||= failure.status < 500; // deleted, or not this account's to read
-                setText(this.#message, failure.status === 404
-                    ? "This group has no positions."
-                    : `The positions cannot be loaded: ${failure.message}`);
+            if (failure.status === 404) {
+                await this.#showMissing(name, signal);
+            } else if (!signal.aborted) {
+                if (failure.status < 500) {
+                    this.#showDetails(false); // not this account's to read
+                }
+                setText(this.#message, `The positions cannot be loaded: ${failure.message}`);
             }
             return;
         }
         if (!signal.aborted) {
             setText(this.#message, "");
-            this.#details.hidden = false;
+            this.#showDetails(true, nextSteps(worst.summary, positionsOf(worst), this.#brokers.defaultName()));
             this.#showSummary(page);
             this.#showPositions(view, page);
             this.#charts.showLag(page);
         }
+    }
+
+    async #showMissing(name, signal) {
+        let deletion;
+        try {
+            [deletion] = (await askEvents(`/api/v1/history/${name}`, {status: "deleted"}, signal)).events;
+        } catch (failure) {
+            console.info("the deletion cannot be looked up:", failure.message); // #refreshHistory shows the cause
+        }
+        if (!signal.aborted) {
+            setText(this.#message, deletion === undefined ? "This group has no positions." : "");
+            this.#showDetails(false, deletion === undefined ? [] : stepsAfterDeletion(deletion), "This group was deleted");
+        }
+    }
+
+    #showDetails(shown, steps = [], title = "Next steps") {
+        this.#details.hidden = !shown;
+        document.getElementById("group-summary").hidden = !shown;
+        this.#steps.hidden = steps.length === 0;
+        setText(this.#steps.querySelector("h2"), title);
+        fillSteps(this.#steps.querySelector("ul"), steps);
+        const uses = (program) => steps.some(({command}) => command?.includes(program));
+        this.#steps.querySelector(".for-tidemark").hidden = !uses("tidemark ");
+        this.#steps.querySelector(".for-mqadmin").hidden = !uses("bin/mqadmin ");
     }
 
     /** Reads what needs all positions, not only the listed ones: their sum and their rates. */
@@ -98,7 +133,7 @@ export class GroupView {
     async #refreshHistory(group, name, signal) {
         // Bookmarks also exist while history is turned off.
         const [history, bookmarks] = await Promise.allSettled([
-            askPages(`/api/v1/history/${name}`, {max: PAGE_CHANGES}, "events", EVENT_PAGES_MAX, signal),
+            askEvents(`/api/v1/history/${name}`, {}, signal),
             ask("/api/v1/bookmarks", {consumerGroup: group}, signal, LONG_TIMEOUT_MILLIS),
         ]);
         if (signal.aborted) {
@@ -119,38 +154,57 @@ export class GroupView {
     }
 
     #showSummary({summary, timeMillis}) {
-        const {text, sign, meaning} = statusOf(summary.status);
+        const {key, text, sign, meaning} = statusOf(summary);
         const status = document.getElementById("group-status");
-        status.dataset.status = summary.status;
+        status.dataset.status = key;
         status.firstElementChild.dataset.sign = sign;
         setText(status.firstElementChild, text);
         setText(status.lastElementChild, meaning);
         setText(document.getElementById("group-facts"), [
             `${count(summary.positions, "position")} in ${count(summary.topics, "topic")} on ${count(summary.brokers, "broker")}.`,
-            summary.committedMillis === 0 ? "" : `Last commit ${since(summary.committedMillis, timeMillis)} ago.`,
+            consumersFact(summary, timeMillis),
+            summary.deadLetters > 0 ? `${count(summary.deadLetters, "dead letter")} in total.` : "",
             this.#held === 0 ? "" : `${count(this.#held, "position")} held by a reset, until acquired by a consumer or broker.`,
         ].join(" "));
-        setText(this.#details.querySelector(".unknown-lag"), summary.unknownPositions > 0 ? UNKNOWN_LAG_HINT : "");
+        setText(document.querySelector("#group .unknown-lag"), summary.unknownPositions > 0 && !isUnknown(summary) ? UNKNOWN_LAG_HINT : "");
     }
 
     #showPositions(view, page) {
         fillLinks(this.#positions.querySelector(".choices"),
-            statusLinks(page.statuses, view.show, (show) => hrefOf({...view, show, cursor: ""})));
-        fillTable(this.#positions.querySelector("table"), page.positions.map((position) => [
+            statusLinks(page, view.show, (show) => hrefOf({...view, show, cursor: ""})));
+        const positions = positionsOf(page);
+        fillTable(this.#positions.querySelector("table"), positions.map((position) => [
             {text: position.topic, note: position.broker === "" ? "" : `at ${position.broker}`},
             `${position.queueId}`,
-            {...statusOf(position.status), note: position.held ? "held" : ""},
-            lagText(position),
+            statusCell(position),
+            lagCell(position),
             timeLagText(position),
-            number(position.offset),
+            position.offset < 0 ? "none" : number(position.offset),
             position.queueEnd === undefined ? "unknown" : number(position.queueEnd),
             rate(this.#rates.get(keyOf(position)) ?? null),
             since(position.movedMillis, page.timeMillis),
-        ]), page.positions.map((position) => ({key: keyOf(position), status: position.status})));
+            consumerCell(position),
+        ]), positions.map((position) => ({key: keyOf(position), status: statusOf(position).key})));
         fillLinks(this.#positions.querySelector(".pages"), [
             ...(page.next === null ? [] : [{text: "Next page", href: hrefOf({...view, cursor: page.next})}]),
             ...(view.cursor === "" ? [] : [{text: "First page", href: hrefOf({...view, cursor: ""})}]),
         ]);
-        setText(this.#positions.querySelector(".message"), page.positions.length > 0 ? "" : "None.");
+        setText(this.#positions.querySelector(".message"), positions.length > 0 ? "" : "None.");
     }
+}
+
+/** Returns a page's positions and its queues without an offset. Those have lag but never stall, so they follow the stalled. */
+function positionsOf({positions, queuesWithoutOffset = []}) {
+    return positions.toSpliced(positions.findLastIndex(({status}) => status === "STALLED") + 1, 0, ...queuesWithoutOffset);
+}
+
+function consumersFact(summary, nowMillis) {
+    if (summary.consumers !== undefined) {
+        return `${count(summary.consumers, "consumer")} online.`;
+    }
+    return showsLastCommit(summary) && summary.committedMillis > 0 ? `Last commit ${since(summary.committedMillis, nowMillis)} ago.` : "";
+}
+
+function consumerCell({client, clientAddress = ""}) {
+    return client === undefined ? clientAddress : {text: client, note: clientAddress};
 }

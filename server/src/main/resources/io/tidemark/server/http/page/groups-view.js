@@ -3,9 +3,11 @@
 import {ask, LONG_TIMEOUT_MILLIS} from "./ask.js";
 import {backOff, repeat} from "./repeat.js";
 import {currentView, hrefOf, listOf} from "./address.js";
+import {DeletedView} from "./deleted-view.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
-import {lagText, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
+import {hasDeadLetters, isUnknown, lagCell, showsLastCommit, statusCell, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {number, since} from "./words.js";
+import {visible} from "./text.js";
 
 const PAGE_GROUPS = 50;
 const TYPING_MILLIS = 200;
@@ -15,10 +17,16 @@ export class GroupsView {
     #section = document.getElementById("groups");
     #search = document.getElementById("search");
     #filters = [...this.#section.querySelectorAll(".filters [name]")];
+    #deleted = new DeletedView();
     #typing = 0;
+    #watch;
 
-    /** @param changed called when a filter has changed the URL */
-    constructor(changed) {
+    /**
+     * @param changed called when a filter has changed the URL
+     * @param watch the GroupWatch of the health summary
+     */
+    constructor(changed, watch) {
+        this.#watch = watch;
         this.#section.querySelector(".filters").addEventListener("input", () => {
             clearTimeout(this.#typing);
             this.#typing = setTimeout(() => {
@@ -46,12 +54,14 @@ export class GroupsView {
     /** Starts polling a view, and returns a function that stops it. The previous rows stay until new ones arrive. */
     open(view) {
         for (const filter of this.#filters) {
-            const value = filter.name === "sort" && view.sort === "worst" ? "" : view[filter.name];
+            const value = filter.name === "sort" && view.sort === "worst" ? "" : visible(view[filter.name]);
             if (filter.value !== value) {
                 filter.value = value;
             }
         }
-        return repeat((signal) => this.#refresh(listOf(view), signal), backOff(2_000, 15_000));
+        const list = listOf(view);
+        const stops = [repeat((signal) => this.#refresh(list, signal), backOff(2_000, 15_000)), this.#deleted.open(list)];
+        return () => stops.forEach((stop) => stop());
     }
 
     async #refresh(view, signal) {
@@ -80,8 +90,11 @@ export class GroupsView {
     }
 
     #show(view, page) {
+        if (Object.values(view).every((value) => value === "")) {
+            this.#watch.offer(page);
+        }
         fillLinks(this.#section.querySelector(".choices"),
-            statusLinks(page.statuses, view.status, (status) => hrefOf({...view, status, after: ""})));
+            statusLinks(page, view.status, (status) => hrefOf({...view, status, after: ""})));
         this.#fill(view, page, [
             // Listed first, so that it keeps the keyboard focus on the next page.
             ...(page.next === null ? [] : [{text: "Next page", href: hrefOf({...view, sort: view.sort || "worst", after: page.next})}]),
@@ -107,22 +120,32 @@ export class GroupsView {
     #fill(view, {groups, timeMillis}, links) {
         fillTable(this.#section.querySelector("table"), groups.map((group) => [
             {text: group.group, href: hrefOf({...view, group: group.group})},
-            statusOf(group.status),
-            lagText(group),
+            statusCell(group),
+            lagCell(group),
             timeLagText(group),
             {lags: group.series.lags},
+            deadLettersCell(group),
+            group.consumers === undefined ? "" : number(group.consumers),
             number(group.positions),
             since(group.movedMillis, timeMillis),
-            since(group.committedMillis, timeMillis),
-        ]), groups.map(({group, status}) => ({key: group, group, status})));
+            showsLastCommit(group) ? since(group.committedMillis, timeMillis) : "",
+        ]), groups.map((group) => ({key: group.group, group: group.group, status: statusOf(group).key})));
         fillLinks(this.#section.querySelector(".pages"), links);
         setText(this.#section.querySelector(".unknown-lag"),
-            groups.some((group) => group.unknownPositions > 0) ? UNKNOWN_LAG_HINT : "");
+            groups.some((group) => group.unknownPositions > 0 && !isUnknown(group)) ? UNKNOWN_LAG_HINT : "");
     }
 
     #say(text) {
         setText(this.#section.querySelector(".message"), text);
     }
+}
+
+function deadLettersCell(group) {
+    if (!(group.deadLetters > 0)) {
+        return "";
+    }
+    const text = number(group.deadLetters);
+    return hasDeadLetters(group) ? {text, note: `${number(group.deadLettersPerMinute)} per min`, sign: "warning"} : text;
 }
 
 function nothing(view) {

@@ -1,4 +1,4 @@
-/** Turns a group's events and samples into operations and chart points. Does not use the DOM. */
+/** Turns events and samples into operations and chart points. Does not use the DOM. */
 
 /** Identifies a position within its group. */
 export function keyOf({broker, topic, queueId}) {
@@ -6,25 +6,22 @@ export function keyOf({broker, topic, queueId}) {
 }
 
 /**
- * Joins the parts of an event that spans pages, and the batches of one command.
+ * Joins the parts of an event that spans pages or groups, and the batches of one command.
  *
  * @param events newest first
- * @returns operations, newest first. Each is its newest event with the changes of all its events, and with undoneBy:
- *     the revision of the latest undo of it, or 0
+ * @returns operations, newest first. Each is its newest event with the changes, groups and positions of all its events,
+ *     and with undoneBy: the revision of the latest undo of it, or 0
  */
 export function operationsOf(events) {
-    const operations = new Map();
     const latestUndos = new Map(events.toReversed().map(({undoes, revision}) => [undoes, revision]));
-    for (const event of events) {
-        const key = event.operation === 0 ? `${event.revision}` : `${event.operation} ${event.kind} ${event.account}`;
-        if (!operations.has(key)) {
-            operations.set(key, {...event, changes: [], undoneBy: 0});
-        }
-        const operation = operations.get(key);
-        event.changes.forEach((change) => operation.changes.push(change));
-        operation.undoneBy = Math.max(operation.undoneBy, latestUndos.get(event.revision) ?? 0);
-    }
-    return [...operations.values()];
+    const operationKey = ({operation, revision, kind, account}) => operation === 0 ? `${revision}` : `${operation} ${kind} ${account}`;
+    return [...Map.groupBy(events, operationKey).values()].map((parts) => ({
+        ...parts[0],
+        changes: parts.flatMap(({changes}) => changes),
+        groups: [...new Set(parts.map(({group}) => group))].filter((group) => group !== ""),
+        positions: [...new Map(parts.map(({revision, positions}) => [revision, positions])).values()].reduce((a, b) => a + b),
+        undoneBy: Math.max(...parts.map(({revision}) => latestUndos.get(revision) ?? 0)),
+    }));
 }
 
 /**

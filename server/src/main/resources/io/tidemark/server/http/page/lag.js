@@ -15,9 +15,49 @@ const STATUSES = new Map([
 export const UNKNOWN_LAG_HINT = "Lag is known only for queues whose broker runs the broker plug-in and is attached. "
     + "The Cluster view lists those brokers.";
 
-/** Returns a status's text, sign and meaning. */
-export function statusOf(status) {
-    return STATUSES.get(status);
+/** Whether the broker of a group or position has stopped reporting. Its status is then the last known one. */
+export function isUnknown({unknownMillis}) {
+    return unknownMillis !== undefined;
+}
+
+/** Whether a group has sent messages to its dead-letter queue in the last 5 minutes. */
+export function hasDeadLetters({deadLettersPerMinute}) {
+    return deadLettersPerMinute > 0;
+}
+
+/** Whether a group's last commit says something about its consumers. The broker plug-in writes only changed offsets. */
+export function showsLastCommit(group) {
+    return group.lag === undefined && !isUnknown(group);
+}
+
+/** Returns the key, text, note, sign and meaning of what a group or position shows as its status. */
+export function statusOf(item) {
+    const reported = {key: item.status, note: "", ...STATUSES.get(item.status)};
+    if (isUnknown(item)) {
+        const note = item.noLastStatus ? "" : `was ${item.status === "OK" ? "OK" : reported.text.toLowerCase()}`;
+        const meaning = `No report from a broker for ${ago(item.unknownMillis)}.${note === "" ? "" : ` Before that, the group ${note}.`}`;
+        return {key: "UNKNOWN", text: "Unknown", note, sign: "unknown", meaning};
+    }
+    // The node's status looks only at offsets, which also advance past lost messages.
+    const calm = item.status === "OK" || item.status === "IDLE";
+    if (calm && hasDeadLetters(item)) {
+        return {...reported, text: "Dead letters", sign: "warning", meaning: "Consumers keep up, but fail messages until their retries run out."};
+    }
+    if (calm && item.expired > 0) {
+        return {...reported, text: "Expired unread", sign: "warning", meaning: "The broker deleted messages before they were read."};
+    }
+    return reported;
+}
+
+/** Returns the table cell with the status of a group or position. */
+export function statusCell(item) {
+    const {text, sign, note} = statusOf(item);
+    return {text, sign, note: [note, item.held ? "held" : ""].filter((part) => part !== "").join(", ")};
+}
+
+/** Returns the table cell with the lag of a group or position, and the messages that expired before they were read. */
+export function lagCell(item) {
+    return {text: lagText(item), note: item.expired > 0 ? `${number(item.expired)} expired` : ""};
 }
 
 /** Formats the lag of a group or position. It is a lower bound if some of a group's positions have unknown lag. */
@@ -33,17 +73,18 @@ export function timeLagText({lagMillis}) {
 /**
  * Returns links that filter by status, each with its count.
  *
+ * @param page a response of /api/v1/lag or /api/v1/lag/NAME
  * @param chosen the current filter: a status in lower case, or "" for all
  * @param hrefFor returns the URL of a filter
  */
-export function statusLinks(counts, chosen, hrefFor) {
-    const all = Object.values(counts).reduce((sum, count) => sum + count, 0);
-    const link = (filter, text, count, sign) =>
-        ({text: `${text} ${number(count)}`, href: hrefFor(filter), current: filter === chosen, sign});
+export function statusLinks({statuses, unknown = 0}, chosen, hrefFor) {
+    const link = (filter, text, sign) => ({text, href: hrefFor(filter), current: filter === chosen, sign});
+    const counted = (filter, text, sign, count = 0) => link(filter, `${text} ${number(count)}`, count > 0 ? sign : "");
     return [
-        link("", "All", all, ""),
-        ...[...STATUSES].map(([status, {text, sign}]) =>
-            link(status.toLowerCase(), text, counts[status] ?? 0, counts[status] > 0 ? sign : "")),
+        // An unknown item may also be counted under its last status, so the total is then not known.
+        unknown > 0 ? link("", "All", "") : counted("", "All", "", Object.values(statuses).reduce((sum, count) => sum + count, 0)),
+        ...(unknown > 0 || chosen === "unknown" ? [counted("unknown", "Unknown", "unknown", unknown)] : []),
+        ...[...STATUSES].map(([status, {text, sign}]) => counted(status.toLowerCase(), text, sign, statuses[status])),
     ];
 }
 

@@ -3,11 +3,13 @@
 import {ActivityView} from "./activity-view.js";
 import {ask} from "./ask.js";
 import {BrokersView} from "./brokers-view.js";
+import {ChangesView} from "./changes-view.js";
 import {ClusterView} from "./cluster-view.js";
 import {currentView, hrefOf} from "./address.js";
 import {fillLinks} from "./rows.js";
 import {GroupView} from "./group-view.js";
 import {GroupsView} from "./groups-view.js";
+import {GroupWatch} from "./group-watch.js";
 import {repeat} from "./repeat.js";
 
 const CLUSTER_MILLIS = 1_000;
@@ -16,8 +18,9 @@ const BROKERS_MILLIS = 2_000;
 const clusterView = new ClusterView();
 const activityView = new ActivityView();
 const brokersView = new BrokersView();
-const groupView = new GroupView();
-const groupsView = new GroupsView(showAddress);
+const changesView = new ChangesView();
+const groupView = new GroupView(brokersView);
+const groupsView = new GroupsView(showAddress, new GroupWatch((groups) => clusterView.showGroups(groups)));
 let stopPolling = () => {};
 let clusterId = "";
 
@@ -51,14 +54,15 @@ async function lookAtCluster(signal) {
 function showAddress() {
     stopPolling();
     const view = currentView();
-    const name = view.view === "cluster" ? "cluster" : view.group === "" ? "groups" : "group";
+    const name = ["cluster", "changes"].includes(view.view) ? view.view : view.group === "" ? "groups" : "group";
     document.body.dataset.view = name;
     document.querySelectorAll(".view").forEach((element) => element.hidden = element.id !== name);
     fillLinks(document.getElementById("views"), [
-        {text: "Consumer groups", href: hrefOf({}), current: name !== "cluster"},
+        {text: "Consumer groups", href: hrefOf({}), current: name === "groups" || name === "group"},
+        {text: "Changes", href: hrefOf({view: "changes"}), current: name === "changes"},
         {text: "Cluster", href: hrefOf({view: "cluster"}), current: name === "cluster"},
     ]);
-    stopPolling = {groups: groupsView, group: groupView}[name]?.open(view) ?? (() => {});
+    stopPolling = {groups: groupsView, group: groupView, changes: changesView}[name]?.open(view) ?? (() => {});
 }
 
 addEventListener("hashchange", () => {

@@ -1,14 +1,19 @@
 /**
  * Fills tables and link lists. Existing elements are updated in place, so that a refresh loses neither the focus nor a
- * selection. All content is set as text, because names come from users.
+ * selection. All content is set as text with its invisible characters escaped, because much of it comes from users.
  */
 
+import {command} from "./command.js";
+import {number} from "./words.js";
 import {sparkline} from "./sparkline.js";
+import {visible} from "./text.js";
 
-const COPIED_MILLIS = 2_000;
+/** The rows that a folded table shows. */
+const FOLDED_ROWS = 10;
 
 /**
- * Replaces the rows of a table's body.
+ * Replaces the rows of a table's body. A column of the class "optional" is hidden while all its cells are "". A table that
+ * is followed by a button of the class "unfold" shows only its first rows until that button is pressed.
  *
  * @param rows arrays of cells in column order: a string, {text, note, href, sign}, {lags} for a sparkline, or {command}.
  *     The note is shown in small print after the text; the sign is one of those in page.css
@@ -36,6 +41,27 @@ export function fillTable(table, rows, data = []) {
         focused.focus({preventScroll: true}); // moving a row loses the focus
     }
     table.hidden = rows.length === 0;
+    for (const title of table.tHead.querySelectorAll(".optional")) {
+        title.hidden = rows.every((cells) => cells[title.cellIndex] === "");
+        elements.forEach((row) => row.cells[title.cellIndex].hidden = title.hidden);
+    }
+    if (table.nextElementSibling?.matches(".unfold")) {
+        fold(elements, table.nextElementSibling);
+    }
+}
+
+function fold(rows, button) {
+    const unfolded = button.ariaExpanded === "true";
+    rows.forEach((row, i) => row.hidden = !unfolded && i >= FOLDED_ROWS);
+    button.hidden = rows.length <= FOLDED_ROWS;
+    setText(button, unfolded ? "Show fewer" : `Show ${number(rows.length - FOLDED_ROWS)} more`);
+    button.onclick = () => {
+        button.ariaExpanded = `${!unfolded}`;
+        fold(rows, button);
+        if (unfolded) {
+            button.scrollIntoView({block: "nearest"});
+        }
+    };
 }
 
 function emptyRow(table) {
@@ -65,9 +91,9 @@ function fillCell(element, cell) {
 
 function fillText(element, {text, note = "", href = "", sign = ""}) {
     // Keep the link in the DOM: removing it, even briefly, loses the focus.
-    const said = href === "" ? document.createTextNode(text) : link(element.querySelector("a"), text, href);
+    const said = href === "" ? document.createTextNode(visible(text)) : link(element.querySelector("a"), text, href);
     [...element.childNodes].filter((node) => node !== said).forEach((node) => node.remove());
-    if (said.parentNode !== element) {
+    if (said.parentNode !== element && text !== "") {
         element.append(said);
     }
     if (sign !== "") {
@@ -77,34 +103,26 @@ function fillText(element, {text, note = "", href = "", sign = ""}) {
     }
     if (note !== "") {
         const small = document.createElement("small");
-        small.textContent = note;
+        setText(small, note);
         element.append(" ", small);
     }
 }
 
-/** Returns a command line with a button that copies it. */
-function command(text) {
-    const box = document.createElement("span");
-    box.className = "command";
-    const code = box.appendChild(document.createElement("code"));
-    for (const word of text.split(" ")) {
-        code.append(code.hasChildNodes() ? " " : "", Object.assign(document.createElement("span"), {textContent: word}));
-    }
-    const button = box.appendChild(document.createElement("button"));
-    button.textContent = "Copy";
-    button.ariaLive = "polite";
-    button.addEventListener("click", async () => {
-        try {
-            await navigator.clipboard.writeText(text);
-            button.textContent = "Copied";
-        } catch {
-            // Browsers offer the clipboard only over HTTPS or on localhost.
-            getSelection().selectAllChildren(code);
-            button.textContent = "Selected";
-        }
-        setTimeout(() => button.textContent = "Copy", COPIED_MILLIS);
+/**
+ * Makes a list hold these steps and nothing else.
+ *
+ * @param steps {text, command}; the command is optional
+ */
+export function fillSteps(list, steps) {
+    keepChildren(list, steps.length, () => {
+        const item = document.createElement("li");
+        item.append(document.createElement("p"), document.createElement("div"));
+        return item;
     });
-    return box;
+    steps.forEach(({text, command}, i) => {
+        setText(list.children[i].firstElementChild, text);
+        fillCell(list.children[i].lastElementChild, command === undefined ? "" : {command});
+    });
 }
 
 /**
@@ -144,7 +162,8 @@ function link(element, text, href) {
 
 /** Sets an element's text only if it differs. */
 export function setText(element, text) {
-    if (element.textContent !== text) {
-        element.textContent = text;
+    const shown = visible(text);
+    if (element.textContent !== shown) {
+        element.textContent = shown;
     }
 }

@@ -2,10 +2,12 @@
  * Builds the health summary from a node's data: whether clients can work, what is wrong, and what to do. Does not use
  * the DOM.
  *
- * The levels are "well" (healthy), "warning" (clients are unaffected, but one more fault may change that) and
- * "failure".
+ * The levels are "well" (healthy), "warning" (Tidemark serves its clients, but a node, broker or group needs attention),
+ * "failure", and "unknown" (the groups could not be checked).
  */
 
+import {hasDeadLetters, isUnknown} from "./lag.js";
+import {hrefOf} from "./address.js";
 import {number} from "./words.js";
 
 /** As in conf/monitoring/alerts.yml. */
@@ -16,9 +18,45 @@ const NOTICE_AGE_MAX_MILLIS = 3_600_000;
  * @param cluster what /api/v1/cluster answered
  * @param health what /health/ready answered
  * @param brokers the brokers in the response of /api/v1/brokers
- * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[]}}
+ * @param groups the latest result of GroupWatch
+ * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[], links}}, with
+ *     links to the groups that need attention
  */
-export function judge(cluster, health, brokers = []) {
+export function judge(cluster, health, brokers = [], groups = {why: "The groups are loading."}) {
+    const links = groups.listing === undefined ? [] : groupLinks(groups.listing);
+    const verdict = {...judgeCluster(cluster, health, brokers), links};
+    if (verdict.level !== "well") {
+        return verdict;
+    }
+    if (groups.listing === undefined) {
+        const headline = "The nodes are healthy; the groups are not checked";
+        return {...verdict, level: "unknown", headline, summary: `${verdict.summary} ${groups.why}`};
+    }
+    return links.length === 0 ? verdict : {...verdict, level: "warning", headline: "The nodes are healthy, but groups need attention"};
+}
+
+/** The node counts statuses. It sorts groups that lose messages before all healthy groups, so the page counts those. */
+function groupLinks({groups, statuses, unknown, next}) {
+    const counted = (status, sign, count) =>
+        count > 0 ? [{text: `${number(count)} ${status}`, sign, href: hrefOf({status})}] : [];
+    const last = groups.at(-1);
+    const cut = next !== null && (!["OK", "IDLE", "REWOUND"].includes(last.status) || isUnknown(last) || hasDeadLetters(last) || last.expired > 0);
+    const listed = (what, some) => some.length === 0 ? [] : [{
+        text: `${cut ? "≥ " : ""}${number(some.length)} ${what}`,
+        sign: "warning",
+        href: hrefOf(some.length === 1 && !cut ? {group: some[0].group} : {}),
+    }];
+    return [
+        ...counted("stalled", "failure", statuses.STALLED),
+        ...counted("stopped", "stopped", statuses.STOPPED),
+        ...counted("unknown", "unknown", unknown),
+        ...counted("lagging", "warning", statuses.LAGGING),
+        ...listed("with dead letters", groups.filter(hasDeadLetters)),
+        ...listed("with expired messages", groups.filter(({expired}) => expired > 0)),
+    ];
+}
+
+function judgeCluster(cluster, health, brokers) {
     if (cluster.members.length === 0) {
         return starting(cluster, health);
     }

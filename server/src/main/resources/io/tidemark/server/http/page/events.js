@@ -1,0 +1,115 @@
+/** Loads history's events, and words them as table cells. Does not use the DOM. */
+
+import {askPages} from "./ask.js";
+import {count, dayAndTime, number, since} from "./words.js";
+import {operationsOf} from "./history.js";
+
+/** Bounds the changed positions that are loaded for a list of events. */
+const PAGE_CHANGES = 2_000;
+const PAGES_MAX = 5;
+
+const OPERATIONS_MAX = 50;
+
+/** The kinds of event. Those with a reason why not cannot be undone. */
+const KINDS = new Map([
+    ["SET", {title: "Set"}],
+    ["RESET", {title: "Reset"}],
+    ["IMPORT", {title: "Import"}],
+    ["DELETE", {title: "Delete"}],
+    ["CLONE", {title: "Clone"}],
+    ["UNDO", {title: "Undo"}],
+    ["BOOKMARK", {title: "Bookmark", whyNot: "It changed no offset."}],
+    ["CLAIM", {title: "Claim", whyNot: "A claim cannot be undone."}],
+    ["REWIND", {title: "Backward move", whyNot: "Undoing it could skip messages."}],
+]);
+
+/** Returns the newest events of a history path. */
+export function askEvents(path, fields, signal) {
+    return askPages(path, {...fields, max: PAGE_CHANGES}, "events", PAGES_MAX, signal);
+}
+
+/**
+ * Returns the operations to list, newest first, and a note on what the list lacks.
+ *
+ * @param history the result of askEvents
+ * @param listAll the command that lists all events
+ * @param nothing the note if there is no event
+ */
+export function operationsShown(history, listAll, nothing) {
+    const all = operationsOf(history.events);
+    const truncated = history.next !== null;
+    const operations = all.slice(0, OPERATIONS_MAX).map((operation, i) => ({...operation, partial: truncated && i === all.length - 1}));
+    const notes = history.complete ? [] : ["History is incomplete on this node, so events may be missing."];
+    if (truncated || all.length > operations.length) {
+        notes.push(`These are the newest events. For all of them, run: ${listAll}`);
+    } else if (all.length === 0) {
+        notes.push(nothing);
+    }
+    return {operations, note: notes.join(" ")};
+}
+
+/** Returns the cells Event, When, Who, Why and Undo. An operation's label, if it has one, comes first. */
+export function eventCells(operation, nowMillis) {
+    const {label, kind, changes, partial, undoes, undoneBy} = operation;
+    const undo = undoOf(operation);
+    // An undo also reverts the positions of the groups that are not listed.
+    const unlisted = partial || undo.command === undefined ? 0 : operation.positions - changes.length;
+    const details = [
+        operation.subject,
+        partial ? `at least ${count(changes.length, "position")}` : describe(changes),
+        unlisted > 0 ? `also ${count(unlisted, "position")} of other groups` : "",
+        `revision ${operation.revision}`,
+        undoneBy > 0 ? `undone by revision ${undoneBy}` : "",
+    ];
+    return [
+        {
+            text: `${label ? `${label}. ` : ""}${KINDS.get(kind)?.title ?? kind}${undoes > 0 ? ` of revision ${undoes}` : ""}`,
+            note: details.filter((detail) => detail !== "").join("; "),
+        },
+        when(operation.timeMillis, nowMillis),
+        authorOf(operation),
+        operation.reason || "–",
+        undo,
+    ];
+}
+
+export function when(millis, nowMillis) {
+    return {text: dayAndTime(millis), note: `${since(millis, nowMillis)} ago`};
+}
+
+export function authorOf({kind, account, address}) {
+    return {
+        text: account || (kind === "REWIND" ? "a consumer or broker" : "no account"),
+        note: address === "" ? "" : `from ${address}`,
+    };
+}
+
+/** Returns {command}, or {text} with the reason why the event cannot be undone. */
+export function undoOf({kind, revision}) {
+    const {whyNot} = KINDS.get(kind) ?? {whyNot: "–"};
+    return whyNot === undefined ? {command: `tidemark undo ${revision}`} : {text: whyNot};
+}
+
+/** Summarizes changes: one in full, and several by their directions. */
+function describe(changes) {
+    if (changes.length === 1) {
+        const [{topic, queueId, before, after}] = changes;
+        const offset = (value) => value < 0 ? "none" : number(value);
+        return `${topic} queue ${queueId}: ${offset(before)} → ${offset(after)}`;
+    }
+    return Object.entries(Object.groupBy(changes, directionOf)).map(([direction, some]) => {
+        const distance = some.reduce((sum, {before, after}) => sum + Math.abs(after - before), 0);
+        const total = direction === "back" || direction === "forward" ? ` by ${count(distance, "message")}` : "";
+        return `${count(some.length, "position")} ${direction}${total}`;
+    }).join(", ");
+}
+
+function directionOf({before, after}) {
+    if (before === after) {
+        return "unchanged";
+    }
+    if (before < 0 || after < 0) {
+        return before < 0 ? "created" : "deleted";
+    }
+    return after < before ? "back" : "forward";
+}

@@ -1,0 +1,98 @@
+/** What to do about a group, following docs/operating/alerts.md. No command changes anything. Does not use the DOM. */
+
+import {authorOf, undoOf} from "./events.js";
+import {ago, count, dayAndTime, number} from "./words.js";
+import {hasDeadLetters, isUnknown} from "./lag.js";
+import {shell} from "./text.js";
+
+/** The page does not know the name servers. The shell stops with a message if the variable is not set. */
+const NAME_SERVERS = " -n \"${NAMESRV_ADDR:?}\"";
+
+/**
+ * Returns the steps for a group, each as {text, command}; none if the group needs no attention.
+ *
+ * @param positions the group's worst positions, worst first
+ * @param defaultBroker the default broker's name, or "" if it is not known
+ */
+export function nextSteps(summary, positions, defaultBroker) {
+    const named = positions.map((position) => ({...position, broker: position.broker || defaultBroker}));
+    const worst = named.find((position) => position.status === summary.status && !isUnknown(position));
+    const forStatus = worst && {STALLED: forStalled, STOPPED: forStopped}[summary.status];
+    return [
+        ...(isUnknown(summary) ? forUnknown(summary, named.find(isUnknown)?.broker ?? "") : []),
+        ...(forStatus?.(summary, worst) ?? []),
+        ...(hasDeadLetters(summary) ? [forDeadLetters(summary)] : []),
+        ...(summary.expired > 0 ? [forExpired(summary)] : []),
+    ];
+}
+
+/** Returns the step for a deleted group, given the event that deleted it. */
+export function stepsAfterDeletion(event) {
+    const {text, note} = authorOf(event);
+    const by = [event.account === "" ? "" : ` by ${text}`, note === "" ? "" : ` ${note}`].join("");
+    const why = event.reason === "" ? "" : ` Reason: “${event.reason}”.`;
+    const {command} = undoOf(event);
+    const restore = command === undefined ? "" : " To restore its offsets:";
+    return [{text: `It was deleted on ${dayAndTime(event.timeMillis)}${by}.${why}${restore}`, command}];
+}
+
+function forStalled({group}, {broker, topic, queueId, offset, queueStart = 0, client, clientAddress}) {
+    const waiting = Math.max(offset, queueStart);
+    const consumer = [client, clientAddress].filter((name) => name !== undefined).join(" at ");
+    const message = shell` -b ${broker} -t ${topic} -i ${queueId} -o ${waiting}`;
+    const onBroker = broker === "" ? "" : shell` --broker ${broker}`;
+    return [
+        {
+            text: consumer === ""
+                ? `Queue ${queueId} of ${topic} is stuck. Check which consumer has it, and look for a blocked listener:`
+                : `Consumer ${consumer} has queue ${queueId} of ${topic}. Look for a blocked listener in its threads:`,
+            command: mqadmin("consumerStatus", shell` -g ${group}` + (client === undefined ? "" : shell` -i ${client}`) + " -s"),
+        },
+        ...(broker === "" ? [] : [{text: "Read the message that waits:", command: mqadmin("queryMsgByOffset", message)}]),
+        {
+            text: "If that message can never be processed, skip it:",
+            command: shell`tidemark offsets reset --group ${group} --topic ${topic}` + onBroker
+                + shell` --queue ${queueId} --to-offset ${waiting + 1}`,
+        },
+    ];
+}
+
+function forStopped({group}, {topic}) {
+    return [
+        {text: `Start the consumers of ${topic}. If they keep restarting, check their logs.`},
+        {
+            text: `If the group no longer reads ${topic}, delete its positions there:`,
+            command: shell`tidemark offsets delete --group ${group} --topic ${topic} --all-brokers`,
+        },
+    ];
+}
+
+function forUnknown({unknownMillis}, broker) {
+    const forget = shell`tidemark brokers forget ${broker} --delete-positions`;
+    return [
+        {
+            text: `${broker === "" ? "A broker" : `Broker ${broker}`} has not reported for ${ago(unknownMillis)}. `
+                + "Check that it runs and can reach Tidemark; its broker.log says why not.",
+            command: "tidemark brokers list",
+        },
+        ...(broker === "" ? [] : [{text: "If the broker is retired, forget it and delete its positions:", command: forget}]),
+    ];
+}
+
+function forDeadLetters({group, deadLettersPerMinute}) {
+    return {
+        text: `Consumers give up on ${count(deadLettersPerMinute, "message")} per minute. `
+            + `Check their logs for the error. The messages are in the topic %DLQ%${group}.`,
+    };
+}
+
+function forExpired({expired}) {
+    return {
+        text: `The broker deleted ${number(expired)} of the group's messages before they were read. `
+            + "Send them again if they matter. To prevent this, add consumers or raise the broker's fileReservedTime.",
+    };
+}
+
+function mqadmin(subcommand, options) {
+    return `sh bin/mqadmin ${subcommand}${NAME_SERVERS}${options}`;
+}

@@ -1,0 +1,45 @@
+package io.tidemark.server.http;
+
+import static io.tidemark.core.protocol.lag.GroupStatus.OK;
+import static io.tidemark.core.protocol.lag.GroupStatus.STALLED;
+import static io.tidemark.core.protocol.lag.GroupStatus.STOPPED;
+import static io.tidemark.server.http.PageResponses.group;
+import static io.tidemark.server.http.PageResponses.listing;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the health summary says about groups. */
+@Tag("slow")
+class PageBannerTest extends PageInBrowser {
+
+    @Test
+    void bannerLinksToStalledAndStoppedGroupsUntilTheyRecover() throws Exception {
+        page.respond(Map.of("/api/v1/lag", listing(group("a", STALLED), group("b", STALLED), group("c", STOPPED))));
+
+        show("#view=cluster");
+
+        browser.awaitText("#headline", "groups need attention");
+        assertThat(attribute("#verdict", "data-level")).isEqualTo("warning");
+        assertThat(browser.text("#verdict-groups").lines()).containsExactly("2 stalled", "1 stopped");
+        click("#verdict-groups a");
+        browser.awaitText("#groups .choices [aria-current]", "Stalled 2");
+
+        page.respond(Map.of("/api/v1/lag", listing(group("a", OK))));
+        browser.awaitText("#headline", "The cluster is healthy");
+        assertThat(browser.text("#verdict-groups")).isEmpty();
+    }
+
+    @Test
+    void bannerIsNotGreenWhileTheGroupsCannotBeRead() throws Exception {
+        page.reject("/api/v1/lag", 403, "no permission");
+
+        show("#view=cluster");
+
+        browser.awaitText("#summary", "may not list all groups");
+        assertThat(browser.text("#headline")).isEqualTo("The nodes are healthy; the groups are not checked");
+        assertThat(attribute("#verdict", "data-level")).isEqualTo("unknown");
+    }
+}

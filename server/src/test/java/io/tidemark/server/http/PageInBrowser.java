@@ -1,0 +1,56 @@
+package io.tidemark.server.http;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.tidemark.failover.cluster.Browser;
+import java.io.IOException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+
+/** The base of the web page's tests: one browser per class, and one served page per test. */
+abstract class PageInBrowser {
+
+    static Browser browser;
+
+    ServedPage page;
+
+    @BeforeAll
+    static void open() throws Exception {
+        assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
+        browser = Browser.open();
+    }
+
+    @AfterAll
+    static void end() throws Exception {
+        if (browser != null) {
+            browser.close();
+        }
+    }
+
+    @BeforeEach
+    void listen() throws Exception {
+        page = new ServedPage();
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        page.close();
+    }
+
+    /** Loads the page with a URL fragment. */
+    void show(String view) throws IOException {
+        page.show(browser, view);
+    }
+
+    void click(String selector) throws IOException {
+        browser.evaluate("document.querySelector(arguments[0]).click()", selector);
+    }
+
+    String attribute(String selector, String name) throws IOException {
+        return browser.evaluate(
+                        "return document.querySelector(arguments[0]).getAttribute(arguments[1])", selector, name)
+                .asText();
+    }
+}

@@ -1,0 +1,153 @@
+package io.tidemark.server.http;
+
+import static io.tidemark.core.protocol.lag.GroupStatus.OK;
+import static io.tidemark.core.protocol.lag.GroupStatus.STALLED;
+import static io.tidemark.core.protocol.lag.GroupStatus.STOPPED;
+import static io.tidemark.server.http.PageResponses.description;
+import static io.tidemark.server.http.PageResponses.group;
+import static io.tidemark.server.http.PageResponses.listing;
+import static io.tidemark.server.http.PageResponses.position;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.BrokerListBody.Broker;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Groups that need attention: how the list and the group's view show them, and the next steps. */
+@Tag("slow")
+class PageNextStepsTest extends PageInBrowser {
+
+    @Test
+    void stalledGroupNamesItsConsumerAndGivesCommandsForTheStuckQueue() throws Exception {
+        ObjectNode stuck = position("", 2, STALLED)
+                .put("client", "it's\u202e$(id)")
+                .put("clientAddress", "10.0.0.5:41000")
+                .put("queueStart", 5_000);
+        serve(group("a|b", STALLED).put("consumers", 2), stuck, position("", 0, OK));
+
+        show("#group=a%7Cb");
+
+        browser.awaitText("#steps", "queryMsgByOffset");
+        assertThat(browser.text("#group-facts")).contains("2 consumers online").doesNotContain("Last commit");
+        assertThat(browser.text("#positions tbody tr")).contains("it's\\u202e$(id)", "10.0.0.5:41000");
+        assertThat(browser.text("#steps p")).startsWith("Consumer it's\\u202e$(id) at 10.0.0.5:41000 has queue 2");
+        assertThat(commands())
+                .containsExactly(
+                        "sh bin/mqadmin consumerStatus -n \"${NAMESRV_ADDR:?}\" -g 'a|b'"
+                                + " -i 'it'\\''s'$'\\xe2\\x80\\xae''$(id)' -s",
+                        "sh bin/mqadmin queryMsgByOffset -n \"${NAMESRV_ADDR:?}\" -b broker-a -t orders -i 2 -o 5000",
+                        "tidemark offsets reset --group 'a|b' --topic orders --broker broker-a --queue 2 --to-offset 5001");
+    }
+
+    @Test
+    void stoppedGroupListsQueuesWithoutAnOffsetAndItsNameIsNoOption() throws Exception {
+        ObjectNode description = description(group("-x", STOPPED), List.of(position("", 0, OK)));
+        description.putArray("queuesWithoutOffset").add(position("", 1, STOPPED).put("offset", -1));
+        page.respond(Map.of("/api/v1/lag/", description));
+
+        show("#group=-x");
+
+        browser.awaitText("#steps", "Start the consumers of orders");
+        assertThat(commands()).containsExactly("tidemark offsets delete --group=-x --topic orders --all-brokers");
+        assertThat(browser.text("#positions tbody tr")).startsWith("orders\t1\tStopped\t1,200\t45 s\tnone");
+    }
+
+    @Test
+    void groupOfASilentBrokerIsUnknownWithItsLastStatus() throws Exception {
+        ObjectNode billing = group("billing", STALLED).put("unknownMillis", 120_000);
+        ObjectNode audit = group("audit", OK).put("unknownMillis", 0);
+        ObjectNode mail = group("mail", OK).put("unknownMillis", 0).put("noLastStatus", true);
+        serve(billing, position("broker-b", 0, STALLED).put("unknownMillis", 120_000));
+        ObjectNode listing = listing(billing, audit, mail).put("unknown", 3);
+        listing.putObject("statuses").put("STALLED", 1);
+        page.respond(Map.of("/api/v1/lag", listing));
+
+        show("");
+
+        browser.awaitText("#verdict-groups", "3 unknown");
+        browser.awaitText("#groups tbody", "billing\tUnknown was stalled\t");
+        assertThat(browser.text("#groups tbody")).contains("audit\tUnknown was OK\t", "mail\tUnknown\t");
+        assertThat(browser.text("#groups .choices")).startsWith("All\nUnknown 3\nStalled 1");
+        assertNothingIsGreen("#groups");
+
+        click("[data-group=billing] a");
+
+        browser.awaitText("#steps", "Broker broker-b has not reported for 2 min");
+        assertThat(browser.text("#group-status")).startsWith("Unknown").endsWith("the group was stalled.");
+        assertThat(browser.text("#positions tbody")).contains("Unknown was stalled");
+        assertThat(commands())
+                .containsExactly("tidemark brokers list", "tidemark brokers forget broker-b --delete-positions");
+    }
+
+    @Test
+    void groupThatSendsEverythingToItsDeadLetterQueueDoesNotLookHealthy() throws Exception {
+        serve(group("mail", OK).put("deadLetters", 1_296).put("deadLettersPerMinute", 60), position("", 0, OK));
+
+        show("");
+
+        browser.awaitText("#verdict-groups", "1 with dead letters");
+        browser.awaitText("#groups tbody", "mail\tDead letters\t");
+        assertThat(browser.text("#groups [data-title='Dead letters']").lines()).containsExactly("1,296", "60 per min");
+        assertNothingIsGreen("#groups tbody");
+
+        click("#verdict-groups a");
+
+        browser.awaitText("#steps", "60 messages per minute");
+        assertThat(browser.text("#group-status")).startsWith("Dead letters");
+        assertThat(browser.text("#group-facts")).contains("1,296 dead letters in total");
+    }
+
+    @Test
+    void messagesThatExpiredUnreadAreShown() throws Exception {
+        serve(group("audit", OK).put("expired", 300), position("", 0, OK).put("expired", 300));
+
+        show("");
+
+        browser.awaitText("#verdict-groups", "1 with expired messages");
+        browser.awaitText("#groups tbody", "300 expired");
+        assertNothingIsGreen("#groups tbody");
+
+        click("#verdict-groups a");
+
+        browser.awaitText("#steps", "deleted 300 of the group's messages");
+        assertThat(browser.text("#positions tbody")).contains("Expired unread", "300 expired");
+    }
+
+    @Test
+    void healthyGroupWithOldDeadLettersHasNoNextSteps() throws Exception {
+        serve(group("audit", OK).put("deadLetters", 7).put("deadLettersPerMinute", 0), position("", 0, OK));
+
+        show("#group=audit");
+
+        browser.awaitText("#headline", "The cluster is healthy");
+        browser.awaitText("#group-facts", "7 dead letters in total");
+        assertThat(browser.text("#group")).doesNotContain("Next steps", "Consumer\n");
+    }
+
+    private void serve(ObjectNode group, ObjectNode... positions) throws Exception {
+        Broker broker = new Broker("broker-a", true, true, "10.0.0.7:10911", 3, false, 41, 12, 0, 0);
+        page.respond(Map.of(
+                "/api/v1/lag", listing(group),
+                "/api/v1/lag/", description(group, List.of(positions)),
+                "/api/v1/brokers", new BrokerListBody(true, List.of(broker))));
+    }
+
+    private static List<String> commands() throws Exception {
+        return browser.evaluate(
+                        "return [...document.querySelectorAll('#steps li code')].map((code) => code.textContent)")
+                .valueStream()
+                .map(command -> command.asText())
+                .toList();
+    }
+
+    private void assertNothingIsGreen(String selector) throws Exception {
+        assertThat(attribute("#verdict", "data-level")).isEqualTo("warning");
+        assertThat(browser.evaluate("return document.querySelector(arguments[0]).innerHTML", selector)
+                        .asText())
+                .doesNotContain("data-sign=\"well\"");
+    }
+}

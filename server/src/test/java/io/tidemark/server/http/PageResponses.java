@@ -1,0 +1,63 @@
+package io.tidemark.server.http;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.core.protocol.EventsBody.Event;
+import io.tidemark.core.protocol.lag.GroupLagBody.Position;
+import io.tidemark.core.protocol.lag.GroupLagSummary;
+import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagSeries;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Builds API responses for {@link ServedPage#respond}. A test adds the optional members that it needs. */
+final class PageResponses {
+
+    static final long NOW = 1_800_000_000_000L;
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private PageResponses() {}
+
+    static ObjectNode group(String name, GroupStatus status) {
+        LagSeries series = new LagSeries(NOW, 10_000, List.of(10L, 1_200L));
+        return JSON.valueToTree(new GroupLagSummary(name, 1, 4, 1, NOW, NOW, status, 1_200L, 45_000L, 0, series));
+    }
+
+    /** Returns a position in the topic orders, at offset 4,711. */
+    static ObjectNode position(String broker, int queueId, GroupStatus status) {
+        return JSON.valueToTree(
+                new Position(broker, "orders", queueId, 4_711, false, NOW, status, 0L, 5_911L, 1_200L, 45_000L, 0L));
+    }
+
+    /** Returns the response of {@code /api/v1/lag}. */
+    static ObjectNode listing(ObjectNode... groups) {
+        return lastPage(Map.of("groups", List.of(groups), "statuses", statuses(List.of(groups))));
+    }
+
+    /** Returns the response of {@code /api/v1/lag/NAME}. */
+    static ObjectNode description(ObjectNode summary, List<ObjectNode> positions) {
+        return lastPage(Map.of("summary", summary, "positions", positions, "statuses", statuses(positions)));
+    }
+
+    /** Returns the response of a history path. Each event is listed under the group of its first change. */
+    static ObjectNode history(Event... events) {
+        List<ObjectNode> listed = Stream.of(events)
+                .map(event -> JSON.<ObjectNode>valueToTree(event)
+                        .put("group", event.changes().get(0).group()))
+                .toList();
+        return lastPage(Map.of("events", listed, "complete", true, "knownSinceMillis", 0));
+    }
+
+    static ObjectNode lastPage(Map<String, ?> members) {
+        ObjectNode body = JSON.valueToTree(members);
+        return body.put("timeMillis", NOW).putNull("next");
+    }
+
+    private static Map<String, Long> statuses(List<ObjectNode> items) {
+        return items.stream()
+                .collect(Collectors.groupingBy(item -> item.get("status").asText(), Collectors.counting()));
+    }
+}
