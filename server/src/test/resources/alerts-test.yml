@@ -81,7 +81,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: tidemark, instance: n2}
             exp_annotations:
-              summary: 'The Raft log disk of n2 has -6.519GiB free, now or projected within 4 hours'
+              summary: 'The Raft log disk of n2 is almost full, or will be within 4 hours: 4.657GiB free'
               description: 'Below logFreeBytesMin, the leader rejects all commits. Free some disk space.'
               runbook: docs/operating/alerts.md#tidemarklogdiskfull
 
@@ -127,7 +127,7 @@ tests:
       - alertname: TidemarkRefusesRequests
         eval_time: 14m
         exp_alerts:
-          - exp_labels: {severity: critical, instance: n1, reason: busy}
+          - exp_labels: {severity: critical, job: tidemark, instance: n1, reason: busy}
             exp_annotations:
               summary: 'n1 keeps rejecting requests: busy'
               description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
@@ -151,7 +151,7 @@ tests:
       - alertname: TidemarkRefusesRequests
         eval_time: 14m
         exp_alerts:
-          - exp_labels: {severity: critical, instance: n1, reason: no_space}
+          - exp_labels: {severity: critical, job: tidemark, instance: n1, reason: no_space}
             exp_annotations:
               summary: 'n1 keeps rejecting requests: no_space'
               description: 'busy: the Raft log cannot keep up. unavailable: no leader or no majority. no_space: a disk or the table is full. outcome_unknown: the leader keeps changing. internal: see the node log.'
@@ -380,3 +380,63 @@ tests:
               summary: 'Followers of n1 make no progress'
               description: 'The leader names them in "tidemark cluster status". Until they catch up, the cluster tolerates fewer failures.'
               runbook: docs/operating/alerts.md#tidemarkfollowerstalled
+
+  - name: a group fails its messages, one is a day behind and one has lost messages; a quiet group fires nothing
+    interval: 1m
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x10'
+      - series: 'tidemark_group_dead_letters_per_minute{job="tidemark", instance="n1", group="billing"}'
+        values: '120x10'
+      - series: 'tidemark_group_lag_seconds{job="tidemark", instance="n1", group="archive"}'
+        values: '90000x10'
+      - series: 'tidemark_group_expired_messages{job="tidemark", instance="n1", group="audit"}'
+        values: '500x10'
+      - series: 'tidemark_group_dead_letters_per_minute{job="tidemark", instance="n1", group="quiet"}'
+        values: '0x10'
+      - series: 'tidemark_group_lag_seconds{job="tidemark", instance="n1", group="quiet"}'
+        values: '86000x10'
+      - series: 'tidemark_group_expired_messages{job="tidemark", instance="n1", group="quiet"}'
+        values: '0x10'
+    alert_rule_test:
+      - alertname: TidemarkGroupDeadLetters
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, group: billing}
+            exp_annotations:
+              summary: 'Group billing sends 120 messages a minute to its dead-letter queue in tidemark'
+              description: 'Its consumers have failed every attempt at these messages, and will not receive them again. Check the logs of the consumers.'
+              runbook: docs/operating/alerts.md#tidemarkgroupdeadletters
+      - alertname: TidemarkGroupFarBehind
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, group: archive}
+            exp_annotations:
+              summary: 'Group archive is 1d 1h 0m 0s behind in tidemark'
+              description: 'The broker deletes messages after fileReservedTime (72 hours by default), even if they are unread. Start or add consumers, or keep messages longer.'
+              runbook: docs/operating/alerts.md#tidemarkgroupfarbehind
+      - alertname: TidemarkGroupMessagesExpired
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, group: audit}
+            exp_annotations:
+              summary: '500 messages expired before group audit read them in tidemark'
+              description: 'The broker has deleted them. "tidemark groups describe GROUP" names the queues. If the messages are needed, producers must send them again.'
+              runbook: docs/operating/alerts.md#tidemarkgroupmessagesexpired
+
+  - name: a held alert does not quote a value
+    interval: 1m
+    input_series:
+      - series: 'up{job="tidemark", instance="n1"}'
+        values: '1x5 0x2'
+      - series: 'tidemark_table_filled_ratio{job="tidemark", instance="n1"}'
+        values: '0.9x5 stale'
+    alert_rule_test:
+      - alertname: TidemarkTableFull
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, instance: n1}
+            exp_annotations:
+              summary: 'The table of n1 is almost full'
+              description: 'At 100%, commits cannot create positions. Delete unused groups, or raise the heap or positionsMax on all nodes.'
+              runbook: docs/operating/alerts.md#tidemarktablefull

@@ -14,6 +14,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
@@ -147,6 +148,13 @@ class MonitoredClusterTest {
             browser.awaitText("#findings", leader + " is not responding");
             awaitLeaderOn(browser, cluster, cluster.others(leader));
             prometheus.awaitAlert("TidemarkNodeDown", leader);
+
+            // The broker has stopped reporting.
+            prometheus.awaitData("tidemark_group_unknown_seconds");
+            for (String alert : List.of("Stalled", "DeadLetters", "MessagesExpired")) {
+                prometheus.awaitData("ALERTS{alertname='TidemarkGroup%s', group='billing'}".formatted(alert));
+            }
+            prometheus.assertEveryRuleEvaluates();
         }
     }
 
@@ -170,7 +178,15 @@ class MonitoredClusterTest {
         QueueReportBody report = new QueueReportBody(
                 false,
                 Map.of("orders", List.of(new QueueReportBody.Queue(0, 0, 50))),
-                Map.of("orders@billing", new LaggingRow(60_000, List.of(stuck))));
+                Map.of("orders@billing", new LaggingRow(60_000, List.of(stuck))),
+                new QueueDetails(
+                        false,
+                        Map.of(),
+                        Map.of("billing", new QueueDetails.Group(1, 30, 6)),
+                        Map.of(
+                                "orders@billing",
+                                List.of(new QueueDetails.Position(
+                                        0, 7, new QueueDetails.Client("billing-1", "10.0.0.9:4000"))))));
         ExtFields fields = new ReportQueuesRequestHeader("broker-b", token, System.currentTimeMillis()).toFields();
         call(node, RequestCode.REPORT_QUEUES, fields, report.encode());
     }
@@ -193,6 +209,7 @@ class MonitoredClusterTest {
             String query = expression
                     .asText()
                     .replace("$job", Prometheus.JOB)
+                    .replace("$namespace", "")
                     .replace("$__rate_interval", "4s")
                     .replaceFirst(" > 0$", "");
             if (!query.contains("jvm_gc_pause")) {

@@ -2,6 +2,7 @@ package io.tidemark.server.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -103,6 +104,13 @@ final class Prometheus implements AutoCloseable {
             }
             return false;
         });
+    }
+
+    void assertEveryRuleEvaluates() throws Exception {
+        JsonNode rules = client.json("/api/v1/rules");
+        assertThat(rules.findValuesAsText("health"))
+                .as("errors: %s", rules.findValuesAsText("lastError"))
+                .containsOnly("ok");
     }
 
     @Override

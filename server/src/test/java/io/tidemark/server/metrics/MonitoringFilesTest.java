@@ -25,6 +25,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,9 +36,11 @@ class MonitoringFilesTest {
     private static final Path DOCUMENT = Path.of("..", "docs", "reference", "metrics.md");
 
     private static final Path RUNBOOKS = Path.of("..", "docs", "operating", "alerts.md");
+    private static final Path MISSING_DATA = Path.of("src", "test", "resources", "alerts-missing-data-test.yml");
 
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern ALERT_SECTION = Pattern.compile("^## (Tidemark\\w+)$", Pattern.MULTILINE);
+    private static final Pattern LABEL_LIST = Pattern.compile("\\b(?:by|on) \\(([^)]*)\\)");
     private static final Pattern ROW = Pattern.compile("^\\| `([a-z0-9_]+)`", Pattern.MULTILINE);
     private static final Pattern TYPE = Pattern.compile("^# TYPE ([a-z0-9_]+) ", Pattern.MULTILINE);
     private static final Pattern USED = Pattern.compile("\\b((?:tidemark|jvm|process|system)_[a-z0-9_]+)\\b");
@@ -54,6 +57,11 @@ class MonitoringFilesTest {
                 .results()
                 .map((MatchResult match) -> match.group(1))
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static JsonNode dashboard() throws IOException {
+        return new JsonMapper()
+                .readTree(MONITORING.resolve("grafana-dashboard.json").toFile());
     }
 
     private static String whole(String name) {
@@ -100,10 +108,7 @@ class MonitoringFilesTest {
 
     @Test
     void everyPanelOfTheBoardHasATitleADescriptionAndAQuestion() throws IOException {
-        JsonNode board = new JsonMapper()
-                .readTree(MONITORING.resolve("grafana-dashboard.json").toFile());
-
-        assertThat(board.get("panels")).isNotEmpty().allSatisfy(panel -> {
+        assertThat(dashboard().get("panels")).isNotEmpty().allSatisfy(panel -> {
             assertThat(panel.get("title").asText()).isNotEmpty();
             assertThat(panel.get("description").asText()).isNotEmpty();
             assertThat(panel.get("targets")).isNotEmpty();
@@ -111,9 +116,65 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void prometheusTakesTheAlertsAndTheExample() throws Exception {
+    void dashboardOpensOnGroups() throws IOException {
+        assertThat(dashboard().get("panels"))
+                .filteredOn(panel -> panel.at("/gridPos/y").asInt() < 20)
+                .allMatch(panel -> panel.at("/targets/0/expr").asText().contains("tidemark_group"));
+    }
+
+    @Test
+    void dashboardQueriesSelectOneCluster() throws IOException {
+        assertThat(dashboard().at("/templating/list").findValuesAsText("name")).contains("job", "namespace");
+        assertThat(dashboard().findValuesAsText("expr"))
+                .allSatisfy(query -> assertThat(USED.matcher(query).results())
+                        .as(query)
+                        .allMatch(metric -> query.startsWith("{job=\"$job\", namespace=\"$namespace\"", metric.end())));
+    }
+
+    /** Over a range, such a panel would keep showing the last value of a cluster that is gone. */
+    @Test
+    void singleValuePanelsQueryOnlyThePresent() throws IOException {
+        assertThat(dashboard().get("panels"))
+                .filteredOn(panel -> panel.get("type").asText().equals("stat"))
+                .allMatch(panel -> panel.at("/targets/0/instant").asBoolean());
+    }
+
+    @Test
+    void everyAggregationAndJoinOfTheRulesKeepsTheCluster() throws IOException {
+        assertThat(found(LABEL_LIST, Files.readString(MONITORING.resolve("alerts.yml"))))
+                .isNotEmpty()
+                .allMatch(labels -> labels.startsWith("job, namespace"));
+    }
+
+    @Test
+    void everyAlertIsTestedWithMissingData() throws IOException {
+        assertThat(Files.readString(MISSING_DATA))
+                .contains(found(ALERT, Files.readString(MONITORING.resolve("alerts.yml"))));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {", namespace=\"a\"", ""})
+    void noAlertEndsBecauseDataIsMissing(String namespace, @TempDir Path directory) throws Exception {
+        assumePromtool();
+        Files.copy(MONITORING.resolve("alerts.yml"), directory.resolve("alerts.yml"));
+        Files.writeString(
+                directory.resolve("test.yml"),
+                Files.readString(MISSING_DATA)
+                        .replace("../../../../conf/monitoring/", "")
+                        .replace(", namespace=\"a\"", namespace));
+
+        assertThat(Promtool.run(directory, List.of("test", "rules", "test.yml")))
+                .contains("SUCCESS");
+    }
+
+    private static void assumePromtool() {
         assumeTrue(
                 new InstalledProgram("promtool").isThere(), "promtool is not on the PATH: the alerts are not checked");
+    }
+
+    @Test
+    void prometheusTakesTheAlertsAndTheExample() throws Exception {
+        assumePromtool();
 
         assertThat(Promtool.run(MONITORING, List.of("check", "config", "prometheus.yml")))
                 .contains("SUCCESS");
