@@ -1,7 +1,8 @@
 {{- /*
 The nodes never bootstrap by themselves, so lost volumes cannot turn into an empty cluster. This is not a post-install
 hook: with --wait, Helm runs hooks after the pods are ready, and the pods wait for this Job. It has no TTL, because a
-GitOps tool would create a deleted Job again.
+GitOps tool would create a deleted Job again. An upgrade cannot tell a cluster that never formed from one that was
+bootstrapped by hand and then lost its volumes, so it leaves the decision to the operator; see NOTES.txt.
 */ -}}
 {{- if and .Values.bootstrap.enabled .Release.IsInstall (not .Values.maintenance) }}
 {{- $secrets := include "tidemark.clientSecrets" . }}

@@ -3,6 +3,7 @@ package io.tidemark.dist.container;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,11 +23,21 @@ record Release(List<JsonNode> objects) {
     private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
 
     static Release render(String... options) {
-        return new Release(Tools.manifests(Tools.run(command(options))));
+        return renderChart(Path.of(CHART), options);
+    }
+
+    /** Renders another copy of the chart: a directory or an archive. */
+    static Release renderChart(Path chart, String... options) {
+        return new Release(Tools.manifests(Tools.run(command(chart, options))));
     }
 
     static List<String> command(String... options) {
-        List<String> command = new ArrayList<>(List.of("helm", "template", "tidemark", CHART, "--namespace=default"));
+        return command(Path.of(CHART), options);
+    }
+
+    private static List<String> command(Path chart, String... options) {
+        List<String> command =
+                new ArrayList<>(List.of("helm", "template", "tidemark", chart.toString(), "--namespace=default"));
         command.addAll(List.of(options));
         return command;
     }
