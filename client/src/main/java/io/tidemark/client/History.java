@@ -1,5 +1,6 @@
 package io.tidemark.client;
 
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AsOfRequestHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -40,9 +42,43 @@ public final class History {
         this.admission = admission;
     }
 
-    /** Returns a group's events, newest first. Each has only the changes of the queried group and topic. */
+    /** Returns the query's events, newest first. Each has only the changes of its group and of the queried topic. */
     public HistoryResult<HistoryEvent> events(HistoryQuery query) throws TidemarkException {
-        return read(after -> request(query, false, after), HistoryPage::events, HistoryPage::appendEvents, query.limit);
+        return read(
+                after -> request(query, false, after),
+                answer -> events(answer, query),
+                HistoryPage::appendEvents,
+                query.limit);
+    }
+
+    private static HistoryPage<HistoryEvent> events(Answer answer, HistoryQuery query) throws TidemarkException {
+        if (query.isOfAllGroups()) {
+            requireAllGroupsSupported(answer);
+        }
+        if (!query.deletions) {
+            return HistoryPage.events(answer, query.group);
+        }
+        // An older node ignores the filter, and its events name no group.
+        HistoryPage<HistoryEvent> page = HistoryPage.events(answer, "");
+        if (page.items().stream().anyMatch(event -> event.group().isEmpty())) {
+            throw new RefusedException(answer.from()
+                    + " runs an older release of Tidemark that cannot find deleted groups; upgrade all nodes");
+        }
+        return page;
+    }
+
+    /** An older node rejects the request because it lacks a group. */
+    private static void requireAllGroupsSupported(Answer answer) throws TidemarkException {
+        try {
+            ExtFields unused = answer.fields();
+        } catch (InvalidRequestException e) {
+            if (String.valueOf(e.getMessage()).contains(FieldName.CONSUMER_GROUP)) {
+                throw new RefusedException(
+                        answer.from()
+                                + " runs an older release of Tidemark that reads the history of only one group at a time; name a group, or upgrade all nodes");
+            }
+            throw e;
+        }
     }
 
     /** Returns the recorded offsets of a group's positions, newest first. A moving position has at most one a minute. */
@@ -59,22 +95,57 @@ public final class History {
      * did not exist or no such offset is known.
      */
     public HistoryResult<OffsetSample> asOf(String group, Instant time) throws TidemarkException {
-        return asOf(group, Times.millis(time), AsOfRequestHeader.UNSET);
+        return asOf(named(group), "", Times.millis(time), AsOfRequestHeader.UNSET);
     }
 
     /** As {@link #asOf}, at a revision. */
     public HistoryResult<OffsetSample> asOfRevision(String group, long revision) throws TidemarkException {
+        return asOf(named(group), "", AsOfRequestHeader.UNSET, valid(revision));
+    }
+
+    /**
+     * As {@link #asOf}, for all groups, including those that have been deleted since. The account needs GET on the topic
+     * for all groups, because the result is never filtered. An older node rejects the read.
+     *
+     * @param topic the only topic, or empty for all
+     */
+    public HistoryResult<OffsetSample> allGroupsAsOf(Optional<String> topic, Instant time) throws TidemarkException {
+        return asOf("", topic.map(RowKey::requireTopic).orElse(""), Times.millis(time), AsOfRequestHeader.UNSET);
+    }
+
+    /** As {@link #allGroupsAsOf}, at a revision. */
+    public HistoryResult<OffsetSample> allGroupsAsOfRevision(Optional<String> topic, long revision)
+            throws TidemarkException {
+        return asOf("", topic.map(RowKey::requireTopic).orElse(""), AsOfRequestHeader.UNSET, valid(revision));
+    }
+
+    /** Keeps an empty name from selecting all groups. */
+    private static String named(String group) throws InvalidRequestException {
+        if (group.isEmpty()) {
+            throw new InvalidRequestException("group is empty, expected a group's name");
+        }
+        return group;
+    }
+
+    private static long valid(long revision) throws InvalidRequestException {
         if (revision < 0) {
             throw new InvalidRequestException("revision=" + revision + ", expected 0 or more");
         }
-        return asOf(group, AsOfRequestHeader.UNSET, revision);
+        return revision;
     }
 
-    private HistoryResult<OffsetSample> asOf(String group, long timeMillis, long revision) throws TidemarkException {
+    private HistoryResult<OffsetSample> asOf(String group, String topic, long timeMillis, long revision)
+            throws TidemarkException {
         return read(
                 after -> Request.read(
-                        RequestCode.READ_AS_OF, new AsOfRequestHeader(group, timeMillis, revision, after).toFields()),
-                answer -> HistoryPage.samples(answer, group),
+                        RequestCode.READ_AS_OF,
+                        new AsOfRequestHeader(group, timeMillis, revision, after, topic).toFields()),
+                answer -> {
+                    if (group.isEmpty()) {
+                        requireAllGroupsSupported(answer);
+                    }
+                    return HistoryPage.samples(answer, group);
+                },
                 List::addAll,
                 Integer.MAX_VALUE);
     }
@@ -92,7 +163,7 @@ public final class History {
                         RequestCode.READ_OPERATION, new OperationRequestHeader(revision, after).toFields()),
                 answer -> answer.is(ErrorKind.NOT_FOUND)
                         ? new HistoryPage<>(List.of(), 0, 0, false, "")
-                        : HistoryPage.events(answer),
+                        : HistoryPage.events(answer, ""),
                 HistoryPage::appendEvents,
                 Integer.MAX_VALUE);
         List<HistoryEvent> events = found.items().stream()
@@ -133,7 +204,10 @@ public final class History {
                 after,
                 HistoryRequestHeader.MAX_DEFAULT,
                 0,
-                query.broker);
+                query.broker,
+                query.search,
+                "",
+                query.deletions);
         return Request.read(RequestCode.READ_HISTORY, header.toFields());
     }
 

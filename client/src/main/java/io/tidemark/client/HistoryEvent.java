@@ -49,9 +49,18 @@ public sealed interface HistoryEvent permits Results.Event {
     /** Returns what the entry named besides positions, such as "bookmark before-deploy", or "". For display only. */
     String subject();
 
+    /**
+     * Returns the group under which the event is listed. It is "" in the result of {@link History#operation}, and for an
+     * event of no group, such as a broker's claim.
+     */
+    String group();
+
     /** Returns the changes of the positions that were queried. */
     List<OffsetChange> changes();
 
-    /** Returns the number of positions in the whole entry, including those of other groups. */
+    /**
+     * Returns the number of positions in the whole entry, including those of other groups. If an account that may not
+     * read all groups queries all groups, it is the number of {@link #changes}.
+     */
     long positions();
 }

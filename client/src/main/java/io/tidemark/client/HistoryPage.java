@@ -16,18 +16,24 @@ import java.util.stream.Stream;
  */
 record HistoryPage<T>(List<T> items, long revision, long knownSinceMillis, boolean complete, String next) {
 
-    static HistoryPage<HistoryEvent> events(Answer answer) throws TidemarkException {
+    /** @param group the group that was asked for, or "" */
+    static HistoryPage<HistoryEvent> events(Answer answer, String group) throws TidemarkException {
         EventsBody body = EventsBody.decode(answer.body());
         List<HistoryEvent> events =
-                body.events().stream().map(HistoryPage::event).toList();
+                body.events().stream().map(event -> event(event, group)).toList();
         return new HistoryPage<>(events, answer.revision(), body.knownSinceMillis(), body.complete(), body.next());
     }
 
+    /** @param group the group that was asked for, or "" */
     static HistoryPage<OffsetSample> samples(Answer answer, String group) throws TidemarkException {
         SamplesBody body = SamplesBody.decode(answer.body());
         List<OffsetSample> samples = body.samples().stream()
                 .<OffsetSample>map(sample -> new Results.Sample(
-                        PositionKey.of(sample.broker(), sample.topic(), group, sample.queueId()),
+                        PositionKey.of(
+                                sample.broker(),
+                                sample.topic(),
+                                group.isEmpty() ? sample.group() : group,
+                                sample.queueId()),
                         Results.offset(sample.offset()),
                         Times.known(sample.timeMillis())))
                 .toList();
@@ -38,7 +44,9 @@ record HistoryPage<T>(List<T> items, long revision, long knownSinceMillis, boole
     static void appendEvents(List<HistoryEvent> all, List<HistoryEvent> page) {
         for (HistoryEvent event : page) {
             int last = all.size() - 1;
-            if (last >= 0 && all.get(last).revision() == event.revision()) {
+            if (last >= 0
+                    && all.get(last).revision() == event.revision()
+                    && all.get(last).group().equals(event.group())) {
                 all.get(last).changes().addAll(event.changes());
             } else {
                 all.add(event);
@@ -46,7 +54,7 @@ record HistoryPage<T>(List<T> items, long revision, long knownSinceMillis, boole
         }
     }
 
-    private static HistoryEvent event(EventsBody.Event event) {
+    private static HistoryEvent event(EventsBody.Event event, String group) {
         List<OffsetChange> changes = event.changes().stream()
                 .<OffsetChange>map(change -> new Results.Change(
                         PositionKey.of(change.broker(), change.topic(), change.group(), change.queueId()),
@@ -70,6 +78,7 @@ record HistoryPage<T>(List<T> items, long revision, long knownSinceMillis, boole
                 event.undoes(),
                 event.subject(),
                 changes,
-                event.positions());
+                event.positions(),
+                group.isEmpty() ? event.group() : group);
     }
 }

@@ -4,7 +4,7 @@ import io.tidemark.core.offset.RowKey;
 import java.time.Instant;
 
 /**
- * Selects a part of one group's or one broker's history. Immutable.
+ * Selects a part of the history of one group, of all groups or of one broker. Immutable.
  *
  * <pre>{@code
  * HistoryQuery.ofGroup("billing").ofTopic("orders").since(Instant.now().minus(Duration.ofHours(2)));
@@ -14,10 +14,10 @@ public final class HistoryQuery {
 
     private static final int LIMIT_DEFAULT = 1_000;
 
-    /** "" in a query of a broker. */
+    /** "" in a query of all groups or of a broker. */
     final String group;
 
-    /** "" in a query of a group. */
+    /** "" in a query of groups. */
     final String broker;
 
     /** "" for all topics. */
@@ -27,13 +27,28 @@ public final class HistoryQuery {
     final long untilMillis;
     final int limit;
 
-    private HistoryQuery(String group, String broker, String topic, long sinceMillis, long untilMillis, int limit) {
+    /** "" for all names. */
+    final String search;
+
+    final boolean deletions;
+
+    private HistoryQuery(
+            String group,
+            String broker,
+            String topic,
+            long sinceMillis,
+            long untilMillis,
+            int limit,
+            String search,
+            boolean deletions) {
         this.group = group;
         this.broker = broker;
         this.topic = topic;
         this.sinceMillis = sinceMillis;
         this.untilMillis = untilMillis;
         this.limit = limit;
+        this.search = search;
+        this.deletions = deletions;
     }
 
     /**
@@ -43,7 +58,16 @@ public final class HistoryQuery {
      */
     public static HistoryQuery ofGroup(String group) {
         RowKey.requireGroup(group);
-        return new HistoryQuery(group, "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT);
+        return new HistoryQuery(group, "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false);
+    }
+
+    /**
+     * Returns a query for the events of all groups that the account may read, limited to 1,000 events. A change of several
+     * groups is one event for each {@linkplain HistoryEvent#group group}. An account that may read everything also gets
+     * the events of no group, such as brokers' claims. The query has no samples, and an older node rejects it.
+     */
+    public static HistoryQuery ofAllGroups() {
+        return new HistoryQuery("", "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false);
     }
 
     /**
@@ -58,28 +82,52 @@ public final class HistoryQuery {
         if (RowKey.requireBroker(broker).isEmpty()) {
             throw new IllegalArgumentException("broker is empty, expected a broker's name");
         }
-        return new HistoryQuery("", broker, "", 0, Long.MAX_VALUE, LIMIT_DEFAULT);
+        return new HistoryQuery("", broker, "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false);
     }
 
     /** Returns a copy restricted to one topic. */
     public HistoryQuery ofTopic(String name) {
         RowKey.requireTopic(name);
-        return new HistoryQuery(group, broker, name, sinceMillis, untilMillis, limit);
+        return new HistoryQuery(group, broker, name, sinceMillis, untilMillis, limit, search, deletions);
+    }
+
+    /**
+     * Returns a copy restricted to the groups whose names contain this text, ignoring case.
+     *
+     * @throws IllegalStateException unless this is a query of {@linkplain #ofAllGroups all groups}
+     */
+    public HistoryQuery search(String text) {
+        if (!isOfAllGroups()) {
+            throw new IllegalStateException("search needs a query of all groups, see HistoryQuery.ofAllGroups");
+        }
+        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, text, deletions);
+    }
+
+    /**
+     * Returns a copy restricted to deleted groups. For each group that has no position now, it selects the event that
+     * removed the last positions, without its changes. The query must not name a topic, and an older node rejects it.
+     */
+    public HistoryQuery deletions() {
+        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, search, true);
+    }
+
+    boolean isOfAllGroups() {
+        return group.isEmpty() && broker.isEmpty();
     }
 
     /** Returns a copy that starts at this time, inclusive. */
     public HistoryQuery since(Instant time) {
-        return new HistoryQuery(group, broker, topic, Times.millis(time), untilMillis, limit);
+        return new HistoryQuery(group, broker, topic, Times.millis(time), untilMillis, limit, search, deletions);
     }
 
     /** Returns a copy that ends at this time, inclusive. */
     public HistoryQuery until(Instant time) {
-        return new HistoryQuery(group, broker, topic, sinceMillis, Times.millis(time), limit);
+        return new HistoryQuery(group, broker, topic, sinceMillis, Times.millis(time), limit, search, deletions);
     }
 
     /** Returns a copy that reads at most this many events or samples. */
     public HistoryQuery limit(int items) {
         ClientOptions.requirePositive("limit", items);
-        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, items);
+        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, items, search, deletions);
     }
 }

@@ -41,8 +41,16 @@ final class Results {
             long undoes,
             String subject,
             List<OffsetChange> changes,
-            long positions)
-            implements HistoryEvent {}
+            long positions,
+            String group)
+            implements HistoryEvent {
+
+        /** A node counts only a page's positions for a restricted account, and an event can span pages. */
+        @Override
+        public long positions() {
+            return Math.max(positions, changes.size());
+        }
+    }
 
     record Found<T>(List<T> items, long revision, Optional<Instant> knownSince, boolean complete, boolean truncated)
             implements HistoryResult<T> {}

@@ -12,12 +12,14 @@ import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.EventsBody;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.HistoryPartHeader;
+import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.SamplesBody;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -49,6 +51,48 @@ class HistoryTest {
         assertThat(found.truncated()).isTrue();
         assertThat(found.complete()).isFalse();
         assertThat(script.sent(FieldName.AFTER)).containsExactly("", "a", "b");
+    }
+
+    @Test
+    void anEntryOfSeveralGroupsIsOneEventPerGroup() throws Exception {
+        page("a", true, ofGroup("audit", 0), ofGroup("billing", 0));
+        page("", true, ofGroup("billing", 1));
+
+        assertThat(client.history().events(HistoryQuery.ofAllGroups()).items())
+                .extracting(event -> event.group() + " " + event.changes().size() + " " + event.positions())
+                .containsExactly("audit 1 1", "billing 2 2");
+    }
+
+    @Test
+    void aReleasedNodeIsNamedAsTooOldForAllGroupsAndDeletions() {
+        for (int i = 0; i < 2; i++) {
+            script.respond((request, peer) -> peer.send(RemotingCommand.response(
+                    request,
+                    ErrorKind.INVALID_FIELD.code(),
+                    "consumerGroup is missing",
+                    AnswerHeader.error(ErrorKind.INVALID_FIELD).toFields())));
+        }
+        page("", true, event(9, "RESET", 0));
+
+        List<ThrowingCallable> reads = List.of(
+                () -> client.history().events(HistoryQuery.ofAllGroups()),
+                () -> client.history().allGroupsAsOfRevision(Optional.empty(), 1),
+                () -> client.history().events(BILLING.deletions()));
+
+        reads.forEach(read -> assertThatThrownBy(read)
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContainingAll("older release", "upgrade all nodes"));
+    }
+
+    @Test
+    void anEmptyNameDoesNotSelectAllGroups() {
+        assertThatThrownBy(() -> client.history().asOfRevision("", 1)).isInstanceOf(InvalidRequestException.class);
+        assertThat(script.node.requests()).isEmpty();
+    }
+
+    private static EventsBody.Event ofGroup(String group, int queueId) {
+        List<EventsBody.Change> changes = List.of(new EventsBody.Change("", "orders", group, queueId, -1, 5));
+        return new EventsBody.Event(9, 2_000, "RESET", "", "", "", 1, 0, 1, changes, "", group);
     }
 
     @Test

@@ -10,9 +10,12 @@ import io.tidemark.client.OffsetChange;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Prints history events, with one row for each position. An event without positions, such as a claim, has one row. */
 public final class EventRows {
@@ -32,21 +35,32 @@ public final class EventRows {
             "subject",
             "reason");
 
+    /** Where the events of all groups have their group. */
+    private static final int GROUP_COLUMN = COLUMNS.indexOf("queueId");
+
     private EventRows() {}
 
-    /** Prints the events in the given order, limited to the selected positions. Returns the number of rows. */
+    /** Prints the events in the given order, limited to the selected positions. Without a chosen group, each row
+     * names its group. Returns the number of rows. */
     public static long print(Terminal terminal, OutputOption output, List<HistoryEvent> events, PositionChoice choice)
             throws IOException {
         long printed = 0;
-        try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
+        boolean withGroup = choice.group().isEmpty();
+        List<String> columns = new ArrayList<>(COLUMNS);
+        if (withGroup) {
+            columns.add(GROUP_COLUMN, "group");
+        }
+        try (RowPrinter rows = output.rows(terminal, columns)) {
             for (HistoryEvent event : events) {
-                if (event.changes().isEmpty()) {
-                    print(rows, event, Optional.empty());
+                // An event of no group may be about any broker.
+                if (event.changes().isEmpty()
+                        && (!event.group().isEmpty() || choice.broker().isEmpty())) {
+                    print(rows, event, Optional.empty(), withGroup);
                     printed++;
                 }
                 for (OffsetChange change : event.changes()) {
                     if (choice.matches(change.key())) {
-                        print(rows, event, Optional.of(change));
+                        print(rows, event, Optional.of(change), withGroup);
                         printed++;
                     }
                 }
@@ -55,9 +69,10 @@ public final class EventRows {
         return printed;
     }
 
-    private static void print(RowPrinter rows, HistoryEvent event, Optional<OffsetChange> change) throws IOException {
+    private static void print(RowPrinter rows, HistoryEvent event, Optional<OffsetChange> change, boolean withGroup)
+            throws IOException {
         Optional<PositionKey> key = change.map(OffsetChange::key);
-        rows.row(
+        List<@Nullable Object> cells = new ArrayList<>(Arrays.<@Nullable Object>asList(
                 event.revision(),
                 event.time().toString(),
                 kind(event),
@@ -70,7 +85,11 @@ public final class EventRows {
                 new FreeText(event.address()),
                 event.undoes() == 0 ? null : (Long) event.undoes(),
                 new FreeText(event.subject()),
-                new FreeText(event.reason()));
+                new FreeText(event.reason())));
+        if (withGroup) {
+            cells.add(GROUP_COLUMN, event.group());
+        }
+        rows.row(cells.toArray());
     }
 
     /** Returns an event's kind as the commands print it. */

@@ -1,4 +1,4 @@
-/** The {@code undo} command, and reads of past offsets. Uses {@code connect}, {@code plan}, {@code time}, {@code exit} and {@code output}. */
+/** The {@code undo} command, and reads of past offsets and deleted groups. Uses {@code connect}, {@code plan}, {@code time}, {@code exit} and {@code output}. */
 @NullMarked
 package io.tidemark.cli.history;
 

@@ -31,13 +31,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "history",
         description = {
-            "Shows who changed a group's offsets, when and why, newest first.",
+            "Shows who changed offsets, when and why, newest first.",
             "Lists each set, reset, import, delete, clone, undo and claim, and each backward move by a consumer or"
-                    + " broker, with the old and new offsets. Covers all brokers, unless --broker names one."
+                    + " broker, with the old and new offsets. Covers all brokers, unless --broker names one,"
+                    + " and all groups that the account may read, unless --group names one."
                     + " 'tidemark undo' takes the revision of a change."
         },
-        footerHeading = "%nExample:%n",
-        footer = "  tidemark offsets history --group billing --since 2h")
+        footerHeading = "%nExamples:%n",
+        footer = {"  tidemark offsets history --since 1h", "  tidemark offsets history --group billing --since 2h"})
 final class OffsetsHistoryCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -105,7 +106,8 @@ final class OffsetsHistoryCommand implements Callable<Integer> {
     }
 
     private HistoryQuery query() {
-        HistoryQuery group = HistoryQuery.ofGroup(names.requiredGroup());
+        names.require(!samples || names.group().isPresent(), "--samples needs --group");
+        HistoryQuery group = names.group().map(HistoryQuery::ofGroup).orElseGet(HistoryQuery::ofAllGroups);
         queues.requireTopic(names);
         names.require(limit >= 1, "--limit " + limit + ", expected 1 or more");
         Instant start = Objects.requireNonNullElse(since, Instant.MIN);
@@ -121,8 +123,9 @@ final class OffsetsHistoryCommand implements Callable<Integer> {
 
     private void report(HistoryResult<?> result, long rows, String item) {
         if (rows == 0 && !result.truncated()) {
-            terminal.say("No such " + item + " of " + names.requiredGroup() + " is recorded in this range."
-                    + (samples ? "" : " Ordinary commits are not listed; --samples shows the consumers' progress."));
+            terminal.say("No such " + item + " of " + names.group().orElse("any group that the account may read")
+                    + " is recorded in this range."
+                    + (samples ? "" : " Ordinary commits are not listed; --samples shows a group's progress."));
         }
         if (result.truncated()) {
             terminal.say("Stopped after " + ChangePlan.count(limit, item) + ". Raise --limit, or narrow the range.");

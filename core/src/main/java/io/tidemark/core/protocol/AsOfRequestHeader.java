@@ -3,6 +3,7 @@ package io.tidemark.core.protocol;
 /**
  * The fields of {@link RequestCode#READ_AS_OF}. Exactly one of the time and the revision is {@link #UNSET}.
  *
+ * @param consumerGroup the group, or "" for all groups
  * @param timeMillis the time, in milliseconds since the epoch
  * @param after the previous page's {@code next}, or "" for the first page
  * @param topic the only topic to include, or "" for all topics
@@ -32,7 +33,7 @@ public record AsOfRequestHeader(String consumerGroup, long timeMillis, long revi
      */
     public static AsOfRequestHeader from(ExtFields fields) {
         return new AsOfRequestHeader(
-                fields.require(FieldName.CONSUMER_GROUP),
+                fields.getOr(FieldName.CONSUMER_GROUP, ""),
                 fields.nonNegativeOr(FieldName.TIME_MILLIS, UNSET),
                 fields.nonNegativeOr(FieldName.REVISION, UNSET),
                 fields.getOr(FieldName.AFTER, ""),
@@ -41,7 +42,7 @@ public record AsOfRequestHeader(String consumerGroup, long timeMillis, long revi
 
     public ExtFields toFields() {
         return ExtFields.builder()
-                .add(FieldName.CONSUMER_GROUP, consumerGroup)
+                .addUnlessEmpty(FieldName.CONSUMER_GROUP, consumerGroup)
                 .addUnless(FieldName.TIME_MILLIS, timeMillis, UNSET)
                 .addUnless(FieldName.REVISION, revision, UNSET)
                 .addUnlessEmpty(FieldName.AFTER, after)

@@ -30,6 +30,8 @@ public record EventsBody(List<Event> events, long knownSinceMillis, boolean comp
      * @param positions how many positions the entry changed in all groups
      * @param changes the changed positions that were asked for
      * @param subject what the entry named besides positions, such as "bookmark before-deploy"; or ""
+     * @param group the group under which the event is listed. It is "" for an event of no group, in an operation, and
+     *     from an older node
      */
     public record Event(
             long revision,
@@ -42,7 +44,8 @@ public record EventsBody(List<Event> events, long knownSinceMillis, boolean comp
             long undoes,
             long positions,
             List<Change> changes,
-            String subject) {
+            String subject,
+            String group) {
 
         public Event {
             Objects.requireNonNull(kind, "kind");
@@ -51,6 +54,35 @@ public record EventsBody(List<Event> events, long knownSinceMillis, boolean comp
             Objects.requireNonNull(reason, "reason");
             Objects.requireNonNull(subject, "subject");
             changes = List.copyOf(changes);
+            group = Objects.requireNonNullElse(group, "");
+        }
+
+        /** Creates an event without a group. */
+        public Event(
+                long revision,
+                long timeMillis,
+                String kind,
+                String account,
+                String address,
+                String reason,
+                long operation,
+                long undoes,
+                long positions,
+                List<Change> changes,
+                String subject) {
+            this(
+                    revision,
+                    timeMillis,
+                    kind,
+                    account,
+                    address,
+                    reason,
+                    operation,
+                    undoes,
+                    positions,
+                    changes,
+                    subject,
+                    "");
         }
 
         /** Creates an event without a subject. */

@@ -1,5 +1,6 @@
 package io.tidemark.core.protocol;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import java.util.Objects;
 
@@ -19,17 +20,31 @@ public record SamplesBody(List<Sample> samples, long knownSinceMillis, boolean c
     }
 
     /**
-     * An offset that one of the group's positions had.
+     * An offset that a position had.
      *
      * @param broker "" for the default broker
      * @param revision a revision at which the position had the offset
      * @param timeMillis the sample's time. In an as-of read, when the position was set to the offset, or 0 if unknown.
+     * @param group the position's group in a read of all groups, and otherwise ""
      */
-    public record Sample(String broker, String topic, int queueId, long offset, long revision, long timeMillis) {
+    public record Sample(
+            String broker,
+            String topic,
+            int queueId,
+            long offset,
+            long revision,
+            long timeMillis,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String group) {
 
         public Sample {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
+            group = Objects.requireNonNullElse(group, "");
+        }
+
+        /** Creates a sample of the group that the request named. */
+        public Sample(String broker, String topic, int queueId, long offset, long revision, long timeMillis) {
+            this(broker, topic, queueId, offset, revision, timeMillis, "");
         }
     }
 

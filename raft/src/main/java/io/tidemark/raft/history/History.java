@@ -19,8 +19,12 @@ public interface History {
 
     int PAGE_POSITIONS_MAX = 10_000;
 
+    /** Stands for every group, in reads of events and as-of reads. Not a valid name. */
+    String ALL_GROUPS = "*";
+
     /**
-     * Reads a group's events, newest first. Each event lists only the positions in the range.
+     * Reads a group's events, newest first. Each event lists only the positions in the range. With {@link #ALL_GROUPS},
+     * an entry is one event for each of its groups, and the events that belong to no group are included.
      *
      * @param range the group "" selects the events that belong to no group, such as brokers' claims
      */
@@ -44,6 +48,7 @@ public interface History {
      * queue id. An offset is never higher than the position's real offset at that point. A position is left out if it
      * did not exist, or if no such offset is known.
      *
+     * @param group a group, or {@link #ALL_GROUPS}; the offsets are then ordered by group first
      * @param topic a topic, or "" for all
      */
     void asOf(

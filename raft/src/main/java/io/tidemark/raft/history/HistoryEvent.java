@@ -12,6 +12,7 @@ import java.util.List;
  * @param positions the number of positions recorded for the entry, in all groups
  * @param truncated whether the entry changed more positions than can be recorded; it cannot be undone then
  * @param changes the positions in this page, ordered by group, topic, broker and queue id
+ * @param group the group under which the event is listed; "" if it belongs to no group or is read as part of an operation
  */
 public record HistoryEvent(
         long revision,
@@ -20,7 +21,25 @@ public record HistoryEvent(
         String subject,
         long positions,
         boolean truncated,
-        List<Change> changes) {
+        List<Change> changes,
+        String group) {
+
+    /** Creates an event that is not listed under a group. */
+    public HistoryEvent(
+            long revision,
+            long timeMillis,
+            Author author,
+            String subject,
+            long positions,
+            boolean truncated,
+            List<Change> changes) {
+        this(revision, timeMillis, author, subject, positions, truncated, changes, "");
+    }
+
+    /** Returns this event as listed under a group. */
+    public HistoryEvent under(String name) {
+        return new HistoryEvent(revision, timeMillis, author, subject, positions, truncated, changes, name);
+    }
 
     /** Returns the subject of a broker's events; "" is the default broker. */
     public static String subjectOf(String broker) {

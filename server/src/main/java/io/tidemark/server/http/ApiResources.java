@@ -38,6 +38,7 @@ public final class ApiResources {
                 Map.entry("/api/v1/groups/", groups::describe),
                 Map.entry("/api/v1/lag", lag::list),
                 Map.entry("/api/v1/lag/", lag::describe),
+                Map.entry("/api/v1/history", history::eventsOfAllGroups),
                 Map.entry("/api/v1/history/", history::events),
                 Map.entry("/api/v1/samples/", history::samples),
                 Map.entry("/api/v1/as-of/", history::asOf),

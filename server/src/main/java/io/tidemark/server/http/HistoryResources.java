@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group's events, samples and past offsets, and the bookmarks. Each is served as the client port's request. */
+/** Events, a group's samples and past offsets, and the bookmarks. Each is served as the client port's request. */
 final class HistoryResources {
 
     private final RemotingResponses responses;
@@ -41,22 +41,40 @@ final class HistoryResources {
 
     void events(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(
-                FieldName.TOPIC, FieldName.SINCE_MILLIS, FieldName.UNTIL_MILLIS, FieldName.AFTER, FieldName.MAX);
-        responses.ask(
-                request.requester(),
-                RequestCode.READ_HISTORY,
-                request.groupFields().build(),
-                reply,
-                answer -> {
-                    EventsBody body = EventsBody.decode(answer.body());
-                    return new Events(
-                            System.currentTimeMillis(),
-                            revision(answer),
-                            body.knownSinceMillis(),
-                            body.complete(),
-                            body.events(),
-                            RemotingResponses.next(body.next()));
-                });
+                FieldName.TOPIC,
+                FieldName.SINCE_MILLIS,
+                FieldName.UNTIL_MILLIS,
+                FieldName.AFTER,
+                FieldName.MAX,
+                FieldName.KIND,
+                FieldName.STATUS);
+        askForEvents(request, request.groupFields().build(), reply);
+    }
+
+    void eventsOfAllGroups(HttpRequest request, HttpReply reply) throws IOException {
+        request.requireKnown(
+                FieldName.TOPIC,
+                FieldName.SINCE_MILLIS,
+                FieldName.UNTIL_MILLIS,
+                FieldName.AFTER,
+                FieldName.MAX,
+                FieldName.KIND,
+                FieldName.STATUS,
+                FieldName.SEARCH);
+        askForEvents(request, request.extFields().build(), reply);
+    }
+
+    private void askForEvents(HttpRequest request, ExtFields fields, HttpReply reply) throws IOException {
+        responses.ask(request.requester(), RequestCode.READ_HISTORY, fields, reply, answer -> {
+            EventsBody body = EventsBody.decode(answer.body());
+            return new Events(
+                    System.currentTimeMillis(),
+                    revision(answer),
+                    body.knownSinceMillis(),
+                    body.complete(),
+                    body.events(),
+                    RemotingResponses.next(body.next()));
+        });
     }
 
     void samples(HttpRequest request, HttpReply reply) throws IOException {

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A listing is either returned in full or rejected, never filtered down to what the account may see. If listings
  * were filtered, a client that copies a table or plans a change from a listing would not notice that entries are
- * missing.
+ * missing. Only the events of all groups are filtered, because nothing is copied or planned from them.
  */
 @SuppressWarnings("ImmutableEnumChecker") // the functions are stateless
 public enum ServedRequest {
@@ -275,16 +275,19 @@ public enum ServedRequest {
 
     /** A broker's events belong to no group, so they require the permission for everything. */
     private static List<Need> history(Permission permission, RemotingCommand request) {
+        if (HistoryRequestHeader.isOfAllGroups(request.extFields())) {
+            return checkedByHandler(permission, request);
+        }
         return HistoryRequestHeader.isOfBroker(request.extFields())
                 ? everything(permission, request)
                 : groupAndAnyTopic(permission, request);
     }
 
-    /** Requires the permission for the request's group, on its topic or else on all topics. */
+    /** Requires the permission for the request's group and topic. If either is absent, it stands for all. */
     private static List<Need> groupAndAnyTopic(Permission permission, RemotingCommand request) {
         ExtFields fields = request.extFields();
         return List.of(
-                new Need(permission, fields.getOr(FieldName.TOPIC, ""), fields.require(FieldName.CONSUMER_GROUP)));
+                new Need(permission, fields.getOr(FieldName.TOPIC, ""), fields.getOr(FieldName.CONSUMER_GROUP, "")));
     }
 
     /** Requires the permission for all topics of the request's group, or for everything if it names no group. */

@@ -16,6 +16,8 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.SamplesBody;
 import io.tidemark.raft.history.AsOf;
+import io.tidemark.raft.history.EventFilter;
+import io.tidemark.raft.history.History;
 import io.tidemark.raft.history.HistoryEvent;
 import io.tidemark.raft.history.HistoryRange;
 import io.tidemark.raft.history.HistorySample;
@@ -103,18 +105,28 @@ class HistoryRequestsTest {
     }
 
     @Test
-    void theHistoryOfOneTopicHasNoEventsOfTheWholeGroup() throws Exception {
-        history.events.addAll(List.of(event(8, false), event(7, false, BILLING)));
+    void theEventsOfAllGroupsAreLimitedToWhatTheAccountMayRead() throws Exception {
+        Author cloner = new Author(ChangeKind.CLONE, "ops", "", "", 0, 0);
+        List<HistoryEvent.Change> changes = List.of(new HistoryEvent.Change(BILLING, 8, 9));
+        history.events.add(new HistoryEvent(7, 1_000, cloner, "from group payroll", 9, false, changes, "billing"));
 
-        RemotingCommand ofTopic = as("reader").call(RequestCode.READ_HISTORY, "consumerGroup=billing topic=orders");
-        RemotingCommand ofGroup = ops.call(RequestCode.READ_HISTORY, "consumerGroup=billing");
+        RemotingCommand restricted = succeeded(as("reader").call(RequestCode.READ_HISTORY, "search=Bill kind=clone"));
+        RemotingCommand full = succeeded(ops.call(RequestCode.READ_HISTORY, "max=5"));
 
-        assertThat(EventsBody.decode(ofTopic.body()).events())
-                .map(EventsBody.Event::revision)
-                .containsExactly(7L);
-        assertThat(EventsBody.decode(ofGroup.body()).events())
-                .map(EventsBody.Event::revision)
-                .containsExactly(8L, 7L);
+        HistoryRange range = (HistoryRange) history.reads.get(0).get(0);
+        EventFilter.Scope readable = range.filter().readable();
+        assertThat(range)
+                .isEqualTo(HistoryRange.of(History.ALL_GROUPS)
+                        .with(new EventFilter("bill", ChangeKind.CLONE, false, readable)));
+        assertThat(readable.includes("orders", "billing")).isTrue();
+        assertThat(readable.includes("", "billing")).isFalse();
+        assertThat(readable.includes("orders", "payroll")).isFalse();
+        assertThat(EventsBody.decode(restricted.body()).events())
+                .map(event -> event.group() + "," + event.subject() + "," + event.positions())
+                .containsExactly("billing,,1");
+        assertThat(EventsBody.decode(full.body()).events())
+                .map(event -> event.group() + "," + event.subject() + "," + event.positions())
+                .containsExactly("billing,from group payroll,9");
     }
 
     @Test
@@ -192,6 +204,9 @@ class HistoryRequestsTest {
                         reader.call(RequestCode.READ_HISTORY, "bname=broker-b"),
                         as("owner").call(RequestCode.READ_HISTORY, "bname=broker-b"),
                         reader.call(RequestCode.READ_AS_OF, "consumerGroup=billing revision=1"),
+                        reader.call(RequestCode.READ_HISTORY, "consumerGroup=billing status=deleted"),
+                        as("owner").call(RequestCode.READ_AS_OF, "revision=1"),
+                        as("owner").call(RequestCode.READ_AS_OF, "topic=orders revision=1"),
                         as("owner").call(RequestCode.EXPORT_HISTORY, "")))
                 .extracting(BrokerSession::errorOf)
                 .containsOnly(ErrorKind.NO_PERMISSION);
@@ -200,6 +215,12 @@ class HistoryRequestsTest {
                         ops.call(RequestCode.READ_HISTORY, "consumerGroup=g topic=a@b"),
                         ops.call(RequestCode.READ_HISTORY, "consumerGroup=g max=10001"),
                         ops.call(RequestCode.READ_HISTORY, "consumerGroup=g sinceMillis=2 untilMillis=1"),
+                        ops.call(RequestCode.READ_HISTORY, "consumerGroup=*"),
+                        ops.call(RequestCode.READ_HISTORY, "samples=true"),
+                        ops.call(RequestCode.READ_HISTORY, "kind=removal"),
+                        ops.call(RequestCode.READ_HISTORY, "status=stalled"),
+                        ops.call(RequestCode.READ_HISTORY, "status=deleted topic=orders"),
+                        ops.call(RequestCode.READ_AS_OF, "consumerGroup= revision=1"),
                         ops.call(RequestCode.READ_AS_OF, "consumerGroup=g"),
                         ops.call(RequestCode.READ_AS_OF, "consumerGroup=g revision=1 timeMillis=1"),
                         ops.call(RequestCode.READ_OPERATION, "revision=0")))

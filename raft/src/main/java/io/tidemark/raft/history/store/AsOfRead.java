@@ -4,6 +4,7 @@ import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.history.AsOf;
+import io.tidemark.raft.history.History;
 import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.KnownOffset;
 import java.util.ArrayList;
@@ -13,10 +14,9 @@ import java.util.TreeMap;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
- * Reads a page of a group's offsets as of a point in the past; see {@link History#asOf}. Used once, by one thread.
+ * Reads a page of one group's or all groups' offsets as of a point in the past; see {@link History#asOf}. Used once, by one thread.
  *
  * <p>A result must never exceed the real offset at the point, because a reset to it would skip messages. There are two
  * safe sources:
@@ -32,8 +32,13 @@ final class AsOfRead {
     /** Bounds the work for a group that moves back all the time. Older events are treated like a gap. */
     private static final int EVENTS_MAX = 100_000;
 
+    /** Bounds the work for a page of all groups, because one topic may have only a few of a sample's rows. */
+    private static final int SCANNED_ROWS_MAX = 20_000;
+
     private final HistoryView view;
+    private final boolean ofAllGroups;
     private final String group;
+    private final String topic;
     private final String names;
     private final AsOf point;
     private final Slot first;
@@ -42,6 +47,12 @@ final class AsOfRead {
     /** The first {@code max + 1} positions. A removed position has the offset {@link OffsetView#NONE}. */
     private final NavigableMap<Slot, Known> found = new TreeMap<>();
 
+    /** Where the next page begins, if an event or sample had too many rows to scan. */
+    private @Nullable Slot end;
+
+    /** The newest event that has not been read, or null if there is none. */
+    private @Nullable Mark nextEvent;
+
     private int eventsRead;
 
     private record Known(long offset, long revision, long timeMillis) {}
@@ -49,7 +60,9 @@ final class AsOfRead {
     AsOfRead(HistoryView view, String group, String topic, AsOf point, @Nullable PageCursor cursor, int max) {
         this.view = view;
         this.group = group;
-        this.names = Keys.names(group, topic);
+        this.ofAllGroups = group.equals(History.ALL_GROUPS);
+        this.topic = topic;
+        this.names = ofAllGroups ? "" : Keys.names(group, topic);
         this.point = point;
         this.first = cursor == null ? Slot.START : cursor.slot();
         this.max = max;
@@ -84,7 +97,12 @@ final class AsOfRead {
                         .findFirst()
                         .orElse(Long.MAX_VALUE)
                 : Math.max(0, point.value());
-        view.eventLists.seekForPrev(Keys.groupEvent(group, new Mark(Long.MAX_VALUE, untilMillis)));
+        if (ofAllGroups) {
+            nextEvent = eventAtOrBefore(point.isRevision() ? point.value() : view.indexLimit(untilMillis));
+        } else {
+            view.eventLists.seekForPrev(Keys.groupEvent(group, new Mark(Long.MAX_VALUE, untilMillis)));
+            nextEvent = listedEvent();
+        }
         long periodMillis = 0;
         for (int i = view.samples.size() - 1;
                 i >= 0 && view.samples.get(i).index() >= span.from().index();
@@ -106,14 +124,10 @@ final class AsOfRead {
         return readEventsAfter(span.from().index()) && span.from().index() == 0;
     }
 
-    /** Continues to read the group's events backwards. Returns false if there are too many. */
+    /** Continues to read the events backwards. Returns false if there are too many. */
     private boolean readEventsAfter(long index) throws RocksDBException {
-        byte[] prefix = Keys.groupEvents(group);
-        for (RocksIterator list = view.eventLists; HistoryView.isAt(list, prefix); list.prev()) {
-            Mark at = Keys.listedEvent(list.key());
-            if (at.index() <= index) {
-                break;
-            }
+        while (nextEvent != null && nextEvent.index() > index) {
+            Mark at = nextEvent;
             if (++eventsRead > EVENTS_MAX) {
                 return false;
             }
@@ -122,15 +136,55 @@ final class AsOfRead {
                         at.index(),
                         names,
                         first.name(),
-                        (name, value) -> StoredEvent.decodeRow(
+                        selected((name, value) -> StoredEvent.decodeRow(
                                 value,
                                 (queueId, before, after) -> offer(
                                         new Slot(name, queueId),
                                         new Known(after, at.index(), at.timeMillis()),
-                                        false)));
+                                        false))));
+            }
+            if (ofAllGroups) {
+                nextEvent = eventAtOrBefore(at.index() - 1);
+            } else {
+                view.eventLists.prev();
+                nextEvent = listedEvent();
             }
         }
         return true;
+    }
+
+    private @Nullable Mark listedEvent() throws RocksDBException {
+        return HistoryView.isAt(view.eventLists, Keys.groupEvents(group))
+                ? Keys.listedEvent(view.eventLists.key())
+                : null;
+    }
+
+    /** Returns the newest event up to an index. Skips records that are only partly written or deleted. */
+    private @Nullable Mark eventAtOrBefore(long index) throws RocksDBException {
+        for (long at = view.eventAtOrBefore(index); at > 0; at = view.eventAtOrBefore(at - 1)) {
+            StoredEvent event = view.event(at);
+            if (event != null) {
+                return event.at();
+            }
+        }
+        return null;
+    }
+
+    /** Limits a visitor to the topic's rows in this page, and ends the page where the scan has gone far enough. */
+    private HistoryView.RowVisitor selected(HistoryView.RowVisitor visitor) {
+        int[] scanned = {0};
+        return (name, value) -> {
+            Slot slot = new Slot(name, 0);
+            if (!fits(slot)) {
+                return false;
+            }
+            if (++scanned[0] > SCANNED_ROWS_MAX) {
+                end = slot;
+                found.tailMap(slot, true).clear();
+                return false;
+            }
+            return (!topic.isEmpty() && !topic.equals(Keys.topicOfName(name))) || visitor.row(name, value);
+        };
     }
 
     /** Reads the old offsets of an event, which are exact for the preceding revision. */
@@ -141,12 +195,12 @@ final class AsOfRead {
                     index,
                     names,
                     first.name(),
-                    (name, value) -> StoredEvent.decodeRow(
+                    selected((name, value) -> StoredEvent.decodeRow(
                             value,
                             (queueId, before, after) -> offer(
                                     new Slot(name, queueId),
                                     new Known(before, index - 1, event.at().timeMillis()),
-                                    true)));
+                                    true))));
         }
     }
 
@@ -174,21 +228,23 @@ final class AsOfRead {
                 sample,
                 names,
                 first.name(),
-                (name, value) -> fits(new Slot(name, 0))
-                        && SampleFile.decode(
-                                value,
-                                sample,
-                                (queueId, offset, moved) -> !wantsMoved.test(moved)
-                                        || offer(
-                                                new Slot(name, queueId),
-                                                new Known(offset, sample.index(), moved * 1_000),
-                                                exact)));
+                selected((name, value) -> SampleFile.decode(
+                        value,
+                        sample,
+                        (queueId, offset, moved) -> !wantsMoved.test(moved)
+                                || offer(
+                                        new Slot(name, queueId),
+                                        new Known(offset, sample.index(), moved * 1_000),
+                                        exact))));
     }
 
     private void readTable(FrozenOffsets table, LongPredicate wantsMoved) {
         table.forEachRow((row, offsets) -> {
-            String name = RowKey.isOfGroup(row, group) ? Keys.nameOfRow(row) : "";
-            for (int i = 0; name.startsWith(names) && i < offsets.size(); i++) {
+            if (!(ofAllGroups || RowKey.isOfGroup(row, group)) || !(topic.isEmpty() || RowKey.isOfTopic(row, topic))) {
+                return;
+            }
+            String name = Keys.nameOfRow(row);
+            for (int i = 0; i < offsets.size(); i++) {
                 long moved = offsets.movedSeconds(i);
                 if (wantsMoved.test(moved)) {
                     offer(
@@ -222,13 +278,13 @@ final class AsOfRead {
     }
 
     private boolean fits(Slot slot) {
-        return found.size() <= max || slot.compareTo(found.lastKey()) <= 0;
+        return (end == null || slot.compareTo(end) < 0)
+                && (found.size() <= max || slot.compareTo(found.lastKey()) <= 0);
     }
 
     private HistoryPage<KnownOffset> page(boolean complete) {
-        String next = found.size() > max
-                ? new PageCursor(Mark.ORIGIN, found.pollLastEntry().getKey()).text()
-                : "";
+        Slot following = found.size() > max ? found.pollLastEntry().getKey() : end;
+        String next = following == null ? "" : new PageCursor(Mark.ORIGIN, following).text();
         List<KnownOffset> offsets = new ArrayList<>();
         found.forEach((slot, known) -> {
             if (known.offset() != OffsetView.NONE) {

@@ -1,6 +1,8 @@
 package io.tidemark.raft.history.store;
 
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.raft.history.EventFilter;
+import io.tidemark.raft.history.History;
 import io.tidemark.raft.history.HistoryEvent;
 import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.HistoryRange;
@@ -14,8 +16,8 @@ import org.rocksdb.RocksIterator;
 /** Reads pages of events. */
 final class EventReads {
 
-    /** Bounds the work for a page, because a filter can reject any number of events. */
-    private static final int SCANNED_EVENTS_MAX = 20_000;
+    /** Bounds the work for a page, because a filter can reject any number of events, groups and rows. */
+    private static final int SCANNED_MAX = 20_000;
 
     /** Bounds the size of a page, because an event's header can take a kilobyte. */
     private static final int EVENTS_MAX = 1_000;
@@ -39,7 +41,85 @@ final class EventReads {
     }
 
     /** See {@link History#events}. */
-    HistoryPage<HistoryEvent> ofGroup(HistoryRange range) throws RocksDBException {
+    HistoryPage<HistoryEvent> of(HistoryRange range) throws RocksDBException {
+        if (range.group().equals(History.ALL_GROUPS)) {
+            readAllGroups(range, (event, group, firstRow) -> addOfGroup(event, group, range));
+        } else {
+            readGroup(range);
+        }
+        return view.page(view.covers(range, isFilling), events, budget.next());
+    }
+
+    /** Reads a range whose filter asks for {@linkplain EventFilter#deletions deletions}. */
+    HistoryPage<HistoryEvent> ofDeletions(HistoryRange range, Deletions deletions) throws RocksDBException {
+        if (range.group().equals(History.ALL_GROUPS)) {
+            readAllGroups(range, (event, group, firstRow) -> {
+                Slot first = PageCursor.firstSlot(cursor, event.at().index());
+                boolean isOnPreviousPage = first.name().startsWith(Keys.names(group, ""));
+                if (!firstRow.isEmpty()
+                        && !isOnPreviousPage
+                        && range.filter().readable().includes("", group)
+                        && event.equals(deletions.of(group))
+                        && take(event.at(), new Slot(firstRow, 0))) {
+                    events.add(event.with(List.of()).under(group));
+                }
+            });
+        } else {
+            StoredEvent event = deletions.of(range.group());
+            if (event != null && selects(range, event)) {
+                events.add(event.with(List.of()).under(range.group()));
+            }
+        }
+        return view.page(view.covers(range, isFilling), events, budget.next());
+    }
+
+    /** Receives a group of an event, with the name of its first row or "" if the event has no positions. */
+    private interface GroupVisitor {
+        void group(StoredEvent event, String group, String firstRow) throws RocksDBException;
+    }
+
+    /**
+     * Walks the events by index, which is also their order in time. The scan limit ends a page only between two events,
+     * so that a cursor never names a row that the reader may not see.
+     */
+    private void readAllGroups(HistoryRange range, GroupVisitor visitor) throws RocksDBException {
+        long index = view.eventAtOrBefore(cursor != null ? cursor.at().index() : view.indexLimit(range.untilMillis()));
+        for (; index > 0 && hasRoomFor(new Mark(index, 0)); index = view.eventAtOrBefore(index - 1)) {
+            StoredEvent event = view.event(index);
+            if (event != null && event.at().timeMillis() < range.sinceMillis()) {
+                break;
+            }
+            if (event != null && selects(range, event)) {
+                visitGroups(event, range.filter(), visitor);
+            }
+        }
+    }
+
+    private void visitGroups(StoredEvent event, EventFilter filter, GroupVisitor visitor) throws RocksDBException {
+        long index = event.at().index();
+        if (event.positions() == 0 && filter.matches(event.group())) {
+            visitor.group(event, event.group(), "");
+        }
+        String row =
+                view.firstEventRow(index, PageCursor.firstSlot(cursor, index).name());
+        while (row != null && !budget.hasEnded()) {
+            String group = Keys.groupOfName(row);
+            scanned++;
+            if (filter.matches(group)) {
+                visitor.group(event, group, row);
+            }
+            row = view.firstEventRow(index, Keys.afterGroup(group));
+        }
+    }
+
+    private static boolean selects(HistoryRange range, StoredEvent event) {
+        return event.at().timeMillis() >= range.sinceMillis()
+                && event.at().timeMillis() <= range.untilMillis()
+                && range.filter().matches(event.author().kind())
+                && (range.subject().isEmpty() || range.subject().equals(event.subject()));
+    }
+
+    private void readGroup(HistoryRange range) throws RocksDBException {
         RocksIterator list = view.eventLists;
         byte[] prefix = Keys.groupEvents(range.group());
         Mark first = cursor != null ? cursor.at() : new Mark(Long.MAX_VALUE, Math.max(0, range.untilMillis()));
@@ -50,11 +130,10 @@ final class EventReads {
                 break;
             }
             StoredEvent event = hasRoomFor(at) ? view.event(at.index()) : null;
-            if (event != null && (range.subject().isEmpty() || range.subject().equals(event.subject()))) {
-                add(event, Keys.names(range.group(), range.topic()));
+            if (event != null && selects(range, event)) {
+                addOfGroup(event, range.group(), range);
             }
         }
-        return view.page(view.covers(range, isFilling), events, budget.next());
     }
 
     /** See {@link History#operation}. */
@@ -65,7 +144,7 @@ final class EventReads {
         }
         long operation = named.author().operation();
         if (operation == 0) {
-            add(named, "");
+            add(named, "", "", EventFilter.Scope.ALL);
             return view.page(!named.truncated(), events, budget.next());
         }
         RocksIterator list = view.eventLists;
@@ -79,7 +158,7 @@ final class EventReads {
             // A client chooses the operation's number, so another account could reuse it.
             if (event != null && event.author().account().equals(named.author().account())) {
                 complete &= isFarFromGaps(event);
-                add(event, "");
+                add(event, "", "", EventFilter.Scope.ALL);
             }
         }
         return view.page(complete, events, budget.next());
@@ -103,34 +182,54 @@ final class EventReads {
     }
 
     private boolean hasRoomFor(Mark event) {
-        if (++scanned > SCANNED_EVENTS_MAX || events.size() == EVENTS_MAX) {
+        if (!budget.hasEnded() && ++scanned > SCANNED_MAX) {
             budget.endAt(event, Slot.START);
         }
         return !budget.hasEnded();
     }
 
-    private void add(StoredEvent event, String names) throws RocksDBException {
+    /** Takes the space of a position in the event that is added next. */
+    private boolean take(Mark at, Slot slot) {
+        if (events.size() == EVENTS_MAX) {
+            budget.fill();
+        }
+        return budget.take(at, slot);
+    }
+
+    private void addOfGroup(StoredEvent event, String group, HistoryRange range) throws RocksDBException {
+        add(event, group, range.topic(), range.filter().readable());
+    }
+
+    /** Adds an event with its changes in one group or, for "", in all. */
+    private void add(StoredEvent event, String group, String topic, EventFilter.Scope readable)
+            throws RocksDBException {
         Mark at = event.at();
         if (event.positions() == 0) {
-            if (budget.take(at, Slot.START)) {
-                events.add(event.with(List.of()));
+            // Claims and bookmarks belong to the whole group, so the permission for one topic does not cover them.
+            if (topic.isEmpty() && readable.includes("", group) && take(at, Slot.START)) {
+                events.add(event.with(List.of()).under(group));
             }
             return;
         }
         Slot first = PageCursor.firstSlot(cursor, at.index());
         List<HistoryEvent.Change> changes = new ArrayList<>();
+        String names = group.isEmpty() ? "" : Keys.names(group, topic);
         view.eventRows(at.index(), names, first.name(), (name, value) -> {
+            if (!readable.includes(Keys.topicOfName(name), Keys.groupOfName(name))) {
+                scanned++;
+                return true;
+            }
             String row = Keys.rowOfName(name);
             return StoredEvent.decodeRow(value, (queueId, before, after) -> {
                 Slot slot = new Slot(name, queueId);
-                if (slot.compareTo(first) >= 0 && budget.take(at, slot)) {
+                if (slot.compareTo(first) >= 0 && take(at, slot)) {
                     changes.add(new HistoryEvent.Change(new PositionKey(row, queueId), before, after));
                 }
                 return !budget.hasEnded();
             });
         });
         if (!changes.isEmpty()) {
-            events.add(event.with(changes));
+            events.add(event.with(changes).under(group));
         }
     }
 }

@@ -55,6 +55,34 @@ final class HistoryView implements AutoCloseable {
         return event.truncated() || coverage.has(span -> span.hasEntry(index)) ? event : null;
     }
 
+    /** Returns the highest index up to {@code index} that has records of an event, or 0. Moves {@link #eventLists}. */
+    long eventAtOrBefore(long index) throws RocksDBException {
+        if (index < 1) {
+            return 0;
+        }
+        eventLists.seekForPrev(Keys.event(index));
+        eventLists.status();
+        return eventLists.isValid() && Keys.isOfEvent(eventLists.key()) ? Keys.eventIndex(eventLists.key()) : 0;
+    }
+
+    /** Returns an index after which all entries are later than a time. Entries' times never decrease. */
+    long indexLimit(long timeMillis) {
+        return samples.stream()
+                .filter(sample -> sample.timeMillis() > timeMillis)
+                .mapToLong(StoredSample::index)
+                .findFirst()
+                .orElse(now.index());
+    }
+
+    /** Returns the name of an event's first row from the name {@code first} on, or null. */
+    @Nullable
+    String firstEventRow(long index, String first) throws RocksDBException {
+        byte[] event = Keys.event(index);
+        // The header's key precedes every row.
+        eventRecords.seek(Keys.row(event, first.isEmpty() ? "\0" : first));
+        return isAt(eventRecords, event) ? Keys.name(eventRecords.key()) : null;
+    }
+
     /** Visits an event's rows whose names begin with {@code names}, from the name {@code first} on. */
     void eventRows(long index, String names, String first, RowVisitor visitor) throws RocksDBException {
         rows(eventRecords, Keys.event(index), names, first, visitor);

@@ -128,6 +128,16 @@ final class Keys {
         return name.substring(0, name.indexOf(SEPARATOR));
     }
 
+    static String topicOfName(String name) {
+        int start = name.indexOf(SEPARATOR) + 1;
+        return name.substring(start, name.indexOf(SEPARATOR, start));
+    }
+
+    /** Returns a name that follows the names of a group's rows, and precedes those of the next group. */
+    static String afterGroup(String group) {
+        return group + (char) (SEPARATOR + 1);
+    }
+
     /** Returns the prefix of the names of a group's rows, in one topic or, for "", in all. */
     static String names(String group, String topic) {
         return group + SEPARATOR + (topic.isEmpty() ? "" : topic + SEPARATOR);

@@ -120,7 +120,18 @@ public final class NodeHistory implements History, AutoCloseable {
     public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {
         submit(listener, access -> {
             PageCursor from = parse(cursor, PageCursor::parse);
-            return access.read((store, view) -> new EventReads(view, from, limit(max), isFilling(view)).ofGroup(range));
+            if (!range.filter().deletions()) {
+                return access.read((store, view) -> new EventReads(view, from, limit(max), isFilling(view)).of(range));
+            }
+            FrozenOffsets frozen = table.freeze();
+            try {
+                return access.readAt(
+                        Mark.of(frozen.summary()),
+                        (store, view) -> new EventReads(view, from, limit(max), isFilling(view))
+                                .ofDeletions(range, new Deletions(view, frozen)));
+            } finally {
+                frozen.release();
+            }
         });
     }
 

@@ -27,6 +27,11 @@ final class PageBudget {
         return true;
     }
 
+    /** Leaves no space for further positions. */
+    void fill() {
+        left = 0;
+    }
+
     void endAt(Mark at, Slot slot) {
         next = new PageCursor(at, slot).text();
     }

@@ -15,6 +15,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.RowSelection;
 import io.tidemark.raft.history.AsOf;
+import io.tidemark.raft.history.History;
 import io.tidemark.raft.history.HistoryEvent;
 import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.HistoryRange;
@@ -68,6 +69,7 @@ class HistoryModelTest extends HistoryFixture {
             injectFault(faulty, snapshot);
             run(random.nextInt(30), cluster, healthy.get(0));
             checkAsOf(faulty);
+            checkAllGroups(faulty);
             faulty.reachable = healthy;
             SimulatedNode.awaitThat(() -> coverage(faulty).equals(coverage(healthy.get(0))));
             checkAgreement();
@@ -188,7 +190,38 @@ class HistoryModelTest extends HistoryFixture {
         states.add(after);
     }
 
+    /** Checks that the reads of all groups are the union of the groups' own reads. */
+    private void checkAllGroups(SimulatedNode node) {
+        int max = 1 + random.nextInt(12);
+        List<HistoryEvent> events =
+                node.events(HistoryRange.of(History.ALL_GROUPS)).items();
+        for (String group : GROUPS) {
+            assertThat(changesOf(events, group))
+                    .as("seed %d", seed)
+                    .isEqualTo(changesOf(node.events(HistoryRange.of(group)).items(), group));
+        }
+        for (int i = 0; i < 5 && !log.isEmpty(); i++) {
+            AsOf point = randomPoint();
+            HistoryPage<KnownOffset> all = node.all(
+                    (history, cursor, listener) -> history.asOf(History.ALL_GROUPS, "", point, cursor, max, listener));
+            assertThat(all.items())
+                    .as("as of %s, seed %d", point, seed)
+                    .isEqualTo(GROUPS.stream()
+                            .flatMap(group -> node.asOf(group, point).items().stream())
+                            .toList());
+        }
+    }
+
+    /** Lists single changes, because pages split events at different places. */
+    private static List<String> changesOf(List<HistoryEvent> events, String group) {
+        return events.stream()
+                .filter(event -> event.group().equals(group))
+                .flatMap(event -> event.changes().stream().map(change -> event.revision() + " " + change))
+                .toList();
+    }
+
     private void checkAgreement() {
+        checkAllGroups(cluster.get(0));
         for (String group : GROUPS) {
             HistoryRange range = HistoryRange.of(group);
             for (SimulatedNode node : cluster.subList(1, cluster.size())) {

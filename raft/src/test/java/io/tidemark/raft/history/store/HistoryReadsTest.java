@@ -60,7 +60,14 @@ class HistoryReadsTest extends HistoryFixture {
 
     private static HistoryEvent event(long revision, long after, Author author, long from, long to) {
         return new HistoryEvent(
-                revision, START + after, author, "", 1, false, List.of(new HistoryEvent.Change(queue(0), from, to)));
+                revision,
+                START + after,
+                author,
+                "",
+                1,
+                false,
+                List.of(new HistoryEvent.Change(queue(0), from, to)),
+                GROUP);
     }
 
     @Test

@@ -21,7 +21,8 @@ final class HistoryBodies {
      * Upper bound on the JSON of an event with one position, in bytes. A code point of the reason can take two escapes
      * of six bytes.
      */
-    static final int EVENT_BYTES_MAX = POSITION_BYTES_MAX + 12 * AuthorHeader.REASON_LENGTH_MAX + 2_048;
+    static final int EVENT_BYTES_MAX =
+            POSITION_BYTES_MAX + RowKey.LENGTH_MAX + 12 * AuthorHeader.REASON_LENGTH_MAX + 2_048;
 
     private HistoryBodies() {}
 
@@ -35,15 +36,15 @@ final class HistoryBodies {
 
     static SamplesBody samples(HistoryPage<HistorySample> page) {
         List<SamplesBody.Sample> samples = page.items().stream()
-                .flatMap(sample ->
-                        sample.offsets().stream().map(known -> sample(known, sample.revision(), sample.timeMillis())))
+                .flatMap(sample -> sample.offsets().stream()
+                        .map(known -> sample(known, sample.revision(), sample.timeMillis(), false)))
                 .toList();
         return new SamplesBody(samples, page.knownSinceMillis(), page.complete(), page.next());
     }
 
-    static SamplesBody pastOffsets(HistoryPage<KnownOffset> page) {
+    static SamplesBody pastOffsets(HistoryPage<KnownOffset> page, boolean withGroups) {
         List<SamplesBody.Sample> samples = page.items().stream()
-                .map(known -> sample(known, known.revision(), known.timeMillis()))
+                .map(known -> sample(known, known.revision(), known.timeMillis(), withGroups))
                 .toList();
         return new SamplesBody(samples, page.knownSinceMillis(), page.complete(), page.next());
     }
@@ -61,7 +62,8 @@ final class HistoryBodies {
                 author.undoes(),
                 event.positions(),
                 event.changes().stream().map(HistoryBodies::change).toList(),
-                event.subject());
+                event.subject(),
+                event.group());
     }
 
     private static EventsBody.Change change(HistoryEvent.Change change) {
@@ -75,9 +77,15 @@ final class HistoryBodies {
                 change.after());
     }
 
-    private static SamplesBody.Sample sample(KnownOffset known, long revision, long timeMillis) {
+    private static SamplesBody.Sample sample(KnownOffset known, long revision, long timeMillis, boolean withGroup) {
         String row = known.key().row();
         return new SamplesBody.Sample(
-                RowKey.broker(row), RowKey.topic(row), known.key().queueId(), known.offset(), revision, timeMillis);
+                RowKey.broker(row),
+                RowKey.topic(row),
+                known.key().queueId(),
+                known.offset(),
+                revision,
+                timeMillis,
+                withGroup ? RowKey.group(row) : "");
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.server.handler.history;
 
 import io.tidemark.core.access.Permission;
+import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.core.protocol.AsOfRequestHeader;
@@ -9,15 +10,19 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.HistoryPartHeader;
 import io.tidemark.core.protocol.HistoryRequestHeader;
+import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.OperationRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.ReadListener;
 import io.tidemark.raft.history.AsOf;
+import io.tidemark.raft.history.EventFilter;
+import io.tidemark.raft.history.History;
 import io.tidemark.raft.history.HistoryEvent;
 import io.tidemark.raft.history.HistoryPage;
 import io.tidemark.raft.history.HistoryRange;
 import io.tidemark.server.access.AccessControl;
+import io.tidemark.server.access.Caller;
 import io.tidemark.server.access.Need;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
@@ -26,6 +31,8 @@ import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.ResponsePermits;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Handles {@code READ_HISTORY}, {@code READ_AS_OF}, {@code READ_OPERATION} and {@code EXPORT_HISTORY}. Responses are
@@ -55,15 +62,19 @@ public final class HistoryHandlers {
         this.samplePositionsMax = pageBytesMax / HistoryBodies.POSITION_BYTES_MAX;
     }
 
-    /** Returns a page of a group's events or samples, or of a broker's events. */
+    /** Returns a page of a group's events or samples, of a broker's events, or of the events of all readable groups. */
     public void history(RemotingCommand request, RequestExchange exchange) {
         ExtFields fields = request.extFields();
         HistoryRequestHeader header = HistoryRequestHeader.from(fields);
-        HistoryRange range = HistoryRequestHeader.isOfBroker(fields)
-                ? HistoryRange.ofBroker(
-                        NameFields.requireBroker(fields, brokers), header.sinceMillis(), header.untilMillis())
-                : new HistoryRange(
-                        group(fields), NameFields.optionalTopic(fields), header.sinceMillis(), header.untilMillis());
+        Caller caller = exchange.caller();
+        // The router has checked the permission for a single group or a broker.
+        boolean restricted = HistoryRequestHeader.isOfAllGroups(fields) && !mayRead(caller, "", "");
+        HistoryRange range = range(fields, header)
+                .with(new EventFilter(
+                        header.search(),
+                        kind(header),
+                        header.deletions(),
+                        restricted ? (topic, group) -> mayRead(caller, topic, group) : EventFilter.Scope.ALL));
         if (!permits.admit(exchange)) {
             return;
         }
@@ -85,12 +96,55 @@ public final class HistoryHandlers {
                             Math.min(header.max(), eventPositionsMax),
                             responder(
                                     exchange,
-                                    page -> HistoryBodies.events(range.topic().isEmpty() ? page : withPositions(page))
+                                    page -> HistoryBodies.events(restricted ? withoutOtherGroups(page) : page)
                                             .encode()));
         }
     }
 
-    /** Returns a page of a group's offsets at a past time or revision. */
+    private HistoryRange range(ExtFields fields, HistoryRequestHeader header) {
+        if (HistoryRequestHeader.isOfBroker(fields)) {
+            return HistoryRange.ofBroker(
+                    NameFields.requireBroker(fields, brokers), header.sinceMillis(), header.untilMillis());
+        }
+        String topic = NameFields.optionalTopic(fields);
+        if (header.deletions() && !topic.isEmpty()) {
+            throw InvalidFieldException.bad(
+                    FieldName.TOPIC, topic, "no topic with status=deleted, which is about whole groups");
+        }
+        return new HistoryRange(group(fields), topic, header.sinceMillis(), header.untilMillis());
+    }
+
+    private static @Nullable ChangeKind kind(HistoryRequestHeader header) {
+        return header.kind().isEmpty()
+                ? null
+                : Stream.of(ChangeKind.values())
+                        .filter(kind -> kind.name().equalsIgnoreCase(header.kind()))
+                        .findFirst()
+                        .orElseThrow(() -> InvalidFieldException.bad(
+                                FieldName.KIND, header.kind(), "one of " + List.of(ChangeKind.values())));
+    }
+
+    private boolean mayRead(Caller caller, String topic, String group) {
+        return access.allows(caller, () -> List.of(new Need(Permission.GET, topic, group)));
+    }
+
+    /** Removes what events reveal of groups besides their own: the number of their positions, and a clone's source. */
+    private static HistoryPage<HistoryEvent> withoutOtherGroups(HistoryPage<HistoryEvent> page) {
+        List<HistoryEvent> events = page.items().stream()
+                .map(event -> new HistoryEvent(
+                        event.revision(),
+                        event.timeMillis(),
+                        event.author(),
+                        event.author().kind() == ChangeKind.CLONE ? "" : event.subject(),
+                        event.changes().size(),
+                        event.truncated(),
+                        event.changes(),
+                        event.group()))
+                .toList();
+        return new HistoryPage<>(page.revision(), page.knownSinceMillis(), page.complete(), events, page.next());
+    }
+
+    /** Returns a page of one group's or all groups' offsets at a past time or revision. */
     public void asOf(RemotingCommand request, RequestExchange exchange) {
         ExtFields fields = request.extFields();
         AsOfRequestHeader header = AsOfRequestHeader.from(fields);
@@ -109,7 +163,8 @@ public final class HistoryHandlers {
                             samplePositionsMax,
                             responder(
                                     exchange,
-                                    page -> HistoryBodies.pastOffsets(page).encode()));
+                                    page -> HistoryBodies.pastOffsets(page, group.equals(History.ALL_GROUPS))
+                                            .encode()));
         }
     }
 
@@ -139,14 +194,6 @@ public final class HistoryHandlers {
                                     (revision, part) -> exchange.succeed(
                                             new HistoryPartHeader(revision, part.next()).toFields(), part.bytes())));
         }
-    }
-
-    /** Leaves out claims and bookmarks, which belong to the whole group. The permission for one topic does not cover them. */
-    private static HistoryPage<HistoryEvent> withPositions(HistoryPage<HistoryEvent> page) {
-        List<HistoryEvent> events = page.items().stream()
-                .filter(event -> !event.changes().isEmpty())
-                .toList();
-        return new HistoryPage<>(page.revision(), page.knownSinceMillis(), page.complete(), events, page.next());
     }
 
     private void respondWithOperation(
@@ -194,6 +241,8 @@ public final class HistoryHandlers {
     }
 
     private static String group(ExtFields fields) {
-        return NameFields.requireGroup(fields, FieldName.CONSUMER_GROUP);
+        return fields.get(FieldName.CONSUMER_GROUP) == null
+                ? History.ALL_GROUPS
+                : NameFields.requireGroup(fields, FieldName.CONSUMER_GROUP);
     }
 }

@@ -1,0 +1,93 @@
+package io.tidemark.cli.history;
+
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.output.FreeText;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.client.History;
+import io.tidemark.client.HistoryEvent;
+import io.tidemark.client.HistoryQuery;
+import io.tidemark.client.HistoryResult;
+import io.tidemark.client.NoPermissionException;
+import io.tidemark.client.RefusedException;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * Tells the user when and by whom a missing group was deleted, and how to undo that. Prints only to standard error, and
+ * never fails a command.
+ */
+public final class DeletedGroups {
+
+    private static final int GROUPS_MAX = 5;
+
+    /** RocketMQ's tools delete a group on one broker after another, and each of those deletions has its own undo. */
+    private static final Duration STEPS_DURATION_MAX = Duration.ofMinutes(10);
+
+    private DeletedGroups() {}
+
+    /** Reports a group's deletion. Prints nothing if the group has positions, or if history does not know. */
+    public static void report(Servers servers, Terminal terminal, String group) {
+        report(servers, terminal, HistoryQuery.ofGroup(group));
+    }
+
+    /** Reports the most recently deleted groups whose names contain a text. */
+    public static void reportMatching(Servers servers, Terminal terminal, String search) {
+        report(servers, terminal, HistoryQuery.ofAllGroups().search(search));
+    }
+
+    private static void report(Servers servers, Terminal terminal, HistoryQuery groups) {
+        try (TidemarkClient client = servers.client()) {
+            HistoryResult<HistoryEvent> found =
+                    client.history().events(groups.deletions().limit(GROUPS_MAX));
+            for (HistoryEvent deletion : found.items()) {
+                terminal.say(describe(deletion, servers));
+                reportEarlierSteps(client.history(), terminal, deletion);
+            }
+            if (found.truncated()) {
+                terminal.say("More deleted groups match. Narrow the search, or see 'tidemark offsets history'.");
+            }
+        } catch (RefusedException | NoPermissionException expected) {
+            // The cluster or the account has no history, so the command's own message is all that is known.
+        } catch (TidemarkException e) {
+            terminal.say("Could not search the history for a deletion: " + e.getMessage());
+        }
+    }
+
+    private static String describe(HistoryEvent deletion, Servers servers) {
+        return "The group " + deletion.group() + " was deleted at " + deletion.time()
+                + (deletion.account().isEmpty() ? "" : " by " + new FreeText(deletion.account()))
+                + (deletion.address().isEmpty() ? "" : " from " + new FreeText(deletion.address()))
+                + (deletion.account().isEmpty() && deletion.address().isEmpty() ? " on its broker" : "")
+                + (deletion.reason().isEmpty() ? "" : " (reason: " + new FreeText(deletion.reason()) + ")")
+                + (isUndoable(deletion)
+                        ? ". To undo: " + servers.command("undo", Long.toString(deletion.revision()))
+                        : ". Its offsets: " + servers.command("offsets", "history", "--group", deletion.group()));
+    }
+
+    private static boolean isUndoable(HistoryEvent event) {
+        return event.kind() != HistoryEvent.Kind.REWIND && event.kind() != HistoryEvent.Kind.CLAIM;
+    }
+
+    /** Names the deletions that directly precede the last one, because its undo does not restore their positions. */
+    private static void reportEarlierSteps(History history, Terminal terminal, HistoryEvent last)
+            throws TidemarkException {
+        List<HistoryEvent> events = history.events(HistoryQuery.ofGroup(last.group())
+                        .since(last.time().minus(STEPS_DURATION_MAX))
+                        .until(last.time()))
+                .items();
+        String revisions = events.stream()
+                .filter(event ->
+                        event.revision() < last.revision() && !event.changes().isEmpty())
+                .takeWhile(event -> event.kind() == HistoryEvent.Kind.DELETE)
+                .filter(event -> event.operation() == 0 || event.operation() != last.operation())
+                .map(event -> Long.toString(event.revision()))
+                .collect(Collectors.joining(", "));
+        if (!revisions.isEmpty()) {
+            terminal.say("Other positions of " + last.group()
+                    + " were deleted shortly before. To restore them, also undo " + revisions + ".");
+        }
+    }
+}
