@@ -173,6 +173,15 @@ public final class TableChange {
         return of(new WriteBrokerOffsets(0, write));
     }
 
+    /**
+     * Like {@link #write}, for a change that an admin tool made at the broker.
+     *
+     * @param previous the broker's offsets just before the change
+     */
+    public static TableChange adminChange(BrokerWrite write, BrokerRows previous, Author author) {
+        return of(new WriteBrokerOffsets(0, write, previous)).by(author);
+    }
+
     /** Moves a broker's positions forward on behalf of a slave. Can fail with {@link FailureKind#FENCED}. */
     public static TableChange advance(long token, long sequence, BrokerRows rows) {
         return of(new AdvanceBrokerOffsets(0, token, sequence, rows));
@@ -198,9 +207,9 @@ public final class TableChange {
         return new TableChange(new Authored(author, command), weight);
     }
 
-    /** Returns this change without the parts that a format level cannot store: an author, or a write's fields of level 5. */
+    /** Returns this change without the parts that a format level cannot store: an author, or a write's parts of level 5. */
     public TableChange atLevel(int formatLevel) {
-        if (formatLevel < FormatLevel.LINEAGE && command instanceof WriteBrokerOffsets write) {
+        if (formatLevel < FormatLevel.LINEAGE && command.unwrapped() instanceof WriteBrokerOffsets write) {
             return new TableChange(new WriteBrokerOffsets(0, write.write().atLevelFour()), weight, mayWait);
         }
         return formatLevel < FormatLevel.HISTORY ? new TableChange(command.unwrapped(), weight) : this;

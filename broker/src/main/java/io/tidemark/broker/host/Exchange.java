@@ -136,6 +136,12 @@ final class Exchange {
         return value == null ? "" : value;
     }
 
+    /** Returns a numeric ext field, or -1 if the request lacks it or it is not a number. */
+    long number(String name) {
+        String value = field(name);
+        return NUMBER.matcher(value).matches() ? Long.parseLong(value) : -1;
+    }
+
     /** Returns the name of the request's row, or null if the request does not name a position. */
     @Nullable
     String row() {

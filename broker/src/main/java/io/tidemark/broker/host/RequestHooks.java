@@ -3,7 +3,6 @@ package io.tidemark.broker.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.util.AttributeKey;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.sync.BrokerOffsets;
 import io.tidemark.broker.sync.CommitListener;
@@ -17,8 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
 import org.apache.rocketmq.remoting.RemotingServer;
@@ -35,6 +32,7 @@ final class RequestHooks {
     private static final int UPDATE_CONSUMER_OFFSET = 15;
     private static final int GET_BROKER_RUNTIME_INFO = 28;
     private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
+    private static final int GET_MAX_OFFSET = 30;
     private static final int DELETE_SUBSCRIPTIONGROUP = 207;
     private static final int GET_CONSUME_STATS = 208;
     private static final int DELETE_TOPIC_IN_BROKER = 215;
@@ -42,14 +40,12 @@ final class RequestHooks {
     private static final int CLONE_GROUP_OFFSET = 314;
     private static final int POP_MESSAGE = 200_050;
 
-    /** Set on a connection that has sent a request with which RocketMQ's admin commands prepare their commits. */
-    private static final AttributeKey<Boolean> PREPARED_RESET = AttributeKey.valueOf("tidemarkPreparedReset");
-
     private final BrokerController controller;
     private final Replicator replicator;
     private final LagTracker lag;
     private final BrokerOffsets offsets;
     private final ConsumerResets resets;
+    private final AdminHooks admin;
     private final PluginLog logger;
 
     RequestHooks(
@@ -64,6 +60,7 @@ final class RequestHooks {
         this.lag = lag;
         this.offsets = offsets;
         this.resets = resets;
+        this.admin = new AdminHooks(controller, replicator, offsets);
         this.logger = logger;
     }
 
@@ -74,11 +71,11 @@ final class RequestHooks {
         for (RemotingServer server : Arrays.asList(controller.getRemotingServer(), (RemotingServer)
                 (fast != null ? fast : Members.field(controller, "fastRemotingServer")))) {
             Members.Call processors = Members.method(server, "getProcessorPair", int.class);
-            Object admin = Members.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
+            Object fallback = Members.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
             handlers().forEach((code, handler) -> {
                 Object stock = processors.invoke(code);
                 if (stock != null || code != POP_MESSAGE) {
-                    registrations.add(wrap(server, code, stock != null ? stock : admin, handler));
+                    registrations.add(wrap(server, code, stock != null ? stock : fallback, handler));
                 }
             });
         }
@@ -91,12 +88,13 @@ final class RequestHooks {
         handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
         handlers.put(POP_MESSAGE, this::pop);
         handlers.put(GET_BROKER_RUNTIME_INFO, this::runtimeInfo);
-        handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, RequestHooks::prepareReset);
-        handlers.put(GET_CONSUME_STATS, RequestHooks::prepareReset);
-        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, exchange -> reset(exchange, "group"));
-        handlers.put(CLONE_GROUP_OFFSET, exchange -> reset(exchange, "destGroup"));
-        handlers.put(DELETE_SUBSCRIPTIONGROUP, this::deleteGroup);
-        handlers.put(DELETE_TOPIC_IN_BROKER, this::deleteTopic);
+        handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
+        handlers.put(GET_MAX_OFFSET, admin::lookUp);
+        handlers.put(GET_CONSUME_STATS, admin::consumeStats);
+        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, admin::reset);
+        handlers.put(CLONE_GROUP_OFFSET, admin::cloneGroup);
+        handlers.put(DELETE_SUBSCRIPTIONGROUP, admin::deleteGroup);
+        handlers.put(DELETE_TOPIC_IN_BROKER, admin::deleteTopic);
         return handlers;
     }
 
@@ -159,7 +157,8 @@ final class RequestHooks {
         int queueId = exchange.queueId();
         replicator.beforeChange(row);
         long before = offset(row, queueId);
-        RemotingCommand response = exchange.process();
+        boolean byTool = !exchange.request.isOnewayRPC() && !isConsumer(exchange);
+        RemotingCommand response = admin.commit(exchange, row, queueId, before, byTool);
         if (!Exchange.succeeded(response)) {
             return response;
         }
@@ -170,7 +169,8 @@ final class RequestHooks {
         }
         resets.afterSynchronousCommit(row, queueId);
         boolean movedBack = offset(row, queueId) < before;
-        boolean byAdmin = !isConsumer(exchange) && (movedBack || isPrepared(exchange));
+        boolean byAdmin = byTool
+                && (movedBack || AdminSession.of(exchange.connection.channel()).isPrepared());
         if (movedBack || byAdmin) {
             replicator.reset(row);
         }
@@ -206,51 +206,6 @@ final class RequestHooks {
     private boolean isConsumer(Exchange exchange) {
         ConsumerGroupInfo group = controller.getConsumerManager().getConsumerGroupInfo(exchange.field("consumerGroup"));
         return group != null && group.getChannelInfoTable().containsKey(exchange.connection.channel());
-    }
-
-    private static boolean isPrepared(Exchange exchange) {
-        return exchange.connection.channel().attr(PREPARED_RESET).get() != null;
-    }
-
-    private static @Nullable RemotingCommand prepareReset(Exchange exchange) throws Exception {
-        exchange.connection.channel().attr(PREPARED_RESET).set(true);
-        return exchange.process();
-    }
-
-    /** A clone without a topic covers all topics of its source. */
-    private @Nullable RemotingCommand reset(Exchange exchange, String groupField) throws Exception {
-        String topic = exchange.field("topic");
-        String group = exchange.field(groupField);
-        replicator.beforeChange(RowNames.of(topic, group));
-        RemotingCommand response = prepareReset(exchange);
-        if (Exchange.succeeded(response)) {
-            rows(row -> RowNames.group(row).equals(group)
-                            && (topic.isEmpty() || RowNames.topic(row).equals(topic)))
-                    .forEach(replicator::reset);
-        }
-        return response;
-    }
-
-    private @Nullable RemotingCommand deleteGroup(Exchange exchange) throws Exception {
-        RemotingCommand response = exchange.process();
-        replicator.deleted();
-        return response;
-    }
-
-    /** Removes a deleted topic's offsets. RocketMQ 4.9 keeps them, and a new topic of that name would start at them. */
-    private @Nullable RemotingCommand deleteTopic(Exchange exchange) throws Exception {
-        RemotingCommand response = exchange.process();
-        if (Exchange.succeeded(response)) {
-            if (!replicator.observes()) {
-                rows(row -> RowNames.topic(row).equals(exchange.field("topic"))).forEach(offsets::remove);
-            }
-            replicator.deletedTopic();
-        }
-        return response;
-    }
-
-    private Stream<String> rows(Predicate<String> selected) {
-        return offsets.rows().keySet().stream().filter(selected);
     }
 
     /** Adds the plug-in's state to the response, whose body is {@code {"table":{"name":"value",...}}}. */

@@ -1,6 +1,9 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -17,6 +20,8 @@ final class Context {
     final Notices notices;
     final DelayedDelivery delivery;
     final Commits commits = new Commits();
+    final AdminChanges adminChanges;
+    final ResetsInFlight resetsInFlight;
     final PluginLog logger;
 
     /** Whether the mode is {@link Mode#OBSERVE}. */
@@ -45,6 +50,8 @@ final class Context {
         this.mark = new TableMark(offsets, environment::wallMillis);
         this.store = new StoreRecord(broker.files(), this::newId, mark.read().version.mark, log.end(), logger);
         this.notices = new Notices(logger, environment::nanos);
+        this.adminChanges = new AdminChanges(logger, environment::nanos);
+        this.resetsInFlight = new ResetsInFlight(environment::nanos);
         this.logger = logger;
         this.observes = mode == Mode.OBSERVE;
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
@@ -61,6 +68,19 @@ final class Context {
         }
         if (lost || store.source() == StoreRecord.Source.UNVERSIONED) {
             mark.vouch(store.id());
+        }
+    }
+
+    /** Drops the changes of admin tools that these changes made in Tidemark overrule. */
+    void overruleAdmins(Collection<Row> changes) {
+        if (observes) {
+            return;
+        }
+        changes.forEach(resetsInFlight::overrule);
+        Map<String, Row> resets = new HashMap<>();
+        changes.stream().filter(Rows::isReset).forEach(change -> resets.put(change.key(), change));
+        if (!resets.isEmpty()) {
+            adminChanges.overrule(resets);
         }
     }
 

@@ -57,6 +57,7 @@ final class IncomingChanges {
                 reset |= Rows.isReset(change);
             }
         }
+        context.overruleAdmins(changes.rows);
         if (reset) {
             context.mark.setSeen(changes.revision);
             context.mark.advance();

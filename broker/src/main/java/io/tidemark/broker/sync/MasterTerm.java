@@ -121,6 +121,7 @@ final class MasterTerm implements Term {
             if (context.nanos() - prunedNanos >= SECOND_NANOS) {
                 prunedNanos = context.nanos();
                 served.prune();
+                context.resetsInFlight.expire();
             }
             long pauseMillis = publisher == null || watcher == null ? connect() : publish(publisher, watcher);
             delays.report();
@@ -197,6 +198,7 @@ final class MasterTerm implements Term {
         Claim claim = tidemark.describeClaim();
         Publisher current = publisher;
         if (current != null && claimant.holds(claim) && current.isCurrent(claim)) {
+            current.reconnected(claim);
             // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
             if (apply(current, tidemark.watch(current.seen(), 0))) {
                 watcher = context.environment.watch(context.connect(), current.seen());
@@ -241,6 +243,7 @@ final class MasterTerm implements Term {
         Merge merge = new Merge(context, stored, evidence, cut, before, served);
         TableCopy copy = merge.run();
         context.touched.stop();
+        context.overruleAdmins(stored.unseen.values());
         long branch = context.newId();
         long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
                 ? stored.revision

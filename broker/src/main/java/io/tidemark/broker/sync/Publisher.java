@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Changes are sent in batches. A batch is held back until the log is safe up to where it ended when the batch was read.
  * An offset can pass a message that is still unconsumed: only a later message of the log, such as a POP checkpoint or a
  * retry, brings that message back. Likewise, a delay offset is right only for a log that has the delivered copies.
+ *
+ * <p>The changes of admin tools are written ahead of the batch, whose rows are then read again. Otherwise the batch would
+ * publish them without their author.
  */
 final class Publisher {
     private static final long MILLIS = 1_000_000;
@@ -57,6 +61,7 @@ final class Publisher {
     private final HeldPositions held;
     private final IncomingChanges incoming;
     private final SkippedPositions skipped;
+    private final AdminWrites adminWrites;
     private final HoldBack holdBack;
     private final LineageWriter lineage;
 
@@ -92,7 +97,10 @@ final class Publisher {
         final List<Commits.Waiter> waiters;
         final DelayOffsets delays;
         final long mark;
-        final long logPosition;
+        long logPosition;
+
+        /** The admin tool's changes that {@link #logPosition} covers. */
+        AdminChanges.@Nullable Next admin;
 
         Batch(Map<String, Row> rows, List<Commits.Waiter> waiters, DelayOffsets delays, long mark, long logPosition) {
             this.delays = delays;
@@ -124,6 +132,8 @@ final class Publisher {
         this.held = new HeldPositions(context.offsets, copy);
         this.incoming = new IncomingChanges(context, copy, held);
         this.skipped = new SkippedPositions(context.logger);
+        this.adminWrites = new AdminWrites(context, copy, stored.claim);
+        copy.follow(context.resetsInFlight);
         this.seen = stored.revision;
         this.sequence = sequence;
         this.durableSequence = stored.claim.sequence;
@@ -138,6 +148,11 @@ final class Publisher {
     /** Whether Tidemark still has this publisher's claim and writes. It lacks writes if it was restored from a backup. */
     boolean isCurrent(Claim claim) {
         return claim.token == token && claim.sequence >= durableSequence;
+    }
+
+    /** Continues after a failure, with a claim that {@link #isCurrent}. */
+    void reconnected(Claim claim) {
+        adminWrites.reconnected(claim);
     }
 
     /** Returns the revision up to which Tidemark's changes have been applied. */
@@ -216,11 +231,21 @@ final class Publisher {
             batch = scan(now);
         }
         Batch current = batch;
-        if (current != null && holdBack.isSafe(current.logPosition)) {
-            send(current);
-            return true;
+        AdminChanges.Next admin = context.adminChanges.next();
+        if (current != null && admin != null && !admin.equals(current.admin)) {
+            current.admin = admin;
+            current.logPosition = context.log.writtenEnd();
         }
-        if (now - writtenNanos >= HEARTBEAT_NANOS) {
+        if (current != null && holdBack.isSafe(current.logPosition)) {
+            if (admin != null) {
+                return sendAhead(current, admin);
+            }
+            if (!context.adminChanges.mayAffect(current.rows.keySet())) {
+                send(current);
+                return true;
+            }
+        }
+        if (now - writtenNanos >= HEARTBEAT_NANOS && (dormant || admin == null || !adminWrites.isInDoubt(admin))) {
             write(Collections.emptyList(), 0, lineage.durable());
             return dormant;
         }
@@ -260,7 +285,7 @@ final class Publisher {
         Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
         DelayOffsets delivered = delays.get();
         boolean moved = !changes.isEmpty() || !delivered.equals(scannedDelays);
-        if (!moved && commits.waiters.isEmpty() && mark == scannedMark) {
+        if (!moved && commits.waiters.isEmpty() && mark == scannedMark && context.adminChanges.isEmpty()) {
             return null;
         }
         scannedDelays = delivered;
@@ -273,6 +298,31 @@ final class Publisher {
             logEndNanos = now;
         }
         return new Batch(changes, commits.waiters, delivered, mark, logPosition);
+    }
+
+    /** Writes an admin tool's changes, and updates the batch. Returns whether a write became durable. */
+    private boolean sendAhead(Batch current, AdminChanges.Next admin) throws IOException {
+        List<String> names = admin.changes.stream().map(change -> change.row).collect(Collectors.toList());
+        long number = adminWrites.isInDoubt(admin) ? admin.sequence : sequence + 1;
+        sequence = Math.max(sequence, number);
+        for (String name : names) {
+            activeRows.put(name, context.nanos());
+            Row unsent = current.rows.remove(name);
+            if (unsent != null) {
+                copy.markUnsent(unsent);
+            }
+        }
+        try {
+            return adminWrites.write(admin, number, (rows, previous) -> {
+                rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
+                String text = lineage.next(holdBack, 0, current.delays);
+                Write write = request(number, SkippedPositions.sendable(rows), 0, text);
+                skipped.record(rows, write(new Write(write, admin.command, SkippedPositions.sendable(previous))));
+            });
+        } finally {
+            current.rows.putAll(copy.takeChanges(names));
+            current.logPosition = context.log.writtenEnd();
+        }
     }
 
     private void send(Batch current) throws IOException {
@@ -297,20 +347,28 @@ final class Publisher {
 
     /** Sends a write under a new sequence number, which fences any earlier write that is still in flight. */
     private List<Rejection> write(List<Row> rows, long mark, String text) throws IOException {
+        return write(request(++sequence, rows, mark, text));
+    }
+
+    private Write request(long number, List<Row> rows, long mark, String text) {
         boolean awaited = context.commits.isAwaited() || (batch != null && !batch.waiters.isEmpty());
         // A dormant broker leaves the unseen changes to the broker that has their log.
-        List<Rejection> rejections = tidemark.write(new Write(
+        return new Write(
                 token,
-                ++sequence,
+                number,
                 dormant ? 0 : seen,
                 holdBack.safePosition(),
                 mark,
                 skipped.count(),
                 text,
                 rows,
-                !awaited));
-        lineage.written(text, mark);
-        durableSequence = sequence;
+                !awaited);
+    }
+
+    private List<Rejection> write(Write write) throws IOException {
+        List<Rejection> rejections = tidemark.write(write);
+        lineage.written(write.lineage, write.mark);
+        durableSequence = write.sequence;
         writtenNanos = context.nanos();
         return rejections;
     }

@@ -150,6 +150,14 @@ public final class Replicator {
         }
     }
 
+    public AdminChanges adminChanges() {
+        return context.adminChanges;
+    }
+
+    public ResetsInFlight resetsInFlight() {
+        return context.resetsInFlight;
+    }
+
     public boolean isStrict() {
         return strict;
     }
@@ -280,8 +288,10 @@ public final class Replicator {
             old.abort();
             ended.add(old);
             context.touched.restart();
+            context.resetsInFlight.clear();
             context.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
         }
+        context.adminChanges.record(!now.equals(Role.SLAVE));
         if (!started) {
             context.vouchForLoadedTable();
             started = true;

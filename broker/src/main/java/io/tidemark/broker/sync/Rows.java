@@ -33,6 +33,13 @@ final class Rows {
         return positions;
     }
 
+    /** Copies a row of the broker. RocketMQ stores negative numbers unchecked, but treats such a position as absent. */
+    static SortedMap<Integer, Long> valid(@Nullable Map<Integer, Long> live) {
+        SortedMap<Integer, Long> positions = live == null ? new TreeMap<>() : new TreeMap<>(live);
+        positions.entrySet().removeIf(position -> position.getKey() < 0 || position.getValue() < 0);
+        return positions;
+    }
+
     static boolean hasHeld(Row row) {
         for (int i = 0; i < row.size(); i++) {
             if (row.held(i)) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,10 @@ final class TableCopy {
     private final Map<String, Set<Integer>> frozen = new HashMap<>();
 
     private int positions;
+
+    /** Copies a row of the broker's table, given its name. */
+    private BiFunction<String, @Nullable Map<Integer, Long>, SortedMap<Integer, Long>> reader =
+            (name, live) -> Rows.valid(live);
 
     /** One row, with its queue ids in ascending order. */
     private static final class Entry {
@@ -105,6 +110,11 @@ final class TableCopy {
         return true;
     }
 
+    /** Makes comparisons ignore the old offsets that consumers commit while a skip is on its way to them. */
+    void follow(ResetsInFlight resets) {
+        reader = resets::read;
+    }
+
     int positions() {
         return positions;
     }
@@ -173,13 +183,7 @@ final class TableCopy {
 
     /** Returns the broker's row, in which frozen positions keep the copy's values. */
     private SortedMap<Integer, Long> current(String name) {
-        SortedMap<Integer, Long> now = new TreeMap<>();
-        Map<Integer, Long> live = offsets.rows().get(name);
-        if (live != null) {
-            now.putAll(live);
-            // RocketMQ stores negative numbers unchecked, but treats a negative offset as absent and has no such queue.
-            now.entrySet().removeIf(position -> position.getKey() < 0 || position.getValue() < 0);
-        }
+        SortedMap<Integer, Long> now = reader.apply(name, offsets.rows().get(name));
         for (int queueId : frozen.getOrDefault(name, Collections.emptySet())) {
             Long known = get(name, queueId);
             if (known != null && known != UNSENT) {

@@ -3,7 +3,9 @@ package io.tidemark.broker.wire;
 import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
 import java.net.ProtocolException;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The requests of one broker name, sent to a cluster over one socket at a time.
@@ -60,6 +62,15 @@ public final class TidemarkConnection implements Tidemark {
                 .fieldIf(!write.lineage.isEmpty(), "lineage", write.lineage)
                 .fieldIf(observing, "observing", true)
                 .fieldIf(write.mayWait, "mayWait", true);
+        AdminCommand command = write.command;
+        if (command != null) {
+            // These are fields, and not a part of the body, so that older nodes ignore them.
+            request.field("kind", command.kind.name().toLowerCase(Locale.ROOT))
+                    .field("address", command.address)
+                    .field("reason", command.reason)
+                    .field("operation", command.operation)
+                    .field("previous", Base64.getEncoder().encodeToString(Bodies.encodeRows(write.previous)));
+        }
         return send(request, write.rows);
     }
 

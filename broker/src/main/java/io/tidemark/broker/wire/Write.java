@@ -1,6 +1,8 @@
 package io.tidemark.broker.wire;
 
+import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** One atomic write by a broker's master. */
 public final class Write {
@@ -29,6 +31,12 @@ public final class Write {
 
     /** Whether the node may delay the write by a few milliseconds, to replicate it with those of other brokers. */
     public final boolean mayWait;
+
+    /** The admin tool's command that set the rows; null for ordinary commits. */
+    public final @Nullable AdminCommand command;
+
+    /** The broker's offsets just before {@link #command} changed them. */
+    public final List<Row> previous;
 
     /** Creates a write that may not wait. */
     public Write(
@@ -62,5 +70,22 @@ public final class Write {
         this.skipped = skipped;
         this.lineage = lineage;
         this.rows = rows;
+        this.command = null;
+        this.previous = Collections.emptyList();
+    }
+
+    /** Creates a write of an admin tool's change, which may not wait. */
+    public Write(Write write, AdminCommand command, List<Row> previous) {
+        this.mayWait = false;
+        this.token = write.token;
+        this.sequence = write.sequence;
+        this.seen = write.seen;
+        this.logPosition = write.logPosition;
+        this.mark = write.mark;
+        this.skipped = write.skipped;
+        this.lineage = write.lineage;
+        this.rows = write.rows;
+        this.command = command;
+        this.previous = previous;
     }
 }

@@ -1,11 +1,14 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.sync.AdminChanges;
 import io.tidemark.broker.sync.DelayLevels;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.wire.AdminCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -145,24 +148,42 @@ final class Clients {
             broker.plugin.beforeChange(row);
         }
         int id = world.newId();
+        Map<Integer, Long> before = copy(broker, row);
         for (Position position : Position.ofGroup(group)) {
             long offset = broker.store.queue(position).size() * (long) percent / 100;
             broker.pendingResets.remove(position);
             world.oracle.reset(broker.tables, broker.store, position, offset, id);
         }
         if (broker.plugin != null) {
+            try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
+                request.set(command(AdminCommand.Kind.RESET, id), row, before, copy(broker, row));
+            }
             broker.plugin.reset(row);
         }
     }
 
     void deleteGroup(SimulatedBroker broker, String group) {
+        String row = RowNames.of(Position.TOPIC, group);
         int id = world.newId();
+        Map<Integer, Long> before = copy(broker, row);
         for (Position position : Position.ofGroup(group)) {
             world.oracle.reset(broker.tables, broker.store, position, null, id);
         }
         if (broker.plugin != null) {
+            try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
+                request.replaced(command(AdminCommand.Kind.DELETE, id), row, before, Map.of());
+            }
             broker.plugin.deleted();
         }
+    }
+
+    private static Map<Integer, Long> copy(SimulatedBroker broker, String row) {
+        Map<Integer, Long> live = broker.tables.own.get(row);
+        return live == null ? Map.of() : Map.copyOf(live);
+    }
+
+    private static AdminCommand command(AdminCommand.Kind kind, int id) {
+        return new AdminCommand(kind, "192.0.2.1", "simulated", id);
     }
 
     /** Deletes the topic and creates it again. An old stock broker keeps its offsets. */

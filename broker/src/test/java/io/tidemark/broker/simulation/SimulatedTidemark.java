@@ -279,6 +279,7 @@ final class SimulatedTidemark {
 
         @Override
         public List<Rejection> write(Write write) throws IOException {
+            boolean byAdmin = write.command != null && level >= FormatLevel.LINEAGE;
             propose(new WriteBrokerOffsets(
                     millis.getAsLong(),
                     new BrokerWrite(
@@ -289,7 +290,8 @@ final class SimulatedTidemark {
                             write.mark == 0 ? BrokerWrite.NO_MARK : write.mark,
                             write.skipped,
                             encode(write.rows),
-                            level < FormatLevel.LINEAGE ? "" : write.lineage)));
+                            level < FormatLevel.LINEAGE ? "" : write.lineage),
+                    byAdmin ? encode(write.previous) : null));
             if (write.mark != 0) {
                 dependency = List.copyOf(store.log.subList(0, (int) write.logPosition));
             }

@@ -38,6 +38,18 @@ final class FakeTidemark {
 
     final List<String> notices = new CopyOnWriteArrayList<>();
 
+    /** The admins' changes, and the rewinds and deletes of ordinary writes. */
+    final List<String> events = new CopyOnWriteArrayList<>();
+
+    /** Whether the next write of an admin's change is applied, but gets no response. */
+    volatile boolean losesResponse;
+
+    /** If set, the next write of an admin's change gets no response, and arrives just before the write after it. */
+    volatile boolean delaysWrite;
+
+    volatile boolean rejectsAdminChanges;
+    private @Nullable Write delayed;
+
     volatile boolean down;
     volatile boolean keepsLineages = true;
     /** The number of writes that still succeed. */
@@ -167,10 +179,48 @@ final class FakeTidemark {
                 c.lineage);
     }
 
+    private synchronized List<Rejection> receive(Write write) throws IOException {
+        Write late = delayed;
+        delayed = null;
+        if (late != null) {
+            apply(late);
+        }
+        if (write.command != null && rejectsAdminChanges) {
+            throw new RejectedException("INVALID_FIELD", "kind");
+        }
+        if (write.command != null && (delaysWrite || losesResponse)) {
+            if (delaysWrite) {
+                delayed = write;
+            } else {
+                apply(write);
+            }
+            delaysWrite = false;
+            losesResponse = false;
+            throw new IOException("no response");
+        }
+        return apply(write);
+    }
+
+    private void noteEvents(Write write) {
+        if (write.command != null) {
+            events.add(write.command.kind + " " + write.previous + " to " + write.rows);
+            return;
+        }
+        for (Row row : write.rows) {
+            boolean deletes = row.size() == 0 && rows.containsKey(row.key());
+            if (deletes
+                    || Rows.positions(row).entrySet().stream()
+                            .anyMatch(queue -> queue.getValue() < offset(row.key(), queue.getKey()))) {
+                events.add("anonymous " + row);
+            }
+        }
+    }
+
     private synchronized List<Rejection> apply(Write write) throws IOException {
         Claim c = claim;
         down |= writesLeft-- == 0;
         require(write.token == c.token && write.sequence > c.sequence);
+        noteEvents(write);
         revision++;
         unseen.values().removeIf(changed -> changed <= write.seen);
         overflow = write.seen >= overflow ? 0 : overflow;
@@ -271,7 +321,7 @@ final class FakeTidemark {
 
         @Override
         public List<Rejection> write(Write write) throws IOException {
-            return apply(write);
+            return receive(write);
         }
 
         @Override

@@ -31,7 +31,8 @@ record CommandType<C extends Command>(int number, Class<C> kind, BodyCodec<C> co
             new CommandType<>(17, ReleaseGroupClaim.class, new ReleaseGroupClaimCodec()),
             new CommandType<>(18, ConditionalCommit.class, new ConditionalCommitCodec()),
             new CommandType<>(19, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.LEVEL_FIVE),
-            new CommandType<>(20, NoteBroker.class, new NoteBrokerCodec()));
+            new CommandType<>(20, NoteBroker.class, new NoteBrokerCodec()),
+            new CommandType<>(21, WriteBrokerOffsets.class, WriteBrokerOffsetsCodec.ADMIN_CHANGE));
 
     static CommandType<?> of(Command command) {
         for (CommandType<?> type : ALL) {

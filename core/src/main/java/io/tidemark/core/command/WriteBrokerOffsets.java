@@ -3,20 +3,37 @@ package io.tidemark.core.command;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetEditor;
 import io.tidemark.core.offset.OffsetView;
 import org.jspecify.annotations.Nullable;
 
-/** Writes a broker's positions on behalf of its master; see {@link OffsetEditor#write}. */
-public record WriteBrokerOffsets(long timeMillis, BrokerWrite write) implements BrokerCommand {
+/**
+ * Writes a broker's positions on behalf of its master; see {@link OffsetEditor#write}.
+ *
+ * @param previous if the write is an admin tool's change at the broker, the broker's offsets just before that change;
+ *     otherwise null. Only the history reads them
+ */
+public record WriteBrokerOffsets(
+        long timeMillis, BrokerWrite write, @Nullable BrokerRows previous) implements BrokerCommand {
 
+    /** @throws IllegalArgumentException if the previous offsets are those of another broker */
     public WriteBrokerOffsets {
         Command.requireTime(timeMillis);
+        if (previous != null && !previous.broker().equals(write.rows().broker())) {
+            throw new IllegalArgumentException("the previous offsets are of broker '" + previous.broker()
+                    + "', expected '" + write.rows().broker() + "'");
+        }
+    }
+
+    /** Creates a write of ordinary commits. */
+    public WriteBrokerOffsets(long timeMillis, BrokerWrite write) {
+        this(timeMillis, write, null);
     }
 
     @Override
     public WriteBrokerOffsets at(long otherMillis) {
-        return new WriteBrokerOffsets(otherMillis, write);
+        return new WriteBrokerOffsets(otherMillis, write, previous);
     }
 
     @Override
@@ -31,7 +48,7 @@ public record WriteBrokerOffsets(long timeMillis, BrokerWrite write) implements 
 
     @Override
     public int formatLevel() {
-        return write.formatLevel();
+        return previous == null ? write.formatLevel() : FormatLevel.LINEAGE;
     }
 
     @Override

@@ -15,25 +15,30 @@ import io.tidemark.core.offset.FormatLevel;
  * logPosition
  * hasMark                    0 or 1
  * mark, skipped              only if hasMark is 1
- * observing                  only in the type of level 5; 0 or 1
- * lineageLength, lineage     only in the type of level 5; printable ASCII; may be empty only if observing is 1
+ * observing                  only in the types of level 5; 0 or 1
+ * lineageLength, lineage     only in the types of level 5; printable ASCII; empty only with observing or previous
  * rows                       see {@link BrokerRowsCodec}
+ * previous                   only in the type of an admin's change; rows of the same broker
  * </pre>
  */
 final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
 
-    static final WriteBrokerOffsetsCodec LEVEL_THREE = new WriteBrokerOffsetsCodec(false);
-    static final WriteBrokerOffsetsCodec LEVEL_FIVE = new WriteBrokerOffsetsCodec(true);
+    static final WriteBrokerOffsetsCodec LEVEL_THREE = new WriteBrokerOffsetsCodec(false, false);
+    static final WriteBrokerOffsetsCodec LEVEL_FIVE = new WriteBrokerOffsetsCodec(true, false);
+    static final WriteBrokerOffsetsCodec ADMIN_CHANGE = new WriteBrokerOffsetsCodec(true, true);
 
     private final boolean isLevelFive;
+    private final boolean hasPrevious;
 
-    private WriteBrokerOffsetsCodec(boolean isLevelFive) {
+    private WriteBrokerOffsetsCodec(boolean isLevelFive, boolean hasPrevious) {
         this.isLevelFive = isLevelFive;
+        this.hasPrevious = hasPrevious;
     }
 
     @Override
     public boolean encodes(WriteBrokerOffsets command) {
-        return (command.formatLevel() == FormatLevel.LINEAGE) == isLevelFive;
+        return (command.formatLevel() == FormatLevel.LINEAGE) == isLevelFive
+                && (command.previous() != null) == hasPrevious;
     }
 
     @Override
@@ -46,7 +51,8 @@ final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
                 + 1
                 + (write.hasMark() ? Varint.bytes(write.mark()) + Varint.bytes(write.skipped()) : 0)
                 + (isLevelFive ? 1 + EntryWriter.asciiBytes(write.lineage()) : 0)
-                + BrokerRowsCodec.bytes(write.rows());
+                + BrokerRowsCodec.bytes(write.rows())
+                + (command.previous() == null ? 0 : BrokerRowsCodec.bytes(command.previous()));
     }
 
     @Override
@@ -66,6 +72,9 @@ final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
             body.writeAscii(write.lineage());
         }
         BrokerRowsCodec.write(write.rows(), body);
+        if (command.previous() != null) {
+            BrokerRowsCodec.write(command.previous(), body);
+        }
     }
 
     @Override
@@ -78,13 +87,16 @@ final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
         long mark = hasMark ? body.readVarint() : BrokerWrite.NO_MARK;
         long skipped = hasMark ? body.readVarint() : 0;
         boolean observing = isLevelFive && body.readVarint("observing", 0, 1) == 1;
-        String lineage =
-                isLevelFive ? body.readAscii("lineageLength", observing ? 0 : 1, Claim.LINEAGE_LENGTH_MAX) : "";
+        String lineage = isLevelFive
+                ? body.readAscii("lineageLength", observing || hasPrevious ? 0 : 1, Claim.LINEAGE_LENGTH_MAX)
+                : "";
         BrokerRows rows = BrokerRowsCodec.read(body);
+        BrokerRows previous = hasPrevious ? BrokerRowsCodec.read(body) : null;
         try {
             return new WriteBrokerOffsets(
                     timeMillis,
-                    new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows, lineage, observing));
+                    new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows, lineage, observing),
+                    previous);
         } catch (IllegalArgumentException e) {
             throw body.damaged("write", e);
         }

@@ -107,6 +107,12 @@ public final class FieldName {
     /** {@code true} if a broker's write may wait a few milliseconds for those of other brokers. */
     public static final String MAY_WAIT = "mayWait";
 
+    /** The offsets that a broker had just before an admin tool changed them; see {@link AdminChangeHeader}. */
+    public static final String PREVIOUS = "previous";
+
+    /** The address from which an admin tool connected to a broker. */
+    public static final String ADDRESS = "address";
+
     /** {@code true} if the responding node is not the leader. */
     public static final String FOLLOWER = "follower";
     /** {@code true} if a broker's note is only an event of its history. */

@@ -70,6 +70,13 @@ class BrokerCodecTest {
                 5,
                 "13",
                 "01 02 03 04 01 05 06 01 00" + ROWS_HEX);
+        BrokerRows previous =
+                new BrokerRows.Builder("b").row("u@g", false).put(1, 9).build();
+        assertEncodedAs(
+                new WriteBrokerOffsets(0, new BrokerWrite(1, 2, 3, 4, 5, 6, ROWS), previous).at(TIME),
+                5,
+                "15",
+                "01 02 03 04 01 05 06 00 00" + ROWS_HEX + " 0162 01 01 03754067 00 01 01 09");
         NoteBroker note = new NoteBroker("b", new Notice("a-z", "x y", TIME));
         assertEncodedAs(note, 5, "14", "0162 03612d7a 03782079 00");
         assertEncodedAs(new NoteBroker("b", note.notice(), true).at(TIME), 5, "14", "0162 03612d7a 03782079 01");
@@ -94,6 +101,7 @@ class BrokerCodecTest {
             13 | 01 02 03 04 00 02 00 00 00 00         | observing=2
             13 | 01 02 03 04 00 00 00 00 00 00         | lineageLength=0
             13 | 01 02 03 04 00 00 010a 00 00 00       | lineage has character U+000A
+            15 | 01 02 03 04 00 00 00 000000 0162 0000 | previous offsets are of broker 'b'
             14 | 0162 0161 0178 02                     | informational=2
             14 | 0162 0141 0178 00                     | kind=A
             14 | 0162 0161 00                          | textLength=0

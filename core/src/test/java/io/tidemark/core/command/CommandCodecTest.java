@@ -118,11 +118,11 @@ class CommandCodecTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"00, 0", "15, 21", "ff, 255"})
+    @CsvSource({"00, 0", "16, 22", "ff, 255"})
     void typeOfANewerMemberIsNamed(String typeHex, int type) {
         assertThatThrownBy(() -> decode("544d 01" + typeHex + "0000018bcfe5687b 01 01" + ROW))
                 .isInstanceOf(UnknownCommandException.class)
-                .hasMessage("type=%d, this node knows types 1 to 20", type);
+                .hasMessage("type=%d, this node knows types 1 to 21", type);
     }
 
     @Test

@@ -66,6 +66,7 @@ class CommandCodecFuzzTest {
                                         new WriteBrokerOffsets(7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS)),
                                         new WriteBrokerOffsets(
                                                 7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS, "eu 100:9ae0", true)),
+                                        new WriteBrokerOffsets(7, new BrokerWrite(1, 1, 2, 100, 7, 0, ROWS), ROWS),
                                         new NoteBroker("", new Notice("other-log", "mount the volume", 7)),
                                         new AdvanceBrokerOffsets(8, 1, 0, ROWS),
                                         new Authored(

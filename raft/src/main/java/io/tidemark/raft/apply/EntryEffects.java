@@ -4,6 +4,8 @@ import io.tidemark.core.command.Authored;
 import io.tidemark.core.command.ClaimBroker;
 import io.tidemark.core.command.ClaimGroup;
 import io.tidemark.core.command.Command;
+import io.tidemark.core.command.WriteBrokerOffsets;
+import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.ChangeObserver;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.TableSummary;
@@ -53,11 +55,24 @@ public final class EntryEffects {
         int changed = table.apply(index, term, timeMillis, command::applyTo, entry);
         table.forEachChangedBroker(brokerWatches::wake);
         entry.watchedGroups.forEach(groupWatches::wake);
-        boolean isClaim = command instanceof ClaimBroker || command instanceof ClaimGroup;
-        if (!rejected && (entry.authored || isClaim || entry.changes.size() > 0)) {
-            history.applied(index, timeMillis, command, entry.changes);
+        if (!rejected) {
+            report(command, entry);
         }
         return changed;
+    }
+
+    private void report(Command command, Entry entry) {
+        EntryChanges changes = entry.changes;
+        boolean isEvent = entry.authored || command instanceof ClaimBroker || command instanceof ClaimGroup;
+        if (command.unwrapped() instanceof WriteBrokerOffsets write && write.previous() != null) {
+            BrokerRows previous = write.previous();
+            changes = table.read(view -> PreviousOffsets.substitute(entry.changes, write.rows(), previous, view));
+            // A change made in Tidemark may have overruled the whole write.
+            isEvent = false;
+        }
+        if (isEvent || changes.size() > 0) {
+            history.applied(entry.index, entry.timeMillis, command, changes);
+        }
     }
 
     void snapshotSaving() {

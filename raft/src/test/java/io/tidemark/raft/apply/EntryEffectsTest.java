@@ -3,12 +3,17 @@ package io.tidemark.raft.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.command.Authored;
+import io.tidemark.core.command.ClaimBroker;
 import io.tidemark.core.command.ClaimGroup;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommitOffsets;
 import io.tidemark.core.command.DeleteOffsets;
+import io.tidemark.core.command.WriteBrokerOffsets;
 import io.tidemark.core.offset.Author;
+import io.tidemark.core.offset.BrokerRows;
+import io.tidemark.core.offset.BrokerWrite;
 import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.RowSelection;
@@ -83,6 +88,50 @@ class EntryEffectsTest implements AppliedEntries {
         apply(new Authored(AUTHOR, commit(5, 6)), false);
 
         assertThat(events).containsExactly("1:[-1>5, -1>5]", "2:[5>5, 5>6]");
+    }
+
+    /** Applies revisions 1 and 2: two positions at 5, and the default broker's claim. */
+    private void attachBroker() {
+        apply(commit(5, 5), false);
+        apply(new ClaimBroker(0, "", 0, new Claimant(0, "h:1", 1, false)), false);
+        events.clear();
+    }
+
+    private void applyAdminChange(BrokerRows.Builder previous, BrokerRows.Builder rows) {
+        BrokerWrite write = new BrokerWrite(2, 1, 2, 0, BrokerWrite.NO_MARK, 0, rows.build());
+        apply(new Authored(AUTHOR, new WriteBrokerOffsets(0, write, previous.build())), false);
+    }
+
+    private static BrokerRows.Builder row(boolean replace) {
+        return new BrokerRows.Builder("").row("t@g", replace);
+    }
+
+    @Test
+    void anAdminsResetHasTheBrokersOldOffsetsAndIsNeitherHeldNorSentBack() {
+        attachBroker();
+        applyAdminChange(row(false).put(0, 7), row(false).put(0, 90).put(2, 90));
+
+        assertThat(events).containsExactly("3:[7>90, -1>90]");
+        assertThat(table.held()).isZero();
+        assertThat(table.<Integer>read(view -> view.changes("", 2).rows().rows()))
+                .isZero();
+    }
+
+    @Test
+    void anAdminsDeleteIncludesThePositionsThatWereNeverPublished() {
+        attachBroker();
+        applyAdminChange(row(false).put(0, 7).put(2, 8), row(true));
+
+        assertThat(events).containsExactly("3:[7>-1, 5>-1, 8>-1]");
+    }
+
+    @Test
+    void anAdminsChangeThatAnUnseenChangeOverrulesIsNoEvent() {
+        attachBroker();
+        apply(commit(6, 6), false);
+        applyAdminChange(row(false).put(0, 7), row(true));
+
+        assertThat(events).isEmpty();
     }
 
     @Test

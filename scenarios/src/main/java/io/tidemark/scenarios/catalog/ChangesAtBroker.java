@@ -3,13 +3,17 @@ package io.tidemark.scenarios.catalog;
 import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
+import io.tidemark.client.HistoryQuery;
+import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 
 /** Checks that changes made at an attached broker reach Tidemark. Each queue of the side's topic has 50 messages. */
@@ -23,6 +27,7 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
         report.check("a clone at the broker reaches Tidemark", this::cloneGroup);
         report.check("a group's deletion at the broker reaches Tidemark", this::deleteGroup);
         report.check("a topic's deletion at the broker reaches Tidemark", this::deleteTopic);
+        report.check("a consumer's backward commit is a rewind", this::rewind);
     }
 
     private void synchronousCommit() throws Exception {
@@ -31,6 +36,7 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
             group.commitAll(offset);
             requireEqual("offsets in Tidemark", tidemark().offsets(broker, side.topic(), group.name()), allAt(offset));
         }
+        requireEqual("events", events(group), List.of());
     }
 
     private void rejectedPosition() throws Exception {
@@ -63,6 +69,7 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
         IdleGroup copy = group(side.topic(), "copy-at-broker");
         broker.admin().cloneGroup(side.topic(), source.name(), copy.name());
         copy.awaitInTidemark(allAt(10));
+        requireEqual("events", events(copy), List.of("CLONE from " + Installation.HOST));
     }
 
     private void deleteGroup() throws Exception {
@@ -79,6 +86,19 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
         broker.admin().deleteTopic(topic);
         group.awaitInBroker(Map.of());
         group.awaitInTidemark(Map.of());
+        requireEqual("events", events(group), List.of("DELETE from " + Installation.HOST));
+    }
+
+    private void rewind() throws Exception {
+        IdleGroup group = stored(side.topic(), "rewinding");
+        broker.admin().pull(side.topic(), group.name(), 0, 5, 1, true);
+        Tidemark.awaitValue("events", () -> events(group), List.of("REWIND from "));
+    }
+
+    private List<String> events(IdleGroup group) throws TidemarkException {
+        return tidemark().client().history().events(HistoryQuery.ofGroup(group.name())).items().stream()
+                .map(event -> event.kind() + " from " + event.address())
+                .toList();
     }
 
     private IdleGroup stored(String topic, String name) throws IOException {

@@ -28,7 +28,7 @@ record Operations(Platform platform) implements Scenario {
     @Override
     public String description() {
         return "RocketMQ " + platform.label() + (usesRocksDb() ? " with RocksDB" : "")
-                + ": import, resets, clones, deletes, removal of the jar";
+                + ": import, resets, clones, deletes, undo of mqadmin, removal of the jar";
     }
 
     @Override
@@ -66,7 +66,10 @@ record Operations(Platform platform) implements Scenario {
                 () -> tidemark.awaitOffsets(broker, traffic.topic(), traffic.group(), existing));
         report.check("the site's transaction check listener is called", () -> SiteListener.awaitCall(broker, traffic));
         new ChangesAtBroker(side, broker, platform).check();
+        MqadminChanges mqadmin = new MqadminChanges(side, broker, platform);
+        mqadmin.checkStoppedGroups();
         new ChangesInTidemark(side, broker, traffic).check();
+        mqadmin.checkRunningGroup(traffic);
         side.finish(traffic, broker);
         traffic.consumer().kill();
         broker.stop();

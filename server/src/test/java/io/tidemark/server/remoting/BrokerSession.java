@@ -153,6 +153,20 @@ final class BrokerSession {
         return call(RequestCode.WRITE_BROKER_OFFSETS, fields.build(), rows());
     }
 
+    /** Writes a row as the change of an admin tool at 192.0.2.7; {@code previous} is the field's value. */
+    RemotingCommand writeAdminChange(String kind, String previous, String row) throws Exception {
+        ExtFields.Builder fields = ExtFields.builder()
+                .add(FieldName.KIND, kind)
+                .add(FieldName.ADDRESS, "192.0.2.7")
+                .add(FieldName.REASON, "at the broker")
+                .add(FieldName.OPERATION, 42)
+                .add(FieldName.PREVIOUS, previous);
+        new WriteBrokerRequestHeader(broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0, "log", false)
+                .toFields()
+                .forEach(fields::add);
+        return call(RequestCode.WRITE_BROKER_OFFSETS, fields.build(), rows(row));
+    }
+
     RemotingCommand note(String kind, String text) throws Exception {
         return call(RequestCode.NOTE_BROKER, new NoteBrokerRequestHeader(broker, kind, text).toFields(), new byte[0]);
     }

@@ -6,6 +6,7 @@ import static io.tidemark.server.remoting.BrokerSession.upgraded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Author;
+import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.Claim;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Notice;
@@ -16,8 +17,10 @@ import io.tidemark.core.protocol.NoteBrokerRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.raft.TableChange;
+import io.tidemark.server.access.Caller;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -100,6 +103,38 @@ class LineageAndNoticeRequestsTest {
 
         assertThat(served.store.claims()).isEqualTo(before);
         assertThat(served.store.lastAuthor()).extracting(Author::reason).isEqualTo("observed: saved 7");
+    }
+
+    private static String base64(String row) {
+        return Base64.getEncoder().encodeToString(BrokerSession.rows(row));
+    }
+
+    @Test
+    void anAdminsChangeHasTheToolsAddressAndHoldsNothing() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        succeeded(master.writeAdminChange("reset", base64("t@g 0=5"), "t@g 0=90"));
+
+        assertThat(master.listed()).containsExactly("t@g 0=90");
+        assertThat(served.store.lastAuthor())
+                .isEqualTo(new Author(ChangeKind.RESET, Caller.ANONYMOUS, "192.0.2.7", "at the broker", 42, 0));
+    }
+
+    @Test
+    void belowLevel5AnAdminsChangeIsAnOrdinaryWrite() throws Exception {
+        succeeded(master.writeAdminChange("reset", base64("t@g 0=5"), "t@g 0=90"));
+
+        assertThat(master.listed()).containsExactly("t@g 0=90");
+        assertThat(served.store.lastAuthor()).isNull();
+        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
+    }
+
+    @Test
+    void anInvalidFieldOfAnAdminsChangeIsNamed() throws Exception {
+        assertThat(master.writeAdminChange("undo", base64("t@g 0=5"), "t@g 0=9").remark())
+                .contains("kind", "reset, clone or delete");
+        assertThat(master.writeAdminChange("reset", "?", "t@g 0=9").remark()).contains("previous", "Base64");
+        assertThat(master.writeAdminChange("reset", "AQU=", "t@g 0=9").remark()).contains("previous", "Base64");
+        assertThat(master.listed()).isEmpty();
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.tidemark.server.handler.broker;
 
+import io.tidemark.core.offset.Author;
 import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.BrokerWrite;
+import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.core.protocol.AdminChangeHeader;
 import io.tidemark.core.protocol.AdvanceBrokerRequestHeader;
 import io.tidemark.core.protocol.BrokerRowsBody;
 import io.tidemark.core.protocol.FieldName;
@@ -36,19 +39,33 @@ public final class BrokerWriteHandlers {
     public void write(RemotingCommand request, RequestExchange exchange) {
         WriteBrokerRequestHeader header = WriteBrokerRequestHeader.from(request.extFields());
         long mark = header.mark() == WriteBrokerRequestHeader.NO_MARK ? BrokerWrite.NO_MARK : header.mark();
-        propose(
-                request,
-                exchange,
-                rows -> TableChange.write(new BrokerWrite(
-                        header.token(),
-                        header.sequence(),
-                        header.seen(),
-                        header.logPosition(),
-                        mark,
-                        header.skipped(),
-                        rows,
-                        header.lineage(),
-                        header.observing())));
+        AdminChangeHeader admin = AdminChangeHeader.from(request.extFields());
+        propose(request, exchange, rows -> {
+            BrokerWrite write = new BrokerWrite(
+                    header.token(),
+                    header.sequence(),
+                    header.seen(),
+                    header.logPosition(),
+                    mark,
+                    header.skipped(),
+                    rows,
+                    header.lineage(),
+                    header.observing());
+            return admin == null
+                    ? TableChange.write(write)
+                    : TableChange.adminChange(
+                            write, new AdmittedRows(rows.broker(), admin.previous()).rows(), author(admin, exchange));
+        });
+    }
+
+    /** The account is the broker's, which vouches for the tool's address. */
+    private static Author author(AdminChangeHeader admin, RequestExchange exchange) {
+        ChangeKind kind = switch (admin.kind()) {
+            case RESET -> ChangeKind.RESET;
+            case CLONE -> ChangeKind.CLONE;
+            case DELETE -> ChangeKind.DELETE;
+        };
+        return new Author(kind, exchange.caller().account(), admin.address(), admin.reason(), admin.operation(), 0);
     }
 
     /** Moves positions forward for a slave, in one log entry. */

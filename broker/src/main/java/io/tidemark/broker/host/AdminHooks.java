@@ -1,0 +1,269 @@
+package io.tidemark.broker.host;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Collections.emptyMap;
+import static java.util.Collections.singletonMap;
+
+import io.tidemark.broker.sync.AdminChanges;
+import io.tidemark.broker.sync.BrokerOffsets;
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.wire.AdminCommand;
+import io.tidemark.broker.wire.AdminCommand.Kind;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.jspecify.annotations.Nullable;
+
+/** Handles the requests with which admin tools reset, clone and delete offsets, and reports their changes. Thread-safe. */
+final class AdminHooks {
+    /** A queue and its offset in the response to a reset. The keys of that JSON object are objects, which may be quoted. */
+    private static final Pattern RESET_QUEUE = Pattern.compile("\"queueId\\\\?\":([0-9]{1,9})[^}]*}\"?:([0-9]{1,18})");
+
+    private static final Pattern GROUPS_OWN_TOPIC = Pattern.compile("^%(RETRY|DLQ)%");
+
+    private final BrokerController controller;
+    private final Replicator replicator;
+    private final BrokerOffsets offsets;
+    private final AdminCommits commits;
+
+    AdminHooks(BrokerController controller, Replicator replicator, BrokerOffsets offsets) {
+        this.controller = controller;
+        this.replicator = replicator;
+        this.offsets = offsets;
+        this.commits = new AdminCommits(offsets::rows);
+    }
+
+    @Nullable
+    RemotingCommand consumeStats(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        session(exchange).inspected(exchange.field("consumerGroup"));
+        return response;
+    }
+
+    @Nullable
+    RemotingCommand searchOffset(Exchange exchange) throws Exception {
+        session(exchange).prepare();
+        return lookUp(exchange);
+    }
+
+    /** Handles a request whose response is an offset of a queue. */
+    @Nullable
+    RemotingCommand lookUp(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        AdminSession session = session(exchange);
+        if (response != null
+                && Exchange.succeeded(response)
+                && !session.inspectedGroup().isEmpty()) {
+            Object header = response.readCustomHeader();
+            Object offset = header == null ? null : Members.getIfPresent(header, "getOffset");
+            if (offset != null) {
+                session.lookedUp(exchange.field("topic"), (int) exchange.number("queueId"), (Long) offset);
+            }
+        }
+        return response;
+    }
+
+    /**
+     * Processes a commit, and reports it if it carries out an admin's command.
+     *
+     * @param byTool whether the commit is synchronous, and its connection is not registered as a consumer of the group
+     */
+    @Nullable
+    RemotingCommand commit(Exchange exchange, String row, int queueId, long before, boolean byTool) throws Exception {
+        long offset = exchange.number("commitOffset");
+        AdminCommand own = byTool
+                ? commits.commandOf(
+                        session(exchange),
+                        row,
+                        queueId,
+                        offset,
+                        !exchange.field("bname").isEmpty())
+                : null;
+        AdminCommand command = own != null ? own : replicator.resetsInFlight().commandOf(row, queueId, before, offset);
+        try (AdminChanges.Request request =
+                command == null ? null : replicator.adminChanges().begin(row::equals)) {
+            RemotingCommand response = exchange.process();
+            // While a server-side reset is pending, the broker ignores commits, and says so only in the remark.
+            if (response == null || !Exchange.succeeded(response) || response.getRemark() != null) {
+                return response;
+            }
+            if (request != null && command != null) {
+                request.set(command, row, singletonMap(queueId, before), singletonMap(queueId, offset));
+                replicator.resetsInFlight().remove(row, queueId);
+            } else {
+                replicator.resetsInFlight().committed(row, queueId, offset);
+            }
+            if (byTool) {
+                session(exchange).committed(new AdminSession.Commit(row, queueId, before, offset, own));
+            }
+            return response;
+        }
+    }
+
+    @Nullable
+    RemotingCommand reset(Exchange exchange) throws Exception {
+        String group = exchange.field("group");
+        String row = RowNames.of(exchange.field("topic"), group);
+        AdminSession session = session(exchange);
+        session.prepare();
+        // The reset of a single queue begins with a commit of the new offset.
+        AdminSession.Commit first =
+                session.takeCommit(row, (int) exchange.number("queueId"), exchange.number("offset"));
+        AdminCommand command =
+                first != null && first.command != null ? first.command : session.single(Kind.RESET, AdminCommits.RESET);
+        session.end();
+        boolean serverSide = Members.isTrue(controller.getBrokerConfig(), "isUseServerSideResetOffset");
+        replicator.beforeChange(row);
+        try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {
+            Map<Integer, Long> before = copy(row);
+            RemotingCommand response = exchange.process();
+            Map<Integer, Long> targets =
+                    response != null && Exchange.succeeded(response) ? resetOffsets(response.getBody()) : emptyMap();
+            Map<Integer, Long> moved = new TreeMap<>(serverSide ? targets : emptyMap());
+            if (first != null && first.command == null) {
+                before.put(first.queueId, first.before);
+                moved.putIfAbsent(first.queueId, first.after);
+            } else if (first != null && before.getOrDefault(first.queueId, -1L) == first.after) {
+                moved.remove(first.queueId);
+            }
+            if (!targets.isEmpty() && (serverSide || followsClientSideResets(group))) {
+                replicator.resetsInFlight().add(command, row, serverSide, before, targets);
+            }
+            request.set(command, row, before, moved);
+            if (Exchange.succeeded(response) && offsets.rows().containsKey(row)) {
+                replicator.reset(row);
+            }
+            return response;
+        }
+    }
+
+    /** Returns the new offsets in the response to a reset, by queue id. */
+    static Map<Integer, Long> resetOffsets(byte @Nullable [] body) {
+        Map<Integer, Long> targets = new TreeMap<>();
+        Matcher queue = RESET_QUEUE.matcher(body == null ? "" : new String(body, UTF_8));
+        while (queue.find()) {
+            targets.put(Integer.valueOf(queue.group(1)), Long.valueOf(queue.group(2)));
+        }
+        return targets;
+    }
+
+    /** Pull consumers ignore the broker's request, so their commits stay ordinary even if they reach its offset. */
+    private boolean followsClientSideResets(String group) {
+        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
+        return consumers != null
+                && !String.valueOf(Members.getIfPresent(consumers, "getConsumeType"))
+                        .equals("CONSUME_ACTIVELY");
+    }
+
+    /** A clone without a topic covers all topics of its source. */
+    @Nullable
+    RemotingCommand cloneGroup(Exchange exchange) throws Exception {
+        String topic = exchange.field("topic");
+        String group = exchange.field("destGroup");
+        Predicate<String> selected = row -> RowNames.group(row).equals(group)
+                && (topic.isEmpty() || RowNames.topic(row).equals(topic));
+        AdminSession session = session(exchange);
+        session.prepare();
+        replicator.beforeChange(RowNames.of(topic, group));
+        try (AdminChanges.Request request = replicator.adminChanges().begin(selected)) {
+            Map<String, Map<Integer, Long>> before = copy(selected);
+            Set<Object> old = Collections.newSetFromMap(new IdentityHashMap<>());
+            before.keySet().forEach(row -> old.add(offsets.rows().get(row)));
+            RemotingCommand response = exchange.process();
+            if (Exchange.succeeded(response)) {
+                AdminCommand command = session.single(Kind.CLONE, AdminCommits.cloneReason(exchange.field("srcGroup")));
+                copy(selected).forEach((row, after) -> {
+                    // The broker gives each row that it clones a new map. A commit changes the old one.
+                    if (!old.contains(offsets.rows().get(row))) {
+                        request.replaced(command, row, before.getOrDefault(row, emptyMap()), after);
+                        replicator.resetsInFlight().remove(row);
+                    }
+                    replicator.reset(row);
+                });
+            }
+            return response;
+        }
+    }
+
+    @Nullable
+    RemotingCommand deleteGroup(Exchange exchange) throws Exception {
+        String group = exchange.field("groupName");
+        RemotingCommand response = delete(
+                exchange,
+                group,
+                "group deleted at the broker",
+                row -> RowNames.group(row).equals(group),
+                Exchange::process);
+        replicator.deleted();
+        return response;
+    }
+
+    /** Removes a deleted topic's offsets. RocketMQ 4.9 keeps them, and a new topic of that name would start at them. */
+    @Nullable
+    RemotingCommand deleteTopic(Exchange exchange) throws Exception {
+        String topic = exchange.field("topic");
+        Predicate<String> ofTopic = row -> RowNames.topic(row).equals(topic);
+        // The broker also deletes the retry topics of POP, whose names end with the topic's.
+        Predicate<String> affected = ofTopic.or(row -> row.startsWith("%RETRY%") && row.contains(topic + '@'));
+        // After a group, mqadmin deletes that group's retry and dead-letter topics.
+        String subject = GROUPS_OWN_TOPIC.matcher(topic).find()
+                ? topic.substring(topic.indexOf('%', 1) + 1)
+                : RowNames.of(topic, "");
+        RemotingCommand response = delete(exchange, subject, "topic deleted at the broker", affected, same -> {
+            RemotingCommand stock = exchange.process();
+            if (Exchange.succeeded(stock) && !replicator.observes()) {
+                rows(ofTopic).forEach(offsets::remove);
+            }
+            return stock;
+        });
+        if (Exchange.succeeded(response)) {
+            replicator.deletedTopic();
+        }
+        return response;
+    }
+
+    private @Nullable RemotingCommand delete(
+            Exchange exchange, String subject, String reason, Predicate<String> affected, Exchange.Handler handler)
+            throws Exception {
+        try (AdminChanges.Request request = replicator.adminChanges().begin(affected)) {
+            Map<String, Map<Integer, Long>> deleted = copy(affected);
+            RemotingCommand response = handler.handle(exchange);
+            deleted.keySet().removeIf(offsets.rows()::containsKey);
+            AdminCommand command = session(exchange).continued(Kind.DELETE, subject, reason, deleted.keySet());
+            deleted.forEach((row, before) -> {
+                request.replaced(command, row, before, emptyMap());
+                replicator.resetsInFlight().remove(row);
+            });
+            return response;
+        }
+    }
+
+    private static AdminSession session(Exchange exchange) {
+        return AdminSession.of(exchange.connection.channel());
+    }
+
+    private Stream<String> rows(Predicate<String> selected) {
+        return offsets.rows().keySet().stream().filter(selected);
+    }
+
+    private Map<String, Map<Integer, Long>> copy(Predicate<String> selected) {
+        Map<String, Map<Integer, Long>> rows = new TreeMap<>();
+        rows(selected).forEach(row -> rows.put(row, copy(row)));
+        return rows;
+    }
+
+    private Map<Integer, Long> copy(String row) {
+        Map<Integer, Long> live = offsets.rows().get(row);
+        return live == null ? new TreeMap<>() : new TreeMap<>(live);
+    }
+}

@@ -1,0 +1,40 @@
+package io.tidemark.broker.wire;
+
+import java.util.regex.Pattern;
+
+/** One command of an admin tool at the broker, as Tidemark's history shows it. It can take many requests. Immutable. */
+public final class AdminCommand {
+    private static final int TEXT_LENGTH_MAX = 256;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
+
+    /** The kinds of history event that a command can be. */
+    public enum Kind {
+        RESET,
+        CLONE,
+        DELETE
+    }
+
+    public final Kind kind;
+
+    /** Address from which the tool connected. */
+    public final String address;
+
+    public final String reason;
+
+    /** Random number above 0, by which an undo finds all writes of the command. */
+    public final long operation;
+
+    /** Shortens the texts, and replaces the characters that Tidemark would reject. */
+    public AdminCommand(Kind kind, String address, String reason, long operation) {
+        this.kind = kind;
+        this.address = printable(address);
+        this.reason = printable(reason);
+        this.operation = operation;
+    }
+
+    private static String printable(String text) {
+        return UNPRINTABLE
+                .matcher(text.substring(0, Math.min(text.length(), TEXT_LENGTH_MAX)))
+                .replaceAll("?");
+    }
+}
