@@ -12,6 +12,7 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower's web page during an incident: a stuck queue, and a reset that must be undone. */
+/** A follower's web page during an incident: a stuck queue, dead letters, and changes that must be undone. */
 @Tag("slow")
 class IncidentPageTest {
 
@@ -63,7 +64,13 @@ class IncidentPageTest {
                 reportStuckQueue(client, token, sequence.incrementAndGet());
                 assertThat(browser.text("#groups tbody"))
                         .startsWith("billing\tStalled\t3,500\t")
-                        .contains("audit");
+                        .contains("audit\tDead letters\t");
+            });
+            assertThat(browser.text("#verdict-groups").lines()).containsExactly("1 stalled", "1 with dead letters");
+            browser.show(URI.create(page + "#group=billing"));
+            await().atMost(ClusterNode.PATIENCE).untilAsserted(() -> {
+                reportStuckQueue(client, token, sequence.incrementAndGet());
+                assertThat(browser.text("#steps")).contains("Consumer billing-1 at 10.0.0.5:41000", "--to-offset 1501");
             });
 
             call(
@@ -88,6 +95,20 @@ class IncidentPageTest {
             assertThat(browser.evaluate("return document.getElementById('offsets-chart').dataset.marks")
                             .asText())
                     .endsWith(label);
+
+            browser.show(URI.create(page + "#view=changes"));
+            browser.awaitText("#changes tbody", "tidemark undo " + reset);
+            assertThat(browser.text("#changes tbody tr")).contains("Reset", "billing", REASON);
+
+            ExtFields audit = ExtFields.builder()
+                    .add("consumerGroup", "audit")
+                    .add("allBrokers", "true")
+                    .build();
+            long deletion = call(client, RequestCode.DELETE_OFFSETS, audit, new byte[0]);
+            browser.show(URI.create(page + "#search=aud"));
+            browser.awaitText("#deleted tbody", "tidemark undo " + deletion);
+            browser.show(URI.create(page + "#group=audit"));
+            browser.awaitText("#steps", "tidemark undo " + deletion);
         }
     }
 
@@ -111,10 +132,17 @@ class IncidentPageTest {
     /** Reports what the broker plug-in reports after billing's consumer has been stuck for two minutes. */
     private static void reportStuckQueue(RawClient client, long token, long sequence) throws Exception {
         Backlog backlog = new Backlog(0, 1_500, false, false, 120_000, 120_000, 3_000, 0);
+        QueueDetails.Client consumer = new QueueDetails.Client("billing-1", "10.0.0.5:41000");
+        QueueDetails details = new QueueDetails(
+                false,
+                Map.of(),
+                Map.of("billing", new QueueDetails.Group(1, 0, 0), "audit", new QueueDetails.Group(1, 90, 18)),
+                Map.of("orders@billing", List.of(new QueueDetails.Position(0, 0, consumer))));
         QueueReportBody report = new QueueReportBody(
                 false,
                 Map.of("orders", List.of(new QueueReportBody.Queue(0, 0, 5_000))),
-                Map.of("orders@billing", new LaggingRow(600_000, List.of(backlog))));
+                Map.of("orders@billing", new LaggingRow(600_000, List.of(backlog))),
+                details);
         ExtFields fields = new ReportQueuesRequestHeader("broker-b", token, sequence).toFields();
         call(client, RequestCode.REPORT_QUEUES, fields, report.encode());
     }
