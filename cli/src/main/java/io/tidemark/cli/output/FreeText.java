@@ -3,9 +3,10 @@ package io.tidemark.cli.output;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
- * A cell with text that another user chose, such as a reason. JSON has it unchanged; the other formats keep a terminal
+ * A cell with text that another user chose, such as a reason. JSON keeps its value; the other formats keep a terminal
  * or spreadsheet from interpreting it.
  */
 public record FreeText(String text) {
@@ -13,20 +14,21 @@ public record FreeText(String text) {
     /** Matches text that a spreadsheet would evaluate as a formula. */
     private static final Pattern FORMULA = Pattern.compile("\\s*[=+@-]");
 
-    /** Matches control characters, line separators and the marks that change the direction of text. */
-    private static final Pattern CONTROL =
-            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\u061c\\u200e\\u200f\\u202a-\\u202e\\u2066-\\u2069]");
+    /** Matches control characters, line separators, and invisible characters such as those that reverse text. */
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-    /** Returns the text on one line, with each control character written as an escape sequence. */
+    /** Returns the text on one line, with each control or invisible character written as an escape sequence of JSON. */
     @Override
     public String toString() {
-        return CONTROL.matcher(text)
-                .replaceAll(control ->
-                        Matcher.quoteReplacement(escape(control.group().charAt(0))));
+        return CONTROL.matcher(text).replaceAll(control -> Matcher.quoteReplacement(escape(control.group())));
     }
 
-    private static String escape(char control) {
-        return control == '\n' ? "\\n" : String.format(Locale.ROOT, "\\u%04x", (int) control);
+    private static String escape(String control) {
+        return control.equals("\n")
+                ? "\\n"
+                : control.chars()
+                        .mapToObj(unit -> String.format(Locale.ROOT, "\\u%04x", unit))
+                        .collect(Collectors.joining());
     }
 
     /** Returns the text for CSV, where a leading apostrophe keeps a formula inert. */

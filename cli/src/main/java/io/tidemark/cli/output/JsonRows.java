@@ -31,7 +31,7 @@ final class JsonRows implements RowPrinter {
         for (int i = 0; i < columns.size(); i++) {
             object.put(columns.get(i), cells[i] instanceof FreeText free ? free.text() : cells[i]);
         }
-        String json = MAPPER.writeValueAsString(object);
+        String json = new FreeText(MAPPER.writeValueAsString(object)).toString();
         out.print(asArray ? before + json : json + "\n");
         before = ",\n  ";
     }

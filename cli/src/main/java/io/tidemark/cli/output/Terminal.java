@@ -3,6 +3,7 @@ package io.tidemark.cli.output;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * A command's output streams and environment.
@@ -29,8 +30,10 @@ public record Terminal(
         this(out, err, errIsTerminal, environment, () -> false);
     }
 
-    /** Prints a message for the user to standard error. */
+    /** Prints a message for the user to standard error. Escapes control and invisible characters, except line breaks. */
     public void say(String line) {
-        err.println("tidemark: " + line);
+        err.println(line.lines()
+                .map(part -> new FreeText(part).toString())
+                .collect(Collectors.joining(System.lineSeparator(), "tidemark: ", "")));
     }
 }

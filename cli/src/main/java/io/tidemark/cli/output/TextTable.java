@@ -37,7 +37,9 @@ final class TextTable implements RowPrinter {
             Object cell = cells[column];
             texts[column] |= cell != null && !(cell instanceof Number);
         }
-        rows.add(Arrays.stream(cells).map(TextTable::text).toList());
+        rows.add(Arrays.stream(cells)
+                .map(cell -> new FreeText(text(cell)).toString())
+                .toList());
     }
 
     private static String text(@Nullable Object cell) {
