@@ -6,7 +6,6 @@ import io.tidemark.cli.output.Terminal;
 import io.tidemark.client.History;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryQuery;
-import io.tidemark.client.HistoryResult;
 import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
@@ -21,8 +20,6 @@ import java.util.stream.Collectors;
  */
 public final class DeletedGroups {
 
-    private static final int GROUPS_MAX = 5;
-
     /** RocketMQ's tools delete a group on one broker after another, and each of those deletions has its own undo. */
     private static final Duration STEPS_DURATION_MAX = Duration.ofMinutes(10);
 
@@ -30,24 +27,12 @@ public final class DeletedGroups {
 
     /** Reports a group's deletion. Prints nothing if the group has positions, or if history does not know. */
     public static void report(Servers servers, Terminal terminal, String group) {
-        report(servers, terminal, HistoryQuery.ofGroup(group));
-    }
-
-    /** Reports the most recently deleted groups whose names contain a text. */
-    public static void reportMatching(Servers servers, Terminal terminal, String search) {
-        report(servers, terminal, HistoryQuery.ofAllGroups().search(search));
-    }
-
-    private static void report(Servers servers, Terminal terminal, HistoryQuery groups) {
         try (TidemarkClient client = servers.client()) {
-            HistoryResult<HistoryEvent> found =
-                    client.history().events(groups.deletions().limit(GROUPS_MAX));
-            for (HistoryEvent deletion : found.items()) {
+            for (HistoryEvent deletion : client.history()
+                    .events(HistoryQuery.ofGroup(group).deletions())
+                    .items()) {
                 terminal.say(describe(deletion, servers));
                 reportEarlierSteps(client.history(), terminal, deletion);
-            }
-            if (found.truncated()) {
-                terminal.say("More deleted groups match. Narrow the search, or see 'tidemark offsets history'.");
             }
         } catch (RefusedException | NoPermissionException expected) {
             // The cluster or the account has no history, so the command's own message is all that is known.
