@@ -267,6 +267,7 @@ final class MqadminChanges {
     }
 
     private void run(List<String> command, boolean mayFail) throws InterruptedException {
+        side.stage().nameServer().awaitMaster(side.topic(), broker);
         List<String> arguments = new ArrayList<>(command);
         arguments.addAll(List.of("-n", side.stage().nameServer().address()));
         try (JavaProcess mqadmin = tools.start(
