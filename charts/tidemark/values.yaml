@@ -76,6 +76,20 @@ serviceMonitor:
   # Needed with accounts.http: a Secret with the keys username and password.
   basicAuthSecretName: ""
 
+# The alerts of monitoring/alerts.yml, for this release only. Needs serviceMonitor.enabled.
+prometheusRule:
+  enabled: false
+  labels: {}
+  # Names of alerts to leave out, for example to replace one with a rule of your own.
+  disabledAlerts: []
+
+# monitoring/grafana-dashboard.json, as a ConfigMap for Grafana's sidecar.
+grafanaDashboard:
+  enabled: false
+  # In addition to grafana_dashboard: "1".
+  labels: {}
+  annotations: {}
+
 podDisruptionBudget:
   enabled: true
 

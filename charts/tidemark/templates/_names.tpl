@@ -28,6 +28,11 @@
 {{- end -}}
 {{- end }}
 
+{{/* The nodes' label "job" in Prometheus. */}}
+{{- define "tidemark.job" -}}
+tidemark/{{ .Release.Namespace }}/{{ include "tidemark.fullname" . }}
+{{- end }}
+
 {{- define "tidemark.instanceLabels" -}}
 app.kubernetes.io/name: tidemark
 app.kubernetes.io/instance: {{ .Release.Name | quote }}

@@ -36,7 +36,7 @@ spec:
         # The alerts expect one job per cluster, with a name that starts with "tidemark".
         - action: replace
           targetLabel: job
-          replacement: tidemark/{{ .Release.Namespace }}/{{ include "tidemark.fullname" . }}
+          replacement: {{ include "tidemark.job" . }}
         # A pod keeps its name across restarts, but not its IP address.
         - action: replace
           targetLabel: instance

@@ -28,7 +28,8 @@ class ChartTest {
             strings = {
                 "--set=replicas=3",
                 "--set=maintenance=true,replicas=1,podDisruptionBudget.enabled=false,podSecurityContext=null",
-                "--set=tls.raft.secretName=raft,serviceMonitor.enabled=true,antiAffinity.mode=preferred",
+                "--set=tls.raft.secretName=raft,serviceMonitor.enabled=true,antiAffinity.mode=preferred,"
+                        + "prometheusRule.enabled=true,grafanaDashboard.enabled=true,grafanaDashboard.annotations.a=b",
                 Release.SECURED + ",serviceMonitor.enabled=true,serviceMonitor.basicAuthSecretName=monitor",
                 "--set=image.pullSecrets={pull},podLabels.a=b,podAnnotations.c=d,nodeSelector.e=f,tolerations[0].key=g,"
                         + "topologySpreadConstraints[0].maxSkew=1,priorityClassName=h,persistence.storageClass=i,"
@@ -53,6 +54,8 @@ class ChartTest {
             settings.waitWhenEmpty=false       | settings.waitWhenEmpty is derived
             accounts.http=true                 | needs accounts.secretName
             tls.client.requireCertificate=true | needs tls.client.secretName
+            prometheusRule.enabled=true        | needs serviceMonitor.enabled
+            prometheusRule.enabled=true,serviceMonitor.enabled=true,prometheusRule.disabledAlerts={Stalled} | Stalled, which is not an alert
             accounts.http=true,accounts.secretName=a,serviceMonitor.enabled=true | needs serviceMonitor.basicAuthSecretName
             """)
     void rejectsInvalidValues(String values, String message) {
