@@ -44,12 +44,20 @@
                 <include>conf/logback.xml</include>
                 <include>conf/logback-stdout.xml</include>
                 <include>conf/logging.properties</include>
-                <include>conf/monitoring/**</include>
+                <include>conf/monitoring/prometheus.yml</include>
                 <include>conf/systemd/**</include>
+                <include>charts/**</include>
                 <include>docs/**</include>
                 <include>LICENSE</include>
                 <include>NOTICE</include>
             </includes>
+            <fileMode>0644</fileMode>
+            <directoryMode>0755</directoryMode>
+        </fileSet>
+        <!-- Copies, where the source tree has symbolic links. -->
+        <fileSet>
+            <directory>../charts/tidemark/monitoring</directory>
+            <outputDirectory>conf/monitoring</outputDirectory>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
         </fileSet>
