@@ -3,6 +3,7 @@ package io.tidemark.cli.group;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.history.DeletedGroups;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.PositionRows;
 import io.tidemark.cli.output.Terminal;
@@ -84,6 +85,7 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         if (group.positions().isEmpty()) {
             terminal.say("there is no group " + name + " at revision " + group.revision()
                     + ". 'tidemark groups list' shows the groups that have offsets.");
+            DeletedGroups.report(servers, terminal, name);
             return ExitCode.NOT_FOUND;
         }
         return ExitCode.DONE;

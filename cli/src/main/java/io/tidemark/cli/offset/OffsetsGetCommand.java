@@ -4,6 +4,7 @@ import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.group.GroupView;
+import io.tidemark.cli.history.DeletedGroups;
 import io.tidemark.cli.history.PastOffsets;
 import io.tidemark.cli.history.SampleRows;
 import io.tidemark.cli.output.OutputOption;
@@ -112,6 +113,9 @@ final class OffsetsGetCommand implements Callable<Integer> {
         if (found.isEmpty() && missing.isEmpty()) {
             terminal.say("the group has no such position at revision " + group.revision()
                     + ". 'tidemark groups list' shows the groups that have offsets.");
+            if (!stale) {
+                DeletedGroups.report(servers, terminal, name);
+            }
         }
         if (group.stale()) {
             terminal.say("a stale read: newer commits may have been acknowledged before it.");
