@@ -98,6 +98,7 @@ final class Keys {
     final TlsFileKeys tlsHttp = tlsFiles("tls.http");
 
     final Setting<Integer> groupMetricsMax = number("groupMetricsMax", 1_000, "groups", 0, 100_000);
+    final Setting<Boolean> groupTopicMetrics = add(Setting.optional("groupTopicMetrics", "false", Kinds.BOOLEAN_KIND));
     final Setting<Integer> slowCommitMillis = number("slowCommitMillis", 1_000, "milliseconds", 0, ONE_MINUTE_MILLIS);
 
     final Setting<Boolean> tlsRaftEnable = add(Setting.optional("tls.raft.enable", "false", Kinds.BOOLEAN_KIND));

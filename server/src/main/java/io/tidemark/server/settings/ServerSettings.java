@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param brokerName the broker whose positions are the default table, or "" if it is not set
  * @param slowCommit the latency from which a commit is logged as slow; zero disables that log
  * @param groupMetricsMax the most groups that get metrics of their own
+ * @param groupTopicMetrics whether those groups also get lag metrics per topic and broker
  * @param listen the client port
  * @param accounts the accounts file; empty if every request is allowed
  * @param http the HTTP listener
@@ -24,6 +25,7 @@ public record ServerSettings(
         String brokerName,
         Duration slowCommit,
         int groupMetricsMax,
+        boolean groupTopicMetrics,
         ListenSettings listen,
         Optional<Path> accounts,
         HttpSettings http,

@@ -198,6 +198,7 @@ final class SettingsLoader {
                 value(keys.brokerName),
                 Duration.ofMillis(value(keys.slowCommitMillis)),
                 value(keys.groupMetricsMax),
+                value(keys.groupTopicMetrics),
                 listen,
                 value(keys.accountsPath),
                 http,

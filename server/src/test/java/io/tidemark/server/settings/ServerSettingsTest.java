@@ -72,11 +72,12 @@ class ServerSettingsTest {
     void historyIsKeptForAWeekUnlessConfiguredOtherwise() throws Exception {
         assertThat(load(LEAST).store().history()).isEqualTo(HistorySettings.DEFAULT);
 
-        ServerSettings settings =
-                load(LEAST + "historyRetentionHours=0\nhistoryBytesMax=16777216\ngroupMetricsMax=7\n");
+        ServerSettings settings = load(LEAST
+                + "historyRetentionHours=0\nhistoryBytesMax=16777216\ngroupMetricsMax=7\ngroupTopicMetrics=true\n");
 
         assertThat(settings.store().history()).isEqualTo(new HistorySettings(Duration.ZERO, 16 << 20));
         assertThat(settings.groupMetricsMax()).isEqualTo(7);
+        assertThat(settings.groupTopicMetrics()).isTrue();
         assertThat(problemsOfFile(Map.of("historyBytesMax", "1000")))
                 .singleElement()
                 .asString()
