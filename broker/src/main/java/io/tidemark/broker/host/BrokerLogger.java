@@ -6,7 +6,7 @@ import org.apache.rocketmq.broker.BrokerController;
 
 /** Writes to the broker's own logger, whose API is in a different package in each major version. */
 final class BrokerLogger implements PluginLog {
-    private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]");
+    private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
     private final Members.Call info;
     private final Members.Call warn;

@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,11 +53,11 @@ final class Cluster {
     private @Nullable Future<Response> inFlight;
     private boolean closed;
 
-    /** @param question see {@link LeaderSearch} */
-    Cluster(PluginSettings settings, Supplier<Request> question) {
+    /** {@link LeaderSearch} describes {@code question} and {@code isOwnCluster}. */
+    Cluster(PluginSettings settings, Supplier<Request> question, Predicate<Response> isOwnCluster) {
         this.settings = settings;
         firstServer = ThreadLocalRandom.current().nextInt(settings.servers().size());
-        search = new LeaderSearch(this::connection, question, System::nanoTime);
+        search = new LeaderSearch(this::connection, question, isOwnCluster, System::nanoTime);
     }
 
     /** @param waitMillis how long the node may delay its response on purpose */

@@ -6,6 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class LeaderSearch {
 
     private final IntFunction<NodeSocket> connect;
     private final Supplier<Request> question;
+    private final Predicate<Response> isOwnCluster;
     private final LongSupplier nanoTime;
     private long nextSearchNanos;
     private @Nullable Probe probe;
@@ -47,8 +49,14 @@ final class LeaderSearch {
     /**
      * @param connect creates the connection with a given number
      * @param question creates a request to which a follower responds with the field {@code follower}
+     * @param isOwnCluster whether a response comes from the cluster that gets the writes now
      */
-    LeaderSearch(IntFunction<NodeSocket> connect, Supplier<Request> question, LongSupplier nanoTime) {
+    LeaderSearch(
+            IntFunction<NodeSocket> connect,
+            Supplier<Request> question,
+            Predicate<Response> isOwnCluster,
+            LongSupplier nanoTime) {
+        this.isOwnCluster = isOwnCluster;
         this.connect = connect;
         this.question = question;
         this.nanoTime = nanoTime;
@@ -100,14 +108,14 @@ final class LeaderSearch {
     }
 
     /** A node that fails is passed over. If the writes need that node later, they report its failure. */
-    private static boolean hasFoundLeader(Probe probe) {
+    private boolean hasFoundLeader(Probe probe) {
         if (!probe.response.isDone()) {
             return false;
         }
         try {
             Response response = probe.response.get();
             response.requireSuccess(probe.node.name());
-            return !response.isFromFollower();
+            return !response.isFromFollower() && isOwnCluster.test(response);
         } catch (ExecutionException | IOException e) {
             return false;
         } catch (InterruptedException e) {

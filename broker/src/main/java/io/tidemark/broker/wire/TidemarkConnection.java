@@ -28,15 +28,24 @@ public final class TidemarkConnection implements Tidemark {
     private final String brokerName;
     private final boolean observing;
 
+    /** The session of the claim that was read last. It is random, so no other cluster has a claim with it. */
+    private String claimSession = "";
+
     public TidemarkConnection(PluginSettings settings, String brokerName) {
         this.brokerName = brokerName;
-        this.cluster = new Cluster(settings, () -> request(DESCRIBE_CLAIM));
+        this.cluster = new Cluster(
+                settings,
+                () -> request(DESCRIBE_CLAIM),
+                response -> response.optionalText("session").equals(claimSession));
         this.observing = settings.observes();
     }
 
     @Override
     public Claim describeClaim() throws IOException {
-        return cluster.call(request(DESCRIBE_CLAIM), 0, TidemarkConnection::decodeClaim);
+        return cluster.call(request(DESCRIBE_CLAIM), 0, response -> {
+            claimSession = response.optionalText("session");
+            return decodeClaim(response);
+        });
     }
 
     @Override

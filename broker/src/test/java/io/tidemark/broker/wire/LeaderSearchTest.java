@@ -25,6 +25,7 @@ class LeaderSearchTest {
     private final Tidemark tidemark;
     private volatile int leader = NOBODY;
     private volatile int silent = NOBODY;
+    private volatile int foreign = NOBODY;
     private volatile int writtenTo;
 
     LeaderSearchTest() throws IOException {
@@ -44,7 +45,8 @@ class LeaderSearchTest {
         }
         ExtFields fields = ExtFields.builder()
                 .add("token", 0)
-                .addFlag("follower", node != leader)
+                .add("session", node == foreign ? 8 : 7)
+                .addFlag("follower", node != leader && node != foreign)
                 .build();
         return node == silent
                 ? new byte[0]
@@ -66,6 +68,18 @@ class LeaderSearchTest {
 
         leader = (first + 1) % 3;
         awaitWritesTo(leader);
+    }
+
+    @Test
+    void theLeaderOfAnotherClusterIsPassedOver() throws IOException {
+        int first = startAtAFollower(2);
+        foreign = (first + 1) % 3;
+
+        await().atMost(Duration.ofSeconds(30))
+                .pollInterval(Duration.ofMillis(5))
+                .until(() -> write() != first);
+
+        assertThat(writtenTo).isEqualTo(leader);
     }
 
     @Test
