@@ -13,6 +13,7 @@ import io.tidemark.core.protocol.lag.LagSeries;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +55,13 @@ class GroupLagTest {
                         1_000L,
                         900L,
                         725_000L,
-                        1L));
+                        1L,
+                        null,
+                        null,
+                        2L,
+                        0L,
+                        "w\u202e1",
+                        "10.0.0.9:5000"));
         node.serves(
                 RequestCode.DESCRIBE_GROUP_LAG, request -> new GroupLagBody(BILLING, positions, Map.of(), "").encode());
         node.serves(
@@ -67,15 +74,64 @@ class GroupLagTest {
         reportsLag();
 
         assertThat(command("groups list -o csv").out()).isEqualTo("""
-                group,topics,positions,brokers,moved,committed,status,lag,lagMillis
-                audit,1,1,1,,,IDLE,,
-                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000
+                group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis
+                audit,1,1,1,,,IDLE,,,,,,,
+                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,
                 """);
         assertThat(command("groups list --status stalled,stopped").rows())
                 .hasSize(2)
                 .last()
                 .asString()
-                .endsWith("STALLED 900 12m5s");
+                .endsWith("STALLED 900 12m5s - -");
+    }
+
+    private static GroupLagSummary group(
+            String name, GroupStatus status, @Nullable Long unknownMillis, @Nullable Boolean noLast, long perMinute) {
+        return new GroupLagSummary(
+                name,
+                1,
+                1,
+                1,
+                0,
+                0,
+                status,
+                null,
+                null,
+                0,
+                LagSeries.EMPTY,
+                unknownMillis,
+                noLast,
+                null,
+                200L,
+                perMinute,
+                0L);
+    }
+
+    @Test
+    void neitherAnUnknownGroupNorOneWithNewDeadLettersLooksHealthy() {
+        List<GroupLagSummary> groups = List.of(
+                group("a", GroupStatus.STALLED, 25_000L, null, 0),
+                group("b", GroupStatus.OK, 25_000L, true, 0),
+                group("c", GroupStatus.OK, null, null, 40));
+        node.serves(RequestCode.LIST_GROUP_LAG, request -> new GroupLagListBody(groups, Map.of(), "").encode());
+
+        assertThat(command("groups list --status unknown").rows().stream().skip(1))
+                .containsExactly("a 1 1 1 - - unknown (was STALLED) - - - 200", "b 1 1 1 - - unknown - - - 200");
+        assertThat(command("groups list --status ok").rows().stream().skip(1))
+                .containsExactly("c 1 1 1 - - OK, but dead letters - - - 200");
+        assertThat(command("groups list -o csv").out()).contains("a,1,1,1,,,STALLED,,,,200,0,0,25000");
+    }
+
+    @Test
+    void describeExplainsDeadLettersAndQueuesWithoutAnOffset() {
+        GroupLagBody.Position unread =
+                new GroupLagBody.Position("", "orders", 2, -1, false, 0, GroupStatus.OK, 0L, 20L, 20L, 1L, 1L);
+        GroupLagBody body = new GroupLagBody(
+                group("billing", GroupStatus.OK, null, null, 40), List.of(), Map.of(), "", 0, List.of(unread));
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
+
+        assertThat(command("groups describe billing").err())
+                .contains("is OK, but dead letters", "200 messages, lately 40 per minute", "orders queue 2 (lag 20)");
     }
 
     @Test
@@ -97,12 +153,17 @@ class GroupLagTest {
 
         CommandRun result = command("groups describe billing --sort lag");
 
+        assertThat(result.exitCode()).as(result.err()).isEqualTo(ExitCode.DONE);
         assertThat(result.rows())
                 .containsExactly(
-                        "BROKER TOPIC GROUP QUEUE ID OFFSET HELD MOVED COMMITTED REVISION STATUS LAG LAG TIME QUEUE END",
-                        "- orders billing 1 100 no 2025-12-31T23:59:00Z 2026-01-01T00:00:01Z 100 STALLED 900 12m5s 1000",
-                        "- orders billing 0 1000 no 2026-01-01T00:00:00Z 2026-01-01T00:00:01Z 100 OK 0 0s 1000");
-        assertThat(result.err()).contains("billing is STALLED, with a lag of 900 messages and 12m5s.");
+                        "BROKER TOPIC GROUP QUEUE ID OFFSET HELD MOVED COMMITTED REVISION STATUS LAG LAG TIME QUEUE END CLIENT",
+                        "- orders billing 1 100 no 2025-12-31T23:59:00Z 2026-01-01T00:00:01Z 100 STALLED 900 12m5s 1000 w\\u202e1",
+                        "- orders billing 0 1000 no 2026-01-01T00:00:00Z 2026-01-01T00:00:01Z 100 OK 0 0s 1000 -");
+        assertThat(result.err())
+                .contains(
+                        "billing is STALLED, with a lag of 900 messages and 12m5s.",
+                        "consumer w\\u202e1 at 10.0.0.9:5000",
+                        "offsets reset --group billing --topic orders --queue 1 --to-offset 101");
         assertThat(command("groups describe billing --status ok").rows()).hasSize(2);
         assertThat(command("offsets get --group billing").rows())
                 .contains("- orders billing 1 100 no 2025-12-31T23:59:00Z 2026-01-01T00:00:01Z 100");

@@ -21,4 +21,25 @@ public sealed interface GroupLag permits Results.Group {
 
     /** Returns the age of the oldest unconsumed message, or empty if it is unknown. */
     Optional<Duration> lagTime();
+
+    /**
+     * Returns for how long a broker has not reported, if that makes the status unknown. {@link #status} is then only the
+     * last known one.
+     */
+    Optional<Duration> unknownFor();
+
+    /** Returns the current or last known status. Empty if the status is unknown and the node has restarted since. */
+    Optional<GroupStatus> lastKnownStatus();
+
+    /** Returns the number of the group's connected consumers, or empty if it is unknown. */
+    Optional<Long> consumers();
+
+    /** Returns the number of messages that were recently deleted before the group read them, or empty if it is unknown. */
+    Optional<Long> expired();
+
+    /** Returns the number of messages that have ever entered the group's dead-letter queues, or empty if it is unknown. */
+    Optional<Long> deadLetters();
+
+    /** Returns the mean rate of dead letters in the last 5 minutes, rounded up, or empty if it is unknown. */
+    Optional<Long> deadLettersPerMinute();
 }

@@ -82,6 +82,7 @@ public final class Lag {
         return Optional.of(new Results.GroupPositions(
                 pages.get(0).group(),
                 pages.stream().flatMap(page -> page.positions().stream()).toList(),
+                pages.get(0).queuesWithoutOffset(),
                 pages.get(0).revision(),
                 pages.stream().anyMatch(GroupLagDescription::stale)));
     }
@@ -92,12 +93,18 @@ public final class Lag {
         }
         PageResponseHeader header = PageResponseHeader.from(answer.fields());
         GroupLagBody body = GroupLagBody.decode(answer.body());
-        List<PositionLag> positions = body.positions().stream()
-                .map(at -> position(body.summary().group(), at))
-                .toList();
         return Optional.of(new Page(
-                new Results.GroupPositions(summary(body.summary()), positions, header.revision(), header.stale()),
+                new Results.GroupPositions(
+                        summary(body.summary()),
+                        positions(body, body.positions()),
+                        positions(body, body.queuesWithoutOffset()),
+                        header.revision(),
+                        header.stale()),
                 body.next()));
+    }
+
+    private static List<PositionLag> positions(GroupLagBody body, List<GroupLagBody.Position> listed) {
+        return listed.stream().map(at -> position(body.summary().group(), at)).toList();
     }
 
     private static GroupLag summary(GroupLagSummary group) {
@@ -112,7 +119,13 @@ public final class Lag {
                 group.status(),
                 Optional.ofNullable(group.lag()),
                 group.unknownPositions(),
-                duration(group.lagMillis()));
+                duration(group.lagMillis()),
+                duration(group.unknownMillis()),
+                group.noLastStatus() == null ? Optional.of(group.status()) : Optional.empty(),
+                Optional.ofNullable(group.consumers()),
+                Optional.ofNullable(group.expired()),
+                Optional.ofNullable(group.deadLetters()),
+                Optional.ofNullable(group.deadLettersPerMinute()));
     }
 
     private static PositionLag position(String group, GroupLagBody.Position at) {
@@ -126,7 +139,13 @@ public final class Lag {
                 Optional.ofNullable(at.queueEnd()),
                 Optional.ofNullable(at.lag()),
                 duration(at.lagMillis()),
-                duration(at.reportAgeMillis()));
+                duration(at.reportAgeMillis()),
+                duration(at.unknownMillis()),
+                at.noLastStatus() == null ? Optional.of(at.status()) : Optional.empty(),
+                Optional.ofNullable(at.consumers()),
+                Optional.ofNullable(at.expired()),
+                Optional.ofNullable(at.client()),
+                Optional.ofNullable(at.clientAddress()));
     }
 
     private static Optional<Duration> duration(@Nullable Long millis) {

@@ -38,4 +38,25 @@ public sealed interface PositionLag permits Results.QueueLag {
 
     /** Returns the time since the broker reported the queue. */
     Optional<Duration> reportAge();
+
+    /**
+     * Returns for how long a broker has not reported, if that makes the status unknown. {@link #status} is then only the
+     * last known one.
+     */
+    Optional<Duration> unknownFor();
+
+    /** Returns the current or last known status. Empty if the status is unknown and the node has restarted since. */
+    Optional<GroupStatus> lastKnownStatus();
+
+    /** Returns the number of the group's connected consumers, or empty if it is unknown. */
+    Optional<Long> consumers();
+
+    /** Returns the number of messages that were recently deleted before the group read them, or empty if it is unknown. */
+    Optional<Long> expired();
+
+    /** Returns the id of the consumer that last had the queue, if the position has lag. The consumer chose this text. */
+    Optional<String> client();
+
+    /** Returns that consumer's address, as the broker sees it. */
+    Optional<String> clientAddress();
 }

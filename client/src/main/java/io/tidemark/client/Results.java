@@ -72,7 +72,13 @@ final class Results {
             GroupStatus status,
             Optional<Long> lag,
             long unknownPositions,
-            Optional<Duration> lagTime)
+            Optional<Duration> lagTime,
+            Optional<Duration> unknownFor,
+            Optional<GroupStatus> lastKnownStatus,
+            Optional<Long> consumers,
+            Optional<Long> expired,
+            Optional<Long> deadLetters,
+            Optional<Long> deadLettersPerMinute)
             implements GroupLag {}
 
     record QueueLag(
@@ -85,9 +91,20 @@ final class Results {
             Optional<Long> queueEnd,
             Optional<Long> lag,
             Optional<Duration> lagTime,
-            Optional<Duration> reportAge)
+            Optional<Duration> reportAge,
+            Optional<Duration> unknownFor,
+            Optional<GroupStatus> lastKnownStatus,
+            Optional<Long> consumers,
+            Optional<Long> expired,
+            Optional<String> client,
+            Optional<String> clientAddress)
             implements PositionLag {}
 
-    record GroupPositions(GroupLag group, List<PositionLag> positions, long revision, boolean stale)
+    record GroupPositions(
+            GroupLag group,
+            List<PositionLag> positions,
+            List<PositionLag> queuesWithoutOffset,
+            long revision,
+            boolean stale)
             implements GroupLagDescription {}
 }

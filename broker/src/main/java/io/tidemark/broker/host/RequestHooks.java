@@ -142,6 +142,7 @@ final class RequestHooks {
             RemotingCommand response = exchange.process();
             // After the processing, because a group's first POP creates its row.
             lag.popped(row, isConsumer(exchange) ? null : exchange.connection.channel()::isActive);
+            lag.requested(row, exchange.queueId(), exchange.connection.channel());
             return response;
         };
         Exchange.Handler reject =
@@ -163,6 +164,9 @@ final class RequestHooks {
             return response;
         }
         lag.touch(row);
+        if (exchange.request.isOnewayRPC() || isConsumer(exchange)) {
+            lag.requested(row, queueId, exchange.connection.channel());
+        }
         if (exchange.request.isOnewayRPC()) {
             replicator.committed(row, queueId, null);
             return response;

@@ -1,12 +1,21 @@
 package io.tidemark.broker.host;
 
+import io.netty.channel.Channel;
+import io.tidemark.broker.lag.Filter;
 import io.tidemark.broker.lag.Queues;
+import io.tidemark.broker.wire.QueueClient;
 import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.rocketmq.broker.BrokerController;
+import org.apache.rocketmq.broker.client.ClientChannelInfo;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
+import org.apache.rocketmq.common.TopicConfig;
+import org.apache.rocketmq.common.message.MessageQueue;
 import org.apache.rocketmq.store.ConsumeQueue;
 import org.apache.rocketmq.store.ConsumeQueueExt;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -37,6 +46,7 @@ final class RocketMqQueues implements Queues {
     private final Members.Call findQueue;
     private final Members.Call findSubscription;
 
+    private final Supplier<@Nullable Object> locks;
     private final boolean hasIterators;
 
     RocketMqQueues(BrokerController controller, RocketMqLog log) {
@@ -46,6 +56,7 @@ final class RocketMqQueues implements Queues {
         this.findQueue = Members.method(store, "findConsumeQueue", String.class, int.class);
         this.findSubscription =
                 Members.method(controller.getConsumerManager(), "findSubscriptionData", String.class, String.class);
+        this.locks = Members.optionalField(controller.getRebalanceLockManager(), "mqLockTable");
         this.hasIterators = Members.optionalMethod(store, "getQueueStore") != null;
     }
 
@@ -66,7 +77,12 @@ final class RocketMqQueues implements Queues {
     }
 
     @Override
-    public long firstMatch(String topic, int queueId, long from, long to, Set<Integer> tagCodes) {
+    public int readable(String topic) {
+        TopicConfig config = controller.getTopicConfigManager().selectTopicConfig(topic);
+        return config == null ? 0 : config.getReadQueueNums();
+    }
+
+    private long firstMatch(String topic, int queueId, long from, long to, Set<Integer> tagCodes) {
         Object queue = findQueue.get(topic, queueId);
         // An address in the extension file stands for a tag that is not known here.
         LongPredicate matches = code -> ConsumeQueueExt.isExtAddr(code) || tagCodes.contains((int) code);
@@ -122,15 +138,65 @@ final class RocketMqQueues implements Queues {
     }
 
     @Override
-    public @Nullable Set<Integer> tagCodes(String topic, String group) {
+    public @Nullable Filter filter(String topic, String group) {
         Object subscription = findSubscription.invoke(group, topic);
         if (subscription == null) {
             return null;
         }
-        Object codes = Members.getIfPresent(subscription, "getCodeSet");
-        return codes == null
-                ? Collections.emptySet()
-                : ((Set<?>) codes).stream().map(Integer.class::cast).collect(Collectors.toSet());
+        if (SqlFilter.TYPE.equals(Members.getIfPresent(subscription, "getExpressionType"))) {
+            return SqlFilter.of(
+                    store, topic, group, String.valueOf(Members.getIfPresent(subscription, "getSubString")));
+        }
+        Set<?> codes = (Set<?>) Members.getIfPresent(subscription, "getCodeSet");
+        if (codes == null || codes.isEmpty()) {
+            return Filter.ALL;
+        }
+        Set<Integer> tagCodes = codes.stream().map(Integer.class::cast).collect(Collectors.toSet());
+        return (queueId, from, to) -> firstMatch(topic, queueId, from, to, tagCodes);
+    }
+
+    @Override
+    public int consumers(String group) {
+        return connections(group).size();
+    }
+
+    private Map<Channel, ClientChannelInfo> connections(String group) {
+        ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
+        return consumers == null ? Collections.emptyMap() : consumers.getChannelInfoTable();
+    }
+
+    @Override
+    public QueueClient client(String group, Object connection) {
+        ClientChannelInfo consumer = connections(group).get((Channel) connection);
+        return new QueueClient(
+                consumer == null ? "" : Objects.toString(consumer.getClientId(), ""), address((Channel) connection));
+    }
+
+    @Override
+    public @Nullable QueueClient lockHolder(String topic, String group, int queueId) {
+        Map<?, ?> table = (Map<?, ?>) locks.get();
+        Map<?, ?> ofGroup = table == null ? null : (Map<?, ?>) table.get(group);
+        Object lock = ofGroup == null
+                ? null
+                : ofGroup.get(
+                        new MessageQueue(topic, controller.getBrokerConfig().getBrokerName(), queueId));
+        if (lock == null || Members.isTrue(lock, "isExpired")) {
+            return null;
+        }
+        String id = Objects.toString(Members.getIfPresent(lock, "getClientId"), "");
+        return new QueueClient(
+                id,
+                connections(group).values().stream()
+                        .filter(consumer -> id.equals(consumer.getClientId()))
+                        .map(consumer -> address(consumer.getChannel()))
+                        .findFirst()
+                        .orElse(""));
+    }
+
+    /** Returns host:port, without the host name that a socket address puts before a slash. */
+    private static String address(Channel channel) {
+        String address = Objects.toString(channel.remoteAddress(), "");
+        return address.substring(address.lastIndexOf('/') + 1);
     }
 
     @Override

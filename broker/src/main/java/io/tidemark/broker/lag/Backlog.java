@@ -1,19 +1,16 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.broker.wire.QueueReport;
-import java.util.Collections;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A position for as long as it has lag. Times ending in "At" are milliseconds on a monotonic clock. Used only by the
- * thread {@code tidemark-report}.
+ * A position for as long as it has lag. Times ending in "At" are milliseconds on a monotonic clock. Any thread may call
+ * {@link #requested}; everything else belongs to the thread {@code tidemark-report}.
  */
 final class Backlog {
     private static final long CHECKPOINT_MILLIS = 30_000;
     private static final long REWOUND_MILLIS = 300_000;
-
-    /** The number of queue entries that one lookup compares with a tag filter. */
-    private static final int SCAN_ENTRIES_MAX = 50_000;
 
     private final TrackedRow row;
     private final int queueId;
@@ -32,11 +29,17 @@ final class Backlog {
     /** The first offset that is not known to be expired or filtered out. */
     private long candidate;
 
-    /** Whether the message at {@link #candidate} has been compared with the tag filter, and is one for the group. */
+    /** Whether the message at {@link #candidate} has been compared with the filter, and is one for the group. */
     private boolean matched;
 
     /** The last known filter, which still applies after the consumers have stopped. */
-    private Set<Integer> tagCodes = Collections.emptySet();
+    private Filter filter = Filter.ALL;
+
+    /** The connection of the last commit or POP since the previous pass. */
+    private volatile @Nullable Object connection;
+
+    /** The consumer that had the queue last, which may have stopped since. */
+    private @Nullable QueueClient client;
 
     /** The offset whose store time is {@link #storeMillis}. */
     private long dated = -1;
@@ -90,10 +93,42 @@ final class Backlog {
         }
     }
 
-    /** Compares the unconsumed messages with the tag filter again, because new consumers may have another filter. */
+    /** Compares the unconsumed messages with the filter again, because new consumers may have another filter. */
     void consumersStarted() {
         candidate = first;
         matched = false;
+    }
+
+    void requested(Object from) {
+        connection = from;
+    }
+
+    /**
+     * Finds the consumer that has the queue. A lock outranks requests, because it keeps other consumers from the queue.
+     *
+     * @param anyQueue the connection of a POP for any of the row's queues since the previous pass
+     */
+    void findClient(Queues queues, @Nullable Object anyQueue) {
+        Object own = connection;
+        connection = null;
+        Object last = own == null ? anyQueue : own;
+        QueueClient holder = isStanding() ? queues.lockHolder(row.topic(), row.group(), queueId) : null;
+        if (holder != null) {
+            // A lock outlives its holder's connection, and with that the address.
+            client = (holder.address.isEmpty() && client != null && client.id.equals(holder.id)) ? client : holder;
+        } else if (last != null) {
+            client = queues.client(row.group(), last);
+        }
+    }
+
+    @Nullable
+    QueueClient client() {
+        return client;
+    }
+
+    /** Returns the first offset that is not known to be consumed, expired or filtered out. */
+    long firstWanted() {
+        return candidate;
     }
 
     boolean isStanding() {
@@ -120,10 +155,10 @@ final class Backlog {
         lookedUpAt = now;
         String topic = row.topic();
         if (standing && !matched) {
-            Set<Integer> known = queues.tagCodes(topic, row.group());
-            tagCodes = known == null ? tagCodes : known;
-            long limit = candidate + Math.min(end - candidate, SCAN_ENTRIES_MAX);
-            long match = tagCodes.isEmpty() ? candidate : queues.firstMatch(topic, queueId, candidate, limit, tagCodes);
+            Filter known = queues.filter(topic, row.group());
+            filter = known == null ? filter : known;
+            long limit = candidate + Math.min(end - candidate, filter.messagesMax());
+            long match = filter.firstMatch(queueId, candidate, limit);
             matched = match < limit;
             if (match > candidate) {
                 candidate = match;

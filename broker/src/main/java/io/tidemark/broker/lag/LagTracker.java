@@ -2,8 +2,10 @@ package io.tidemark.broker.lag;
 
 import io.tidemark.broker.sync.RowNames;
 import io.tidemark.broker.wire.QueueReport;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the broker's offsets with its queues, one pass per report. It only measures; Tidemark derives the status. Any
- * thread may call {@link #touch} and {@link #popped}; the other methods belong to the thread
+ * thread may call {@link #touch}, {@link #popped} and {@link #requested}; the other methods belong to the thread
  * {@code tidemark-report}.
  */
 public final class LagTracker {
@@ -34,6 +36,7 @@ public final class LagTracker {
     private final LongSupplier nanoClock;
     private final LongSupplier wallMillis;
     private final Map<String, TrackedRow> rows = new ConcurrentHashMap<>();
+    private final Map<String, TrackedGroup> groups = new HashMap<>();
 
     /** @param table supplies the broker's live table */
     public LagTracker(
@@ -73,9 +76,23 @@ public final class LagTracker {
         }
     }
 
+    /**
+     * Records the connection of a consumer's commit or POP. Consumers commit the queues that they have every 5 s, even
+     * when they have stopped pulling, so pulls need no hook. Neither blocks nor allocates.
+     *
+     * @param queueId negative for any of the row's queues
+     */
+    public void requested(String row, int queueId, Object connection) {
+        TrackedRow tracked = rows.get(row);
+        if (tracked != null) {
+            tracked.requested(queueId, connection);
+        }
+    }
+
     /** Forgets all observations. */
     void clear() {
         rows.clear();
+        groups.clear();
     }
 
     /** Makes one pass over the table, and returns its report. */
@@ -85,24 +102,39 @@ public final class LagTracker {
         rows.keySet().removeIf(key -> !live.containsKey(key));
         Map<String, TopicBounds> topics = new HashMap<>();
         List<TrackedRow> lagging = new ArrayList<>();
+        List<TrackedRow> onlyExpired = new ArrayList<>();
+        boolean hasProxy = queues.hasProxy();
+        groups.values().forEach(TrackedGroup::startPass);
         live.forEach((key, positions) -> {
             TrackedRow row = tracked(key);
             if (row != null) {
                 TopicBounds bounds = topics.computeIfAbsent(row.topic(), topic -> new TopicBounds(queues, topic));
                 if (row.observe(positions, bounds, now)) {
                     lagging.add(row);
+                } else if (row.hasExpiries()) {
+                    onlyExpired.add(row);
                 }
+                group(row, now).addRow(row.isInUse(now, hasProxy));
             }
         });
-        findConsumers(lagging, now);
+        groups.values().removeIf(group -> !group.hasRows());
+        lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
         lookUp(lagging, now);
+        lagging.forEach(row -> row.findClients(queues));
 
         QueueReport report = new QueueReport();
         topics.values().forEach(bounds -> bounds.addTo(report));
         lagging.sort(Comparator.comparingInt(TrackedRow::priority));
         long wall = wallMillis.getAsLong();
         lagging.forEach(row -> row.addTo(report, now, wall));
+        groups.values().forEach(group -> group.addTo(report, queues, now));
+        lagging.forEach(row -> row.addDetailsTo(report));
+        onlyExpired.forEach(row -> row.addDetailsTo(report));
         return report;
+    }
+
+    private TrackedGroup group(TrackedRow row, long now) {
+        return groups.computeIfAbsent(row.group(), name -> new TrackedGroup(name, now));
     }
 
     private @Nullable TrackedRow tracked(String key) {
@@ -113,44 +145,32 @@ public final class LagTracker {
         return row;
     }
 
-    /** Decides which rows have running consumers. POP consumers read retry topics without ever naming them. */
-    private void findConsumers(List<TrackedRow> lagging, long now) {
-        boolean hasProxy = queues.hasProxy();
-        Set<String> groupsInUse = null;
-        for (TrackedRow row : lagging) {
-            if (row.isInUse(now, hasProxy)) {
-                row.setActive(true, now);
-                continue;
-            }
-            String group = row.group();
-            Set<String> subscribed = queues.subscribedTopics(group);
-            if (row.topic().startsWith(RETRY_PREFIX + group)) {
-                groupsInUse = groupsInUse == null ? groupsInUse(now, hasProxy) : groupsInUse;
-                row.setActive(!subscribed.isEmpty() || groupsInUse.contains(group), now);
-            } else {
-                row.setActive(subscribed.contains(row.topic()), now);
-            }
+    /** Whether a row has running consumers. POP consumers read retry topics without ever naming them. */
+    private boolean isActive(TrackedRow row, long now, boolean hasProxy) {
+        if (row.isInUse(now, hasProxy)) {
+            return true;
         }
+        Set<String> subscribed = queues.subscribedTopics(row.group());
+        return row.topic().startsWith(RETRY_PREFIX + row.group())
+                ? !subscribed.isEmpty() || group(row, now).isInUse()
+                : subscribed.contains(row.topic());
     }
 
-    private Set<String> groupsInUse(long now, boolean hasProxy) {
-        return rows.values().stream()
-                .filter(row -> row.isInUse(now, hasProxy))
-                .map(TrackedRow::group)
-                .collect(Collectors.toSet());
-    }
-
-    /** Does the lookups that have waited longest. */
+    /** Does the lookups that have waited longest, and then continues those whose filter has more to compare. */
     private void lookUp(List<TrackedRow> lagging, long now) {
-        List<Backlog> due = lagging.stream()
+        Deque<Backlog> due = lagging.stream()
                 .flatMap(row -> row.backlogs().stream())
                 .filter(Backlog::needsLookup)
                 .sorted(Comparator.comparingLong(Backlog::lookedUpAt))
                 .limit(LOOKUPS_MAX)
-                .collect(Collectors.toList());
+                .collect(Collectors.toCollection(ArrayDeque::new));
         long started = millis();
-        for (int i = 0; i < due.size() && millis() - started < LOOKUP_MILLIS_MAX; i++) {
-            due.get(i).lookUp(queues, now);
+        for (int i = 0; i < LOOKUPS_MAX && !due.isEmpty() && millis() - started < LOOKUP_MILLIS_MAX; i++) {
+            Backlog backlog = due.removeFirst();
+            backlog.lookUp(queues, now);
+            if (backlog.needsLookup()) {
+                due.addLast(backlog);
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.wire.QueueClient;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +15,22 @@ public interface Queues {
     /** Returns when a message was stored, in milliseconds since the epoch, or -1. May read from the disk. */
     long storeMillis(String topic, int queueId, long offset);
 
-    /**
-     * Returns the first offset from {@code from} to before {@code to} whose message may have one of these tag hash
-     * codes, or {@code to} if there is none. May read from the disk.
-     */
-    long firstMatch(String topic, int queueId, long from, long to, Set<Integer> tagCodes);
+    /** Returns the number of a topic's readable queues; 0 if the topic does not exist. */
+    int readable(String topic);
 
-    /** Returns the hash codes of a subscription's tags: empty if it has no tag filter, and null if it is not known. */
+    /** Returns the filter of a subscription, or null if the subscription is not known. */
     @Nullable
-    Set<Integer> tagCodes(String topic, String group);
+    Filter filter(String topic, String group);
+
+    /** Returns the number of a group's connected consumers. */
+    int consumers(String group);
+
+    /** Returns the consumer at the other end of a connection that was passed to {@link LagTracker#requested}. */
+    QueueClient client(String group, Object connection);
+
+    /** Returns the ordered consumer that holds a queue's lock, or null if none does. */
+    @Nullable
+    QueueClient lockHolder(String topic, String group, int queueId);
 
     /** Returns the topics to which a group's connected consumers subscribe. */
     Set<String> subscribedTopics(String group);

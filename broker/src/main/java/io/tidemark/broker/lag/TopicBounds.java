@@ -8,6 +8,7 @@ import java.util.TreeMap;
 final class TopicBounds {
     private final Queues queues;
     private final String topic;
+    private final int readable;
     private final SortedMap<Integer, Queue> read = new TreeMap<>();
 
     /** A queue that holds the messages from {@link #start} to before {@link #end}. */
@@ -24,6 +25,12 @@ final class TopicBounds {
     TopicBounds(Queues queues, String topic) {
         this.queues = queues;
         this.topic = topic;
+        this.readable = Math.max(0, Math.min(queues.readable(topic), QueueReport.QUEUE_IDS));
+    }
+
+    /** Returns the number of queues that consumers read. */
+    int readable() {
+        return readable;
     }
 
     Queue queue(int queueId) {
@@ -37,7 +44,7 @@ final class TopicBounds {
     }
 
     void addTo(QueueReport report) {
-        if (report.topic(topic, read.size())) {
+        if (report.topic(topic, read.size(), readable)) {
             read.forEach((queueId, queue) -> report.queue(queueId, queue.start, queue.end));
         }
     }

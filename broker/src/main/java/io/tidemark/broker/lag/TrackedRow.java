@@ -1,16 +1,19 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of the broker's table as the previous pass saw it. Any thread may call {@link #touch} and {@link #popped};
+ * One row of the broker's table as the previous pass saw it. Any thread may call {@link #touch}, {@link #popped} and
+ * {@link #requested};
  * everything else belongs to the thread {@code tidemark-report}.
  */
 final class TrackedRow {
@@ -21,15 +24,19 @@ final class TrackedRow {
 
     private final String key;
     private final String topic;
+    private final String group;
 
-    /** In ascending order. The next two arrays are parallel to it. */
-    private int[] queueIds = {};
-
+    /** By queue id, for the topic's readable queues; -1 if the row has no offset there. */
     private long[] offsets = {};
-    private @Nullable Backlog[] backlogs = {};
 
-    /** The size of the broker's row, which also counts positions that cannot be reported. */
-    private int size;
+    /** Parallel to {@link #offsets}. A request that misses a new element leaves the client to the next request. */
+    private volatile @Nullable Backlog[] backlogs = {};
+
+    /** By queue id; null until a position is before its queue's start. */
+    private @Nullable Map<Integer, Expiry> expiries;
+
+    /** The connection of a POP for any queue since the previous pass. */
+    private volatile @Nullable Object anyQueue;
 
     private volatile boolean touched;
 
@@ -42,6 +49,7 @@ final class TrackedRow {
     TrackedRow(String key) {
         this.key = key;
         this.topic = RowNames.topic(key);
+        this.group = RowNames.group(key);
     }
 
     String topic() {
@@ -49,7 +57,7 @@ final class TrackedRow {
     }
 
     String group() {
-        return RowNames.group(key);
+        return group;
     }
 
     /** Records a consumer's request for this row. */
@@ -64,20 +72,39 @@ final class TrackedRow {
         this.proxyIsOpen = proxyIsOpen;
     }
 
-    /** Compares the row's positions with their queues. Returns whether any has lag. */
+    /** Records the connection of a consumer's request for one queue, or for any if the id is negative. */
+    void requested(int queueId, Object connection) {
+        @Nullable Backlog[] current = backlogs;
+        Backlog backlog = (queueId >= 0 && queueId < current.length) ? current[queueId] : null;
+        if (backlog != null) {
+            backlog.requested(connection);
+        } else if (queueId < 0 && anyQueue == null) {
+            anyQueue = connection;
+        }
+    }
+
+    /** Compares the row's positions with the topic's readable queues. Returns whether any queue has lag. */
     boolean observe(Map<Integer, Long> positions, TopicBounds bounds, long now) {
-        if (positions.size() != size) {
-            align(positions);
+        if (bounds.readable() != offsets.length) {
+            resize(bounds.readable());
         }
         boolean lagging = false;
-        for (int i = 0; i < queueIds.length; i++) {
+        int found = 0;
+        for (int queueId = 0; queueId < offsets.length; queueId++) {
             // The end is read first, so that a consumer that keeps up has reached it.
-            TopicBounds.Queue queue = bounds.queue(queueIds[i]);
-            Long offset = positions.get(queueIds[i]);
-            if (offset == null) {
-                size = -1;
-            }
-            lagging |= observe(i, offset == null ? -1 : offset, queue, now);
+            TopicBounds.Queue queue = bounds.queue(queueId);
+            Long offset = positions.get(queueId);
+            found += offset == null ? 0 : 1;
+            lagging |= observe(queueId, offset == null ? -1 : offset, queue, now);
+        }
+        if (found < positions.size()) {
+            // Positions in unreadable queues have no lag, but their queues are reported.
+            positions.keySet().stream()
+                    .filter(id -> id >= offsets.length && id < QueueReport.QUEUE_IDS)
+                    .forEach(bounds::queue);
+        }
+        if (expiries != null) {
+            expiries.values().removeIf(expiry -> expiry.isOver(now));
         }
         if (touched) {
             touched = false;
@@ -85,49 +112,54 @@ final class TrackedRow {
         }
         if (!lagging) {
             activeAt = NEVER;
+            anyQueue = null;
         }
         return lagging;
     }
 
-    private boolean observe(int i, long offset, TopicBounds.Queue queue, long now) {
-        long previous = offsets[i];
-        offsets[i] = offset;
+    private boolean observe(int queueId, long offset, TopicBounds.Queue queue, long now) {
+        long previous = offsets[queueId];
+        offsets[queueId] = offset;
         if (previous >= 0 && offset > previous) {
             seenAt = now;
         }
-        if (offset < 0 || Math.max(offset, queue.start) >= queue.end) {
-            backlogs[i] = null;
+        @Nullable Backlog[] current = backlogs;
+        // A queue's first offset starts a new wait.
+        Backlog backlog = (previous < 0) == (offset < 0) ? current[queueId] : null;
+        long before = previous < 0 ? offset : previous;
+        if (offset >= 0 && Math.min(before, offset) < queue.start) {
+            expiries = expiries == null ? new HashMap<>() : expiries;
+            expiries.computeIfAbsent(queueId, id -> new Expiry())
+                    .behind(backlog == null ? before : backlog.firstWanted(), queue.start, now);
+        }
+        if (Math.max(offset, queue.start) >= queue.end) {
+            current[queueId] = null;
             return false;
         }
-        Backlog backlog = backlogs[i];
         if (backlog == null) {
-            backlog = new Backlog(this, queueIds[i], now);
-            backlogs[i] = backlog;
+            backlog = new Backlog(this, queueId, now);
+            current[queueId] = backlog;
         }
-        backlog.observe(offset, previous, queue.start, queue.end, now);
+        backlog.observe(Math.max(0, offset), offset < 0 ? -1 : previous, queue.start, queue.end, now);
         return true;
     }
 
-    /** Adopts the row's current queue ids, and keeps what is known about those that remain. */
-    private void align(Map<Integer, Long> positions) {
-        List<Integer> all = new ArrayList<>(positions.keySet());
-        int[] ids = all.stream()
-                .mapToInt(id -> id)
-                .filter(id -> id >= 0 && id < QueueReport.QUEUE_IDS)
-                .distinct()
-                .sorted()
-                .toArray();
-        long[] keptOffsets = new long[ids.length];
-        @Nullable Backlog[] keptBacklogs = new Backlog[ids.length];
-        for (int i = 0; i < ids.length; i++) {
-            int before = Arrays.binarySearch(queueIds, ids[i]);
-            keptOffsets[i] = before < 0 ? -1 : offsets[before];
-            keptBacklogs[i] = before < 0 ? null : backlogs[before];
+    private void resize(int readable) {
+        int kept = Math.min(readable, offsets.length);
+        offsets = Arrays.copyOf(offsets, readable);
+        Arrays.fill(offsets, kept, readable, -1);
+        backlogs = Arrays.copyOf(backlogs, readable);
+    }
+
+    /** Finds the consumers that have the queues with lag. */
+    void findClients(Queues queues) {
+        Object popping = anyQueue;
+        anyQueue = null;
+        for (Backlog backlog : backlogs) {
+            if (backlog != null) {
+                backlog.findClient(queues, popping);
+            }
         }
-        size = all.size();
-        queueIds = ids;
-        offsets = keptOffsets;
-        backlogs = keptBacklogs;
     }
 
     /**
@@ -175,5 +207,40 @@ final class TrackedRow {
         if (report.row(key, activeAt == NEVER ? QueueReport.NONE : now - activeAt, present.size())) {
             present.forEach(backlog -> backlog.addTo(report, now, wallMillis));
         }
+    }
+
+    /** Whether a position has recently been before its queue's start. */
+    boolean hasExpiries() {
+        return expiries != null && !expiries.isEmpty();
+    }
+
+    void addDetailsTo(QueueReport report) {
+        int positions = 0;
+        int clients = 0;
+        for (int queueId = 0; queueId < offsets.length; queueId++) {
+            positions += hasDetail(queueId) ? 1 : 0;
+            clients += client(queueId) == null ? 0 : 1;
+        }
+        if (positions > 0 && report.rowDetails(key, positions, clients)) {
+            for (int queueId = 0; queueId < offsets.length; queueId++) {
+                if (hasDetail(queueId)) {
+                    report.detail(queueId, expired(queueId), client(queueId));
+                }
+            }
+        }
+    }
+
+    private boolean hasDetail(int queueId) {
+        return client(queueId) != null || expired(queueId) > 0;
+    }
+
+    private @Nullable QueueClient client(int queueId) {
+        Backlog backlog = backlogs[queueId];
+        return backlog == null ? null : backlog.client();
+    }
+
+    private long expired(int queueId) {
+        Expiry expiry = expiries == null ? null : expiries.get(queueId);
+        return expiry == null ? 0 : expiry.messages();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.lag;
 
+import io.tidemark.broker.wire.QueueClient;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -11,6 +12,13 @@ import org.jspecify.annotations.Nullable;
 final class FakeQueues implements Queues {
     long start;
     long end;
+    int readable = 1;
+    long deadLetters;
+    int consumers;
+
+    @Nullable
+    QueueClient lockHolder;
+
     int reads;
     boolean hasProxy;
     final Map<Long, Integer> tags = new HashMap<>();
@@ -26,7 +34,7 @@ final class FakeQueues implements Queues {
 
     @Override
     public long end(String topic, int queueId) {
-        return end;
+        return topic.startsWith("%DLQ%") ? deadLetters : end;
     }
 
     @Override
@@ -36,16 +44,35 @@ final class FakeQueues implements Queues {
     }
 
     @Override
-    public long firstMatch(String topic, int queueId, long from, long to, Set<Integer> tagCodes) {
-        return LongStream.range(from, to)
-                .filter(offset -> tagCodes.contains(tags.getOrDefault(offset, 0)))
+    public int readable(String topic) {
+        return topic.startsWith("%DLQ%") ? 1 : readable;
+    }
+
+    @Override
+    public @Nullable Filter filter(String topic, String group) {
+        Set<Integer> codes = filter;
+        if (codes == null || codes.isEmpty()) {
+            return codes == null ? null : Filter.ALL;
+        }
+        return (queueId, from, to) -> LongStream.range(from, to)
+                .filter(offset -> codes.contains(tags.getOrDefault(offset, 0)))
                 .findFirst()
                 .orElse(to);
     }
 
     @Override
-    public @Nullable Set<Integer> tagCodes(String topic, String group) {
-        return filter;
+    public int consumers(String group) {
+        return consumers;
+    }
+
+    @Override
+    public QueueClient client(String group, Object connection) {
+        return new QueueClient(connection.toString(), "address");
+    }
+
+    @Override
+    public @Nullable QueueClient lockHolder(String topic, String group, int queueId) {
+        return lockHolder;
     }
 
     @Override

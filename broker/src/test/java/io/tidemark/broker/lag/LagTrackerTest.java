@@ -3,6 +3,8 @@ package io.tidemark.broker.lag;
 import static io.tidemark.core.protocol.lag.QueueReportBody.NONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.wire.QueueClient;
+import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
@@ -48,6 +50,7 @@ class LagTrackerTest {
 
     @Test
     void reportsEachQueueOnceAndOnlyThePositionsWithLag() {
+        queues.readable = 3;
         queues.start = 10;
         queues.end = 100;
         commit(ROW, 0, 100);
@@ -55,7 +58,7 @@ class LagTrackerTest {
         commit(ROW, 2, 3);
         commit(ROW, 70_000, 3);
         commit(ROW, -1, 3);
-        commit("orders@audit", 0, 100);
+        List.of(0, 1, 2).forEach(queueId -> commit("orders@audit", queueId, 100));
         commit("orders@CID_RMQ_SYS_TRANS", 3, 0);
         commit("orders@all@broadcast", 3, 0);
 
@@ -214,6 +217,7 @@ class LagTrackerTest {
     void aMessageDoesNotWaitBeforeItIsComparedWithTheFilter() {
         queues.end = 5;
         queues.filter = Set.of(TAG);
+        queues.readable = 15_000;
         for (int i = 0; i < 15_000; i++) {
             commit(ROW, i, 1);
         }
@@ -253,6 +257,7 @@ class LagTrackerTest {
     @Test
     void storeTimesAreReadInTurnsAndOncePerOffset() {
         queues.end = 5;
+        queues.readable = 15_000;
         for (int i = 0; i < 15_000; i++) {
             commit(ROW, i, 1);
         }
@@ -275,10 +280,104 @@ class LagTrackerTest {
         pass();
         List<String> running = List.copyOf(table.keySet()).subList(900, 1_000);
         running.forEach(tracker::touch);
+        queues.consumers = 1;
+        table.keySet().forEach(row -> tracker.requested(row, 0, row));
 
         QueueReportBody report = pass();
 
         assertThat(report.truncated()).isTrue();
         assertThat(report.rows().keySet().containsAll(running)).isTrue();
+        assertThat(Objects.requireNonNull(report.details()).truncated()).isTrue();
+    }
+
+    private QueueDetails details() {
+        return Objects.requireNonNull(pass().details());
+    }
+
+    private QueueDetails.Position detail() {
+        return Objects.requireNonNull(details().rows().get(ROW)).get(0);
+    }
+
+    @Test
+    void followsTheReadableQueuesAsTheTopicGrowsAndShrinks() {
+        queues.end = 5;
+        commit(ROW, 0, 5);
+        assertThat(pass().rows()).isEmpty();
+        queues.readable = 2;
+        assertThat(afterPasses(7))
+                .extracting("queueId", "offset", "waitingMillis")
+                .containsExactly(1, 0L, 30_000L);
+        commit(ROW, 1, 0);
+        assertThat(afterPasses(2).waitingMillis()).isEqualTo(5_000);
+
+        queues.readable = 1;
+        assertThat(pass().rows()).isEmpty();
+        assertThat(details().readable()).isEqualTo(Map.of("orders", 1L));
+    }
+
+    @Test
+    void namesTheLockHolderOrElseTheLastConsumerOfALaggingQueue() {
+        queues.end = 5;
+        commit(ROW, 0, 1);
+        assertThat(details().rows()).isEmpty();
+        tracker.requested(ROW, 0, "first");
+        tracker.requested(ROW, 9, "of another queue");
+        pass();
+        assertThat(detail().client()).isEqualTo(new QueueDetails.Client("first", "address"));
+        tracker.requested(ROW, -1, "p".repeat(300));
+        assertThat(detail().client()).isEqualTo(new QueueDetails.Client("p".repeat(255), "address"));
+        queues.lockHolder = new QueueClient("ordered", "there");
+        tracker.requested(ROW, 0, "first");
+        assertThat(detail().client()).isEqualTo(new QueueDetails.Client("ordered", "there"));
+    }
+
+    @Test
+    void theNumberOfConsumersBehindAProxyIsUnknown() {
+        commit(ROW, 0, 0);
+        assertThat(details().groups()).isEmpty();
+        tracker.popped(ROW, () -> true);
+        assertThat(details().groups().get("billing")).isEqualTo(new QueueDetails.Group(NONE, 0, 0));
+    }
+
+    @Test
+    void newDeadLettersGiveARateForFiveMinutes() {
+        commit(ROW, 0, 0);
+        queues.consumers = 2;
+        queues.deadLetters = 50;
+        assertThat(details().groups().get("billing")).isEqualTo(new QueueDetails.Group(2, 50, 0));
+        queues.deadLetters = 61;
+        assertThat(details().groups().get("billing")).isEqualTo(new QueueDetails.Group(2, 61, 11));
+        millis += 290_000;
+        assertThat(details().groups().get("billing")).isEqualTo(new QueueDetails.Group(2, 61, 3));
+        assertThat(details().groups().get("billing")).isEqualTo(new QueueDetails.Group(2, 61, 0));
+    }
+
+    @Test
+    void expiredMessagesAreReportedForAnHourAfterTheConsumerHasJumpedAhead() {
+        queues.end = 100;
+        commit(ROW, 0, 10);
+        pass();
+        queues.start = 30;
+        pass();
+        assertThat(detail().expired()).isEqualTo(20);
+        queues.start = 50;
+        commit(ROW, 0, 100);
+        assertThat(detail().expired()).isEqualTo(40);
+        millis += 3_590_000;
+        assertThat(detail().expired()).isEqualTo(40);
+        assertThat(details().rows()).isEmpty();
+    }
+
+    @Test
+    void messagesThatWereReadOrFilteredOutDoNotExpire() {
+        queues.end = 100;
+        queues.filter = Set.of(TAG);
+        commit(ROW, 0, 10);
+        commit("orders@audit", 0, 100);
+        afterPasses(2);
+        queues.start = 100;
+        commit("orders@audit", 0, 0);
+        pass();
+        assertThat(details().rows()).isEmpty();
     }
 }

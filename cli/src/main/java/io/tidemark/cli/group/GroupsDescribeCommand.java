@@ -7,10 +7,7 @@ import io.tidemark.cli.history.DeletedGroups;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.PositionRows;
 import io.tidemark.cli.output.Terminal;
-import io.tidemark.cli.plan.ChangePlan;
-import io.tidemark.cli.time.Durations;
 import io.tidemark.client.GroupDescription;
-import io.tidemark.client.GroupLag;
 import io.tidemark.client.GroupLagDescription;
 import io.tidemark.client.GroupPosition;
 import io.tidemark.client.PositionLag;
@@ -19,13 +16,11 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -96,30 +91,21 @@ final class GroupsDescribeCommand implements Callable<Integer> {
         List<PositionLag> selected = options.select(lag.positions(), servers);
         Map<PositionKey, GroupPosition> positions =
                 group.positions().stream().collect(Collectors.toMap(GroupPosition::key, position -> position));
-        List<String> columns = new ArrayList<>(LagCells.columns(output));
-        columns.add("queueEnd");
-        try (PositionRows rows = new PositionRows(output, terminal, group.revision(), columns)) {
+        List<PositionLag> withoutOffset = options.select(lag.queuesWithoutOffset(), servers);
+        try (PositionRows rows =
+                new PositionRows(output, terminal, group.revision(), LagCells.positionColumns(output))) {
             for (PositionLag position : selected) {
-                List<@Nullable Object> cells =
-                        new ArrayList<>(LagCells.of(output, position.status(), position.lag(), position.lagTime()));
-                cells.add(position.queueEnd().orElse(null));
-                rows.found(Objects.requireNonNull(positions.get(position.key())), cells);
+                rows.found(Objects.requireNonNull(positions.get(position.key())), LagCells.of(output, position));
             }
         }
+        GroupNotes notes = new GroupNotes(terminal, servers);
         if (output.forPeople()) {
-            GroupLag total = lag.group();
-            terminal.say(name + " is " + total.status()
-                    + total.lag()
-                            .map(messages -> ", with a lag of " + ChangePlan.count(messages, "message"))
-                            .orElse("")
-                    + total.lagTime()
-                            .filter(time -> !time.isZero())
-                            .map(time -> " and " + Durations.format(time))
-                            .orElse("")
-                    + ".");
+            notes.total(lag.group());
+            notes.nextStep(selected);
             if (selected.stream().anyMatch(position -> position.lag().isEmpty())) {
                 terminal.say(LagCells.UNKNOWN);
             }
         }
+        notes.queuesWithoutOffset(withoutOffset);
     }
 }

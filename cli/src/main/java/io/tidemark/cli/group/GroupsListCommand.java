@@ -56,7 +56,7 @@ final class GroupsListCommand implements Callable<Integer> {
         try (TidemarkClient client = servers.client()) {
             try {
                 printWithLag(client.lag().groups(filter).stream()
-                        .filter(group -> options.admits(group.status()))
+                        .filter(group -> options.admits(ShownStatus.of(group)))
                         .toList());
             } catch (RefusedException olderNode) {
                 if (!options.isPlain()) {
@@ -69,12 +69,12 @@ final class GroupsListCommand implements Callable<Integer> {
     }
 
     private void printWithLag(List<GroupLag> groups) throws IOException {
-        List<String> columns = Stream.concat(COLUMNS.stream(), LagCells.columns(output).stream())
+        List<String> columns = Stream.concat(COLUMNS.stream(), LagCells.groupColumns(output).stream())
                 .toList();
         try (RowPrinter rows = output.rows(terminal, columns)) {
             for (GroupLag group : groups) {
                 List<@Nullable Object> cells = cells(group.summary());
-                cells.addAll(LagCells.of(output, group.status(), group.lag(), group.lagTime()));
+                cells.addAll(LagCells.of(output, group));
                 rows.row(cells.toArray());
             }
         }

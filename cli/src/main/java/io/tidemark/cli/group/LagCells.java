@@ -1,9 +1,12 @@
 package io.tidemark.cli.group;
 
+import io.tidemark.cli.output.FreeText;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.time.Durations;
-import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.client.GroupLag;
+import io.tidemark.client.PositionLag;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,18 +21,62 @@ final class LagCells {
 
     private LagCells() {}
 
-    /** Returns the names. A table shows the lag in time as text such as {@code 12m5s}. */
-    static List<String> columns(OutputOption output) {
-        return List.of("status", "lag", output.forPeople() ? "lagTime" : "lagMillis");
+    /** Returns the names of a group's columns. */
+    static List<String> groupColumns(OutputOption output) {
+        return columns(
+                output,
+                List.of("consumers", "deadLetters"),
+                List.of("deadLettersPerMinute", "expired", "unknownMillis"));
     }
 
-    static List<@Nullable Object> of(
-            OutputOption output, GroupStatus status, Optional<Long> lag, Optional<Duration> time) {
-        return Arrays.<@Nullable Object>asList(
-                status.name(),
+    /** Returns the names of a position's columns. */
+    static List<String> positionColumns(OutputOption output) {
+        return columns(
+                output,
+                List.of("queueEnd", "client"),
+                List.of("clientAddress", "consumers", "expired", "unknownMillis"));
+    }
+
+    /** A table shows the lag in time as text such as {@code 12m5s}, and leaves out what its status and notes say. */
+    private static List<String> columns(OutputOption output, List<String> always, List<String> forPrograms) {
+        List<String> columns = new ArrayList<>(List.of("status", "lag", output.forPeople() ? "lagTime" : "lagMillis"));
+        columns.addAll(always);
+        columns.addAll(output.forPeople() ? List.of() : forPrograms);
+        return columns;
+    }
+
+    static List<@Nullable Object> of(OutputOption output, GroupLag group) {
+        List<@Nullable Object> cells = cells(output, ShownStatus.of(group), group.lag(), group.lagTime());
+        cells.add(group.consumers().orElse(null));
+        cells.add(group.deadLetters().orElse(null));
+        if (!output.forPeople()) {
+            cells.add(group.deadLettersPerMinute().orElse(null));
+            cells.add(group.expired().orElse(null));
+            cells.add(group.unknownFor().map(Duration::toMillis).orElse(null));
+        }
+        return cells;
+    }
+
+    static List<@Nullable Object> of(OutputOption output, PositionLag position) {
+        List<@Nullable Object> cells = cells(output, ShownStatus.of(position), position.lag(), position.lagTime());
+        cells.add(position.queueEnd().orElse(null));
+        cells.add(position.client().map(FreeText::new).orElse(null));
+        if (!output.forPeople()) {
+            cells.add(position.clientAddress().map(FreeText::new).orElse(null));
+            cells.add(position.consumers().orElse(null));
+            cells.add(position.expired().orElse(null));
+            cells.add(position.unknownFor().map(Duration::toMillis).orElse(null));
+        }
+        return cells;
+    }
+
+    private static List<@Nullable Object> cells(
+            OutputOption output, ShownStatus status, Optional<Long> lag, Optional<Duration> time) {
+        return new ArrayList<>(Arrays.<@Nullable Object>asList(
+                output.forPeople() ? status.toString() : status.status().name(),
                 lag.orElse(null),
                 output.forPeople()
                         ? time.map(Durations::format).orElse(null)
-                        : time.map(Duration::toMillis).orElse(null));
+                        : time.map(Duration::toMillis).orElse(null)));
     }
 }

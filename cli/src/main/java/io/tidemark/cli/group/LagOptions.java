@@ -21,6 +21,17 @@ import picocli.CommandLine.Option;
 /** The options that filter and sort groups, or one group's positions. */
 final class LagOptions {
 
+    /** The values of {@code --status}: each {@link GroupStatus}, and one for a broker that does not report. */
+    enum Status {
+        OK,
+        LAGGING,
+        STALLED,
+        STOPPED,
+        REWOUND,
+        IDLE,
+        UNKNOWN
+    }
+
     /** The order of the rows. */
     enum Sort {
         name,
@@ -45,7 +56,7 @@ final class LagOptions {
             split = ",",
             paramLabel = "STATUS",
             description = "Only those with one of these statuses: ${COMPLETION-CANDIDATES}.")
-    private List<GroupStatus> statuses = List.of();
+    private List<Status> statuses = List.of();
 
     @Option(
             names = "--idle",
@@ -76,12 +87,17 @@ final class LagOptions {
                         });
         filter = topic.map(filter::ofTopic).orElse(filter);
         filter = broker.map(filter::onBroker).orElse(filter);
-        filter = statuses.size() == 1 ? filter.withStatus(statuses.get(0)) : filter;
+        filter = (statuses.size() == 1 && statuses.get(0) != Status.UNKNOWN)
+                ? filter.withStatus(GroupStatus.valueOf(statuses.get(0).name()))
+                : filter;
         return idle == null ? filter : filter.idleFor(idle);
     }
 
-    boolean admits(GroupStatus status) {
-        return statuses.isEmpty() || statuses.contains(status);
+    boolean admits(ShownStatus shown) {
+        return statuses.isEmpty()
+                || (shown.unknown() && statuses.contains(Status.UNKNOWN))
+                || (shown.hasStatus()
+                        && statuses.contains(Status.valueOf(shown.status().name())));
     }
 
     /** Filters and sorts a group's positions. A position whose last move is unknown counts as idle. */
@@ -91,12 +107,12 @@ final class LagOptions {
                 new PositionChoice(Optional.empty(), topic, servers.brokerInPositions(broker), Set.of());
         Instant movedMax = idle == null ? Instant.MAX : Instant.now().minus(idle);
         Stream<PositionLag> selected = positions.stream()
-                .filter(position -> choice.matches(position.key()) && admits(position.status()))
+                .filter(position -> choice.matches(position.key()) && admits(ShownStatus.of(position)))
                 .filter(position -> !position.lastMove().orElse(Instant.MIN).isAfter(movedMax));
         Comparator<PositionLag> byLag =
                 Comparator.comparingLong(position -> -position.lag().orElse(-1L));
         Comparator<PositionLag> byStatus =
-                Comparator.comparingInt(position -> -position.status().severity());
+                Comparator.comparingInt(position -> -ShownStatus.of(position).severity());
         return switch (sort) {
             case name -> selected.toList();
             case lag -> selected.sorted(byLag).toList();

@@ -28,11 +28,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
+import org.apache.rocketmq.client.consumer.MessageSelector;
 import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.remoting.protocol.admin.ConsumeStats;
 
 /**
- * One broker with a stuck, a stopped, a healthy, an idle and two filtering groups.
+ * One broker with a stuck, a stopped, a healthy, an idle, four filtering and some {@link TroubledGroups}.
  *
  * @param javaMajor the version of the broker's Java
  */
@@ -46,6 +47,8 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
     private static final String IDLE = "audit";
     private static final String FILTER_MATCHES = "refunds";
     private static final String FILTER_MISSES = "fraud";
+    private static final String SQL_MATCHES = "returns";
+    private static final String SQL_MISSES = "disputes";
 
     private static final String TAGGED_TOPIC = "payments";
     private static final List<String> TAGS = List.of("paid", "paid", "refunded", "paid");
@@ -71,14 +74,17 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
         Report report = stage.report();
         Broker broker = side.broker("broker", release, java);
         broker.set("timerWheelEnable", true);
+        broker.set("enablePropertyFilter", true);
         broker.start();
         QueueResets resets = new QueueResets(stage, broker);
         startQuietGroups(stage, broker);
+        TroubledGroups troubled = new TroubledGroups(stage, broker);
         Traffic traffic = startTraffic(side, broker);
         String stuck = traffic.group();
 
         StatusWatch statuses = new StatusWatch(stage);
         statuses.await("lag is known", stuck, group -> group.lag() != null && group.status() == GroupStatus.OK);
+        troubled.send(statuses);
         traffic.producer().sendWithheld(1);
         Instant since = Instant.now();
         statuses.await(stuck, GroupStatus.STALLED);
@@ -92,11 +98,15 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
         report.check(
                 "a group that leaves a message of its tag is STALLED",
                 () -> statuses.await(FILTER_MATCHES, GroupStatus.STALLED));
+        report.check(
+                "a group that leaves a message of its SQL92 filter is STALLED",
+                () -> statuses.await(SQL_MATCHES, GroupStatus.STALLED));
+        troubled.check(statuses);
         report.check("a group without lag is IDLE", () -> statuses.await(IDLE, GroupStatus.IDLE));
         traffic.consumer().kill();
         resets.check(statuses);
         report.check("the stuck group is STOPPED after a kill", () -> statuses.await(stuck, GroupStatus.STOPPED));
-        for (String group : List.of(HEALTHY, IDLE, FILTER_MISSES)) {
+        for (String group : List.of(HEALTHY, IDLE, FILTER_MISSES, SQL_MISSES)) {
             Set<GroupStatus> seen = statuses.seen(group);
             report.require(
                     group + " was only OK or IDLE: " + seen,
@@ -108,7 +118,29 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
         broker.kill();
         report.check(
                 "without its broker, a group's lag is unknown",
-                () -> statuses.await("lag is unknown", IDLE, group -> group.lag() == null));
+                () -> statuses.await(
+                        "lag is unknown", IDLE, group -> group.lag() == null && group.unknownMillis() != null));
+        checkLastKnown(stage);
+    }
+
+    private static void checkLastKnown(Stage stage) throws InterruptedException {
+        OperatorTools tools = new OperatorTools(stage);
+        stage.report().check("a stalled group is then unknown, and keeps its metrics", () -> {
+            String list = tools.tidemark("groups", "list", "--status", "unknown");
+            requireEqual("the last status in " + list, list.contains("unknown (was STALLED)"), true);
+            String label = "{group=\"" + FILTER_MATCHES + '"';
+            List<String> kept = List.of(
+                    "tidemark_group_status" + label + ",status=\"STALLED\"} 1",
+                    "tidemark_group_lag_messages" + label + "} " + TAGS.size());
+            for (ClusterNode node : stage.tidemark().cluster().nodes()) {
+                Tidemark.awaitValue(
+                        node + " has the group as unknown",
+                        () -> tools.metrics(node).stream()
+                                .anyMatch(line -> line.startsWith("tidemark_group_unknown_seconds" + label)),
+                        true);
+                requireEqual(node + " has " + kept, tools.metrics(node).containsAll(kept), true);
+            }
+        });
     }
 
     /** Starts the producer, a consumer that can get stuck, and one that cannot. The latter uses POP if it exists. */
@@ -144,12 +176,14 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
         for (String tag : TAGS) {
             broker.admin().send(TAGGED_TOPIC, 0, Map.of("TAGS", tag), new byte[1]);
         }
-        connect(stage, broker, IDLE, "*", TAGS.size());
-        connect(stage, broker, FILTER_MATCHES, "refunded", 0);
-        connect(stage, broker, FILTER_MISSES, "disputed", 0);
+        connect(stage, broker, IDLE, MessageSelector.byTag("*"), TAGS.size());
+        connect(stage, broker, FILTER_MATCHES, MessageSelector.byTag("refunded"), 0);
+        connect(stage, broker, FILTER_MISSES, MessageSelector.byTag("disputed"), 0);
+        connect(stage, broker, SQL_MATCHES, MessageSelector.bySql("TAGS = 'refunded'"), 0);
+        connect(stage, broker, SQL_MISSES, MessageSelector.bySql("TAGS = 'disputed'"), 0);
     }
 
-    private static void connect(Stage stage, Broker broker, String group, String filter, long offset)
+    private static void connect(Stage stage, Broker broker, String group, MessageSelector filter, long offset)
             throws IOException, MQClientException {
         broker.admin().createGroup(group);
         DefaultLitePullConsumer consumer = new DefaultLitePullConsumer(group);
@@ -185,12 +219,23 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
             requireEqual("has lag in " + worst, worst.path("lag").asLong() > 0, true);
             requireEqual("is 30 s behind in " + worst, worst.path("lagMillis").asLong() >= 30_000, true);
         });
-        stage.report().check("groups describe shows one queue as STALLED, and three as OK", () -> {
+        stage.report().check("groups describe shows one queue as STALLED, with its consumer, and three as OK", () -> {
             JsonNode positions = tools.tidemarkJson("groups", "describe", traffic.group(), "--topic", traffic.topic());
             requireEqual(
                     "statuses",
                     positions.findValuesAsText("status").stream().sorted().toList(),
                     List.of("OK", "OK", "OK", "STALLED"));
+            JsonNode stalled = tools.tidemarkJson("groups", "describe", traffic.group(), "--status", "stalled")
+                    .path(0);
+            requireEqual("consumers in " + stalled, stalled.path("consumers").asInt(), 1);
+            requireEqual(
+                    "has a client in " + stalled,
+                    stalled.path("client").asText().contains("@"),
+                    true);
+            requireEqual(
+                    "has an address in " + stalled,
+                    stalled.path("clientAddress").asText().startsWith(Installation.HOST + ':'),
+                    true);
         });
     }
 

@@ -1,0 +1,91 @@
+package io.tidemark.broker.lag;
+
+import io.tidemark.broker.wire.QueueReport;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** A group's consumers and dead letters. Used only by the thread {@code tidemark-report}. */
+final class TrackedGroup {
+    private static final long MINUTE_MILLIS = 60_000;
+    private static final long RATE_MILLIS = 5 * MINUTE_MILLIS;
+
+    private final String name;
+    private final String deadLetterTopic;
+    private final long trackedAt;
+
+    /** The passes of the last 5 minutes that found new dead letters, oldest first. */
+    private final Deque<Growth> recent = new ArrayDeque<>(0);
+
+    /** -1 before the first pass. */
+    private long deadLetters = -1;
+
+    private boolean hasRows;
+    private boolean inUse;
+
+    private static final class Growth {
+        final long at;
+        final long before;
+
+        Growth(long at, long before) {
+            this.at = at;
+            this.before = before;
+        }
+    }
+
+    TrackedGroup(String name, long now) {
+        this.name = name;
+        this.deadLetterTopic = "%DLQ%" + name;
+        this.trackedAt = now;
+    }
+
+    void startPass() {
+        hasRows = false;
+        inUse = false;
+    }
+
+    /** Records one of the group's rows, and whether it {@linkplain TrackedRow#isInUse is in use}. */
+    void addRow(boolean rowInUse) {
+        hasRows = true;
+        inUse |= rowInUse;
+    }
+
+    boolean hasRows() {
+        return hasRows;
+    }
+
+    boolean isInUse() {
+        return inUse;
+    }
+
+    void addTo(QueueReport report, Queues queues, long now) {
+        countDeadLetters(queues, now);
+        int connected = queues.consumers(name);
+        // Requests without a connected consumer may come from any number of them behind a proxy.
+        long consumers = (connected == 0 && inUse) ? QueueReport.NONE : connected;
+        if (consumers != 0 || deadLetters > 0) {
+            report.group(name, consumers, deadLetters, perMinute(now));
+        }
+    }
+
+    private void countDeadLetters(Queues queues, long now) {
+        long total = 0;
+        for (int queueId = queues.readable(deadLetterTopic) - 1; queueId >= 0; queueId--) {
+            total += queues.end(deadLetterTopic, queueId);
+        }
+        if (total < deadLetters) {
+            recent.clear();
+        } else if (deadLetters >= 0 && total > deadLetters) {
+            recent.addLast(new Growth(now, deadLetters));
+        }
+        deadLetters = total;
+        while (!recent.isEmpty() && now - recent.getFirst().at >= RATE_MILLIS) {
+            recent.removeFirst();
+        }
+    }
+
+    /** Rounds up, so that a single dead letter shows. */
+    private long perMinute(long now) {
+        long millis = Math.max(MINUTE_MILLIS, Math.min(RATE_MILLIS, now - trackedAt));
+        return recent.isEmpty() ? 0 : ((deadLetters - recent.getFirst().before) * MINUTE_MILLIS + millis - 1) / millis;
+    }
+}

@@ -1,0 +1,79 @@
+package io.tidemark.broker.wire;
+
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Encodes the details of a {@link QueueReport}, which checks the limits. Not thread-safe. */
+final class ReportDetails {
+    private static final char MARK = '@';
+    private static final int TRUNCATED = 1;
+
+    private final ByteWriter topics = new ByteWriter();
+    private final ByteWriter groups = new ByteWriter();
+    private final ByteWriter clients = new ByteWriter();
+    private final ByteWriter rows = new ByteWriter();
+
+    /** Counted from 1. */
+    private final Map<QueueClient, Integer> clientNumbers = new HashMap<>();
+
+    private int topicCount;
+    private int groupCount;
+    private int rowCount;
+
+    void readable(String topic, int queues) {
+        topicCount++;
+        topics.text(topic);
+        topics.varint(queues);
+    }
+
+    void group(String name, long consumers, long deadLetters, long deadLettersPerMinute) {
+        groupCount++;
+        groups.text(name);
+        groups.varint(consumers + 1);
+        groups.varint(deadLetters);
+        groups.varint(deadLettersPerMinute);
+    }
+
+    void row(String key, int positions) {
+        rowCount++;
+        rows.text(key);
+        rows.varint(positions);
+    }
+
+    void position(int queueId, long expired, @Nullable QueueClient client) {
+        if (client != null && clientNumbers.putIfAbsent(client, clientNumbers.size() + 1) == null) {
+            clients.text(client.id);
+            clients.text(client.address);
+        }
+        rows.varint(queueId);
+        rows.varint(expired);
+        rows.varint(clientNumbers.getOrDefault(client, 0));
+    }
+
+    int clients() {
+        return clientNumbers.size();
+    }
+
+    int size() {
+        return topics.size() + groups.size() + clients.size() + rows.size();
+    }
+
+    /** Writes the details as a topic without queues, which older nodes accept and ignore. */
+    void writeTo(ByteWriter out, boolean truncated) {
+        ByteWriter name = new ByteWriter();
+        name.varint(MARK);
+        name.varint(truncated ? TRUNCATED : 0);
+        name.varint(topicCount);
+        name.append(topics);
+        name.varint(groupCount);
+        name.append(groups);
+        name.varint(clientNumbers.size());
+        name.append(clients);
+        name.varint(rowCount);
+        name.append(rows);
+        out.varint(name.size());
+        out.append(name);
+        out.varint(0);
+    }
+}

@@ -1,0 +1,100 @@
+package io.tidemark.cli.group;
+
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.output.FreeText;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.cli.time.Durations;
+import io.tidemark.client.GroupLag;
+import io.tidemark.client.PositionLag;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.GroupStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The sentences below a group's positions: what its state means, and what to do next. */
+record GroupNotes(Terminal terminal, Servers servers) {
+    private static final int QUEUES_SHOWN = 8;
+
+    void total(GroupLag total) {
+        String name = total.summary().group();
+        terminal.say(name + " is " + ShownStatus.of(total)
+                + total.lag()
+                        .map(messages -> ", with a lag of " + ChangePlan.count(messages, "message"))
+                        .orElse("")
+                + total.lagTime()
+                        .filter(time -> !time.isZero())
+                        .map(time -> " and " + Durations.format(time))
+                        .orElse("")
+                + "."
+                + total.consumers()
+                        .map(online -> " It has " + ChangePlan.count(online, "consumer") + " online.")
+                        .orElse(""));
+        total.unknownFor()
+                .ifPresent(time ->
+                        terminal.say("One of its brokers has not reported for " + Durations.format(time) + "."));
+        long perMinute = total.deadLettersPerMinute().orElse(0L);
+        if (perMinute > 0 || total.deadLetters().orElse(0L) > 0) {
+            terminal.say("Its consumers gave up on "
+                    + total.deadLetters()
+                            .map(all -> ChangePlan.count(all, "message"))
+                            .orElse("messages")
+                    + (perMinute > 0 ? ", lately " + perMinute + " per minute" : "")
+                    + ". They are in the topic %DLQ%" + name + "; the consumers' logs have the cause.");
+        }
+        total.expired()
+                .filter(expired -> expired > 0)
+                .ifPresent(expired -> terminal.say(
+                        "Brokers deleted " + ChangePlan.count(expired, "message") + " before the group read them."));
+    }
+
+    /** Names the consumer of the first stalled queue, and the command that skips its message. */
+    void nextStep(List<PositionLag> positions) {
+        positions.stream()
+                .filter(position -> position.status() == GroupStatus.STALLED
+                        && position.unknownFor().isEmpty())
+                .findFirst()
+                .ifPresent(this::nextStep);
+    }
+
+    private void nextStep(PositionLag stalled) {
+        String row = stalled.key().row();
+        long waiting = Math.max(stalled.offset(), stalled.queueStart().orElse(0L));
+        String consumer = stalled.client().map(id -> " " + new FreeText(id)).orElse("")
+                + stalled.clientAddress()
+                        .map(address -> " at " + new FreeText(address))
+                        .orElse("");
+        terminal.say("The group waits at offset " + waiting + " of " + queue(stalled) + ". "
+                + (consumer.isEmpty()
+                        ? "No consumer is known to have that queue; check that all have the same subscriptions."
+                        : "Check the log and threads of the consumer" + consumer + ", or restart it."));
+        List<String> words = new ArrayList<>(
+                List.of("offsets", "reset", "--group", RowKey.group(row), "--topic", RowKey.topic(row)));
+        if (!RowKey.broker(row).isEmpty()) {
+            words.addAll(List.of("--broker", RowKey.broker(row)));
+        }
+        words.addAll(List.of(
+                "--queue", Integer.toString(stalled.key().queueId()), "--to-offset", Long.toString(waiting + 1)));
+        terminal.say("To plan skipping that message: " + servers.command(words.toArray(String[]::new)));
+    }
+
+    /** These queues are not positions, so they are not rows, but they count in the group's lag. */
+    void queuesWithoutOffset(List<PositionLag> queues) {
+        if (!queues.isEmpty()) {
+            terminal.say("The group has no offset in " + ChangePlan.count(queues.size(), "queue") + " with messages: "
+                    + queues.stream()
+                            .limit(QUEUES_SHOWN)
+                            .map(at -> queue(at)
+                                    + at.lag().map(lag -> " (lag " + lag + ")").orElse(""))
+                            .collect(Collectors.joining(", "))
+                    + (queues.size() > QUEUES_SHOWN ? " and more." : "."));
+        }
+    }
+
+    private static String queue(PositionLag position) {
+        String row = position.key().row();
+        return RowKey.topic(row) + " queue " + position.key().queueId()
+                + (RowKey.broker(row).isEmpty() ? "" : " on " + RowKey.broker(row));
+    }
+}

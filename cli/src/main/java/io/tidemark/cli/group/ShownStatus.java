@@ -1,0 +1,56 @@
+package io.tidemark.cli.group;
+
+import io.tidemark.client.GroupLag;
+import io.tidemark.client.PositionLag;
+import io.tidemark.core.protocol.lag.GroupStatus;
+import java.util.Optional;
+
+/** The status of a group or position as people read it, which is never a plain OK if there is reason for doubt. */
+record ShownStatus(GroupStatus status, boolean unknown, boolean hasLast, boolean deadLetters, boolean expired) {
+    static ShownStatus of(GroupLag group) {
+        return new ShownStatus(
+                group.status(),
+                group.unknownFor().isPresent(),
+                group.lastKnownStatus().isPresent(),
+                isPositive(group.deadLettersPerMinute()),
+                isPositive(group.expired()));
+    }
+
+    static ShownStatus of(PositionLag position) {
+        return new ShownStatus(
+                position.status(),
+                position.unknownFor().isPresent(),
+                position.lastKnownStatus().isPresent(),
+                false,
+                isPositive(position.expired()));
+    }
+
+    private static boolean isPositive(Optional<Long> number) {
+        return number.orElse(0L) > 0;
+    }
+
+    /** Whether a filter for its status selects it. As on the nodes, what is unknown is never OK or IDLE. */
+    boolean hasStatus() {
+        return !unknown || !isHealthyStatus();
+    }
+
+    private boolean isHealthyStatus() {
+        return status.severity() <= GroupStatus.OK.severity();
+    }
+
+    /** Returns the rank in the nodes' order {@code worst}. */
+    int severity() {
+        return Math.max(status.severity(), (unknown || deadLetters || expired) ? GroupStatus.LAGGING.severity() : 0);
+    }
+
+    @Override
+    public String toString() {
+        if (unknown) {
+            return hasLast ? "unknown (was " + status + ")" : "unknown";
+        }
+        if (isHealthyStatus() && (deadLetters || expired)) {
+            return status + (deadLetters ? ", but dead letters" : ", but expired messages");
+        }
+        return status.name();
+    }
+}
