@@ -67,13 +67,14 @@ class AffectedBrokersTest {
 
     @ParameterizedTest
     @CsvSource({"offsets reset --group billing --topic orders --to-offset 0", "groups clone billing canary"})
-    void thePlanPromisesASecondOnlyForTheBroker(String line) {
+    void thePlanPromisesNoTime(String line) {
         node.lists(broker("broker-a", true));
 
         assertThat(messages(line))
                 .contains(
-                        "an attached broker within a second. Its running consumers follow later",
-                        "broker-plugin.md#clients");
+                        "Its running consumers follow later, unless they have stopped pulling",
+                        "broker-plugin.md#clients")
+                .doesNotContain("second");
     }
 
     @ParameterizedTest
@@ -117,7 +118,7 @@ class AffectedBrokersTest {
 
         assertThat(messages(line))
                 .contains("With --execute it will be rejected: " + remark)
-                .doesNotContain("within a second", "Add --execute");
+                .doesNotContain("Attached:", "Add --execute");
         CommandRun executed = run(line + " --execute --server " + node.address());
 
         assertThat(executed.exitCode()).isEqualTo(ExitCode.FAILED);

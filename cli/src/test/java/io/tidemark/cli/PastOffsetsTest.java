@@ -9,9 +9,12 @@ import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.SamplesBody;
 import io.tidemark.core.protocol.SamplesBody.Sample;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that read a group's history: {@code offsets history}, {@code --as-of} and bookmarks. */
 class PastOffsetsTest {
@@ -142,5 +145,41 @@ class PastOffsetsTest {
         assertThat(table.err()).contains("history is incomplete");
         assertThat(command(history + " -o csv").out()).contains(",50,,'=1+1\\n回放\n");
         assertThat(command(history + " -o json").out()).contains("\"reason\":\"=1+1\\n回放\"");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "70000, false"})
+    void allGroupsOfABrokerAreResetAsOneOperation(int groups, boolean atomic) {
+        List<Sample> samples = new ArrayList<>(List.of(new Sample("", "orders", 0, 10, 40, TIME, "billing")));
+        for (int i = 0; i < groups; i++) {
+            samples.add(new Sample("broker-b", "orders", 0, 20, 40, TIME, "g" + i));
+        }
+        node.serves(RequestCode.READ_AS_OF, request -> new SamplesBody(samples, TIME, true, "").encode());
+
+        CommandRun result = command("offsets reset --all-groups --broker broker-b --as-of 50 --execute");
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(node.size()).isEqualTo(3 + groups);
+        assertThat(node.offset("broker-b", "orders", "g1", 0)).isEqualTo(20);
+        assertThat(node.offset("", "orders", "billing", 0)).isEqualTo(100);
+        assertThat(node.requests(RequestCode.RESET_OFFSETS) == 1).isEqualTo(atomic);
+        assertThat(node.fields(RequestCode.RESET_OFFSETS).stream()
+                        .map(fields -> fields.require("operation"))
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--topic orders --as-of 50, --group or --all-groups is missing",
+        "--all-groups --as-of 50, needs --topic or --broker",
+        "--all-groups --topic orders --to-latest, needs --as-of",
+        "--all-groups --group billing --topic orders --as-of 50, mutually exclusive"
+    })
+    void allGroupsMustBeAskedForAndLimited(String options, String problem) {
+        CommandRun result = command("offsets reset " + options);
+
+        assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
+        assertThat(result.err()).contains(problem);
     }
 }

@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The offsets that a group's positions had at a point in the past.
+ * The offsets that positions had at a point in the past.
  *
  * @param samples the newest known offset of each position that existed then
  * @param shortfall what the history lacks, or "" if it is complete
@@ -26,14 +26,16 @@ public record PastOffsets(PastPoint point, List<OffsetSample> samples, String sh
     }
 
     /**
-     * Reads the selected positions of one group.
+     * Reads the selected positions of one group, or of all groups.
      *
      * @throws CommandFailedException if the point is in the future, or no selected position is known at that point
      */
     public static PastOffsets read(TidemarkClient client, PositionChoice choice, PastPoint point)
             throws TidemarkException, CommandFailedException {
-        String group = choice.group().orElseThrow();
-        HistoryResult<OffsetSample> result = point.read(client.history(), group);
+        String group = choice.group().orElse("any group");
+        HistoryResult<OffsetSample> result = choice.group().isPresent()
+                ? point.read(client.history(), group)
+                : point.readAllGroups(client.history(), choice.topic());
         if (point instanceof PastPoint.Revision asked && asked.revision() > result.revision()) {
             throw new CommandFailedException(
                     ExitCode.FAILED,

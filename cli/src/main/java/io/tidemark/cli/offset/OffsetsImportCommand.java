@@ -13,6 +13,7 @@ import io.tidemark.cli.plan.PlanOptions;
 import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.plan.ReasonOption;
+import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
@@ -159,6 +160,9 @@ final class OffsetsImportCommand implements Callable<Integer> {
                 brokers.reportHold(terminal);
             }
             undo.print(result.revision());
+            if (reset) {
+                ResetPickup.await(client, terminal, brokers, plan);
+            }
         }
         if (result.overtaken() > 0) {
             terminal.say("Skipped " + ChangePlan.count(result.overtaken(), "position")

@@ -7,16 +7,21 @@ import io.tidemark.cli.history.IncompleteOption;
 import io.tidemark.cli.history.PastOffsets;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.AffectedBrokers;
+import io.tidemark.cli.plan.BatchedCommits;
+import io.tidemark.cli.plan.Batches;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.QueueBounds;
 import io.tidemark.cli.plan.ReasonOption;
+import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
-import io.tidemark.client.ChangeAnswer;
+import io.tidemark.client.Operation;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -31,7 +36,7 @@ import picocli.CommandLine.Option;
             "Moves a group's positions and holds them there.",
             "The reset is atomic. A position is held until a consumer reads it: until then, commits to "
                     + "it are rejected, so a running consumer cannot undo the reset. A broker that is attached through the broker"
-                    + " plug-in gets the reset within a second. " + AffectedBrokers.CONSUMERS_FOLLOW
+                    + " plug-in passes the reset on to running consumers. The command waits up to 5 s for that, and names those that have not picked it up."
                     + " The consumers of other brokers need a restart."
                     + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics.",
             "Without --broker, --to-offset and --shift apply to the default broker, or else to the brokers that have a"
@@ -63,6 +68,13 @@ final class OffsetsResetCommand implements Callable<Integer> {
     @Option(names = "--all-topics", description = "All topics of the group.")
     private boolean allTopics;
 
+    @Option(
+            names = "--all-groups",
+            description =
+                    "With --as-of: all groups of --topic or --broker. Over about 60,000 positions, the reset takes"
+                            + " several batches, and one undo covers them all.")
+    private boolean allGroups;
+
     @ArgGroup(multiplicity = "1", exclusive = true)
     private ResetTarget target = new ResetTarget();
 
@@ -83,7 +95,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws TidemarkException, CommandFailedException, IOException {
+    public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
         requireChoice();
         try (TidemarkClient client = servers.client()) {
             Optional<PastOffsets> past = target.asOf().isEmpty()
@@ -101,7 +113,7 @@ final class OffsetsResetCommand implements Callable<Integer> {
                         ExitCode.NOT_FOUND,
                         "there is no such position. 'tidemark groups describe' lists a group's positions. To create positions, name them with --broker, --topic and --queue.");
             }
-            if (plan.moves().size() > CommitOffsetsBody.POSITIONS_MAX) {
+            if (!allGroups && plan.moves().size() > CommitOffsetsBody.POSITIONS_MAX) {
                 throw new CommandFailedException(
                         ExitCode.FAILED,
                         "a reset moves at most " + CommitOffsetsBody.POSITIONS_MAX
@@ -119,19 +131,38 @@ final class OffsetsResetCommand implements Callable<Integer> {
             if (plans.admits(terminal, brokers.objection(), "Nothing")
                     && plans.admits(terminal, objection, "Nothing")
                     && plans.approves(terminal)) {
-                ChangeAnswer answer = client.operation(reason.text()).reset(plan.wanted());
-                terminal.say("Reset at revision " + answer.revision() + ".");
+                long revision = reset(client, plan, brokers, undo);
+                terminal.say("Reset at revision " + revision + ".");
                 brokers.reportHold(terminal);
-                undo.print(answer.revision());
+                undo.print(revision);
+                ResetPickup.await(client, terminal, brokers, plan);
             }
         }
         return ExitCode.DONE;
     }
 
+    /** Returns the revision of the last batch. */
+    private long reset(TidemarkClient client, ChangePlan plan, AffectedBrokers brokers, UndoAdvice undo)
+            throws TidemarkException, CommandFailedException, InterruptedException {
+        Operation operation = client.operation(reason.text());
+        List<PlannedMove> moves = plan.moves();
+        return allGroups && Batches.next(moves, 0, moves.size()).size() < moves.size()
+                ? new BatchedCommits(client, terminal, operation, undo, true)
+                        .overwrite(moves, brokers)
+                        .revision()
+                : operation.reset(plan.wanted()).revision();
+    }
+
     private void requireChoice() {
         names.require(!allTopics || names.topic().isEmpty(), "--topic and --all-topics are mutually exclusive");
         names.require(target.toOffset().orElse(0L) >= 0, "--to-offset is negative, expected 0 or more");
-        if (target.fromFile().isEmpty() && target.toBookmark().isEmpty()) {
+        if (allGroups) {
+            names.require(target.asOf().isPresent(), "--all-groups needs --as-of");
+            names.require(names.group().isEmpty(), "--group and --all-groups are mutually exclusive");
+            names.require(
+                    names.topic().isPresent() || names.broker().isPresent(), "--all-groups needs --topic or --broker");
+        } else if (target.fromFile().isEmpty() && target.toBookmark().isEmpty()) {
+            names.require(names.group().isPresent() || target.asOf().isEmpty(), "--group or --all-groups is missing");
             names.requiredGroup();
             names.require(names.topic().isPresent() || allTopics, "--topic or --all-topics is missing");
         }

@@ -14,12 +14,14 @@ import io.tidemark.cli.plan.PositionChoice;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.client.Bookmark;
 import io.tidemark.client.GroupPosition;
+import io.tidemark.client.PositionLag;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -151,9 +153,37 @@ final class ResetMoves {
                     .map(key -> new Position(key, offset))
                     .toList());
         }
-        return present.chosen(choice).stream()
-                .map(position -> new PlannedMove(position.key(), position.offset(), target.from(position.offset())))
-                .toList();
+        List<PlannedMove> moves = new ArrayList<>();
+        for (GroupPosition position : present.chosen(choice)) {
+            moves.add(new PlannedMove(position.key(), position.offset(), target.from(position.offset())));
+        }
+        List<PositionKey> gained = moves.isEmpty() ? List.of() : queuesWithoutPosition(choice);
+        if (target.toOffset().isPresent()) {
+            gained.forEach(key ->
+                    moves.add(new PlannedMove(key, null, target.toOffset().get())));
+        } else if (!gained.isEmpty()) {
+            terminal.say("Left out, because the group has no position to shift: "
+                    + ChangePlan.count(gained.size(), "queue") + " (" + ChangePlan.names(gained, LEFT_NAMED_MAX)
+                    + "). --to-datetime and --to-offset cover them.");
+        }
+        return moves;
+    }
+
+    /** Returns the queues with messages that a topic has gained, going by the attached brokers' reports. */
+    private List<PositionKey> queuesWithoutPosition(PositionChoice choice) throws TidemarkException {
+        if (client.listBrokers().brokers().isEmpty()) {
+            return List.of();
+        }
+        try {
+            return client.lag().group(names.requiredGroup()).stream()
+                    .flatMap(group -> group.queuesWithoutOffset().stream())
+                    .map(PositionLag::key)
+                    .filter(choice::matches)
+                    .toList();
+        } catch (TidemarkException e) {
+            terminal.say("Could not check for queues without a position: " + e.getMessage());
+            return List.of();
+        }
     }
 
     private PositionChoice choiceOf(Optional<String> broker) {

@@ -19,20 +19,20 @@ import java.util.stream.Collectors;
 public final class AffectedBrokers {
 
     /** The sentence that follows each promise about a broker, because some clients take minutes to follow it. */
-    public static final String CONSUMERS_FOLLOW = "Its running consumers follow later, depending on their client and"
-            + " RocketMQ version; see docs/using/broker-plugin.md#clients.";
+    private static final String CONSUMERS_FOLLOW = "Its running consumers follow later, unless they have stopped"
+            + " pulling; see docs/using/broker-plugin.md#clients.";
 
     private static final int NAMED_MAX = 10;
 
     /** A kind of change, with its effect on an attached broker. */
     public enum Change {
-        RESET("A reset reaches an attached broker within a second. " + CONSUMERS_FOLLOW),
-        COMMIT("An attached broker gets the offsets within a second, but a running consumer may overwrite them."
+        RESET("A reset reaches an attached broker first. " + CONSUMERS_FOLLOW),
+        COMMIT("An attached broker gets the offsets, but a running consumer may overwrite them."
                 + " A reset also moves running consumers."),
-        DELETE("An attached broker deletes its own copy of the offsets within a second."
+        DELETE("An attached broker deletes its own copy of the offsets."
                 + " A consumer that keeps running commits its offsets again."),
-        UNDO("The restored offsets reach an attached broker within a second. " + CONSUMERS_FOLLOW),
-        CLONE("A clone reaches an attached broker within a second. " + CONSUMERS_FOLLOW);
+        UNDO("The restored offsets reach an attached broker first. " + CONSUMERS_FOLLOW),
+        CLONE("A clone reaches an attached broker first. " + CONSUMERS_FOLLOW);
 
         private final String effect;
 

@@ -71,6 +71,17 @@ public final class BatchedCommits {
      */
     public Result commit(List<PlannedMove> moves, AffectedBrokers brokers)
             throws TidemarkException, CommandFailedException, InterruptedException {
+        return commit(moves, brokers, true);
+    }
+
+    /** As {@link #commit}, but also moves the positions whose consumers have advanced since the plan. */
+    public Result overwrite(List<PlannedMove> moves, AffectedBrokers brokers)
+            throws TidemarkException, CommandFailedException, InterruptedException {
+        return commit(moves, brokers, false);
+    }
+
+    private Result commit(List<PlannedMove> moves, AffectedBrokers brokers, boolean skipOvertaken)
+            throws TidemarkException, CommandFailedException, InterruptedException {
         long revision = 0;
         int committed = 0;
         int done = 0;
@@ -96,7 +107,9 @@ public final class BatchedCommits {
                     }
                 }
                 List<PlannedMove> batch = Batches.next(moves, done, positions);
-                List<Position> wanted = asPlanned(batch);
+                List<Position> wanted = skipOvertaken
+                        ? asPlanned(batch)
+                        : batch.stream().map(PlannedMove::wanted).toList();
                 try {
                     if (!wanted.isEmpty()) {
                         revision = reset ? operation.reset(wanted).revision() : operation.importPositions(wanted);

@@ -5,6 +5,7 @@ import io.tidemark.client.HistoryResult;
 import io.tidemark.client.OffsetSample;
 import io.tidemark.client.TidemarkException;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
@@ -15,12 +16,21 @@ public sealed interface PastPoint {
     /** Reads the newest known offset of each of a group's positions at or before this point. */
     HistoryResult<OffsetSample> read(History history, String group) throws TidemarkException;
 
+    /** As {@link #read}, for all groups, or all groups of a topic. */
+    HistoryResult<OffsetSample> readAllGroups(History history, Optional<String> topic) throws TidemarkException;
+
     /** A time by the leader's clock. */
     record Time(Instant time) implements PastPoint {
 
         @Override
         public HistoryResult<OffsetSample> read(History history, String group) throws TidemarkException {
             return history.asOf(group, time);
+        }
+
+        @Override
+        public HistoryResult<OffsetSample> readAllGroups(History history, Optional<String> topic)
+                throws TidemarkException {
+            return history.allGroupsAsOf(topic, time);
         }
 
         @Override
@@ -35,6 +45,12 @@ public sealed interface PastPoint {
         @Override
         public HistoryResult<OffsetSample> read(History history, String group) throws TidemarkException {
             return history.asOfRevision(group, revision);
+        }
+
+        @Override
+        public HistoryResult<OffsetSample> readAllGroups(History history, Optional<String> topic)
+                throws TidemarkException {
+            return history.allGroupsAsOfRevision(topic, revision);
         }
 
         @Override
