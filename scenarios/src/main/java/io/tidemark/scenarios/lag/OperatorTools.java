@@ -24,10 +24,19 @@ public record OperatorTools(Stage stage) {
     public String tidemark(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(arguments));
         command.add(0, Machine.tree().resolve("scripts/tidemark").toString());
-        ProcessBuilder builder = new ProcessBuilder(command);
-        builder.environment().keySet().removeIf(name -> name.startsWith("TIDEMARK_"));
-        builder.environment().put("TIDEMARK_SERVERS", stage.tidemark().servers());
-        return run(builder);
+        return run(new ProcessBuilder(command), 0).out();
+    }
+
+    /** What a command printed. */
+    record Output(String out, String err) {}
+
+    /** Runs a line as an operator would type it, in the scenario's directory and with {@code tidemark} on the path. */
+    Output shell(String line, int exitCode) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder("bash", "-o", "pipefail", "-c", line)
+                .directory(stage.directory().toFile());
+        builder.environment()
+                .merge("PATH", Machine.tree().resolve("scripts").toString(), (path, scripts) -> scripts + ":" + path);
+        return run(builder, exitCode);
     }
 
     /** As {@link #tidemark}, with JSON output. */
@@ -45,17 +54,20 @@ public record OperatorTools(Stage stage) {
         }
     }
 
-    private String run(ProcessBuilder builder) throws IOException, InterruptedException {
+    private Output run(ProcessBuilder builder, int exitCode) throws IOException, InterruptedException {
+        builder.environment().keySet().removeIf(name -> name.startsWith("TIDEMARK_"));
+        builder.environment().put("TIDEMARK_SERVERS", stage.tidemark().servers());
         Path out = stage.directory().resolve("tool.out");
         Path errors = stage.directory().resolve("tool.err");
         Process process = builder.redirectOutput(out.toFile())
                 .redirectError(errors.toFile())
                 .start();
         try {
-            if (!process.waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
+            if (!process.waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS)
+                    || process.exitValue() != exitCode) {
                 throw new IOException(String.join(" ", builder.command()) + " failed: " + Files.readString(errors));
             }
-            return Files.readString(out);
+            return new Output(Files.readString(out), Files.readString(errors));
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
