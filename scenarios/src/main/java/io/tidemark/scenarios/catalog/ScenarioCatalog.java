@@ -2,6 +2,7 @@ package io.tidemark.scenarios.catalog;
 
 import io.tidemark.scenarios.clients.ClientScenarios;
 import io.tidemark.scenarios.lag.LagScenario;
+import io.tidemark.scenarios.lag.ManualScenario;
 import io.tidemark.scenarios.playground.PlaygroundTour;
 import io.tidemark.scenarios.replicated.ReplicatedScenarios;
 import io.tidemark.scenarios.run.Scenario;
@@ -30,6 +31,7 @@ public final class ScenarioCatalog {
         all.add(new StoreFaults());
         all.add(new TidemarkOutage());
         all.addAll(LagScenario.all());
+        all.addAll(ManualScenario.all());
         all.add(new PlaygroundTour());
         all.addAll(ReplicatedScenarios.all());
         all.addAll(SafetyScenarios.all());
