@@ -15,6 +15,7 @@ import io.tidemark.cli.plan.PlannedMove;
 import io.tidemark.cli.plan.PresentOffsets;
 import io.tidemark.cli.plan.QueueBounds;
 import io.tidemark.cli.plan.ReasonOption;
+import io.tidemark.cli.plan.ResetPickup;
 import io.tidemark.cli.plan.UndoAdvice;
 import io.tidemark.client.HistoryEvent;
 import io.tidemark.client.HistoryResult;
@@ -223,5 +224,6 @@ public final class UndoCommand implements Callable<Integer> {
             brokers.reportHold(terminal);
         }
         advice.print(last);
+        ResetPickup.await(client, terminal, brokers, plan);
     }
 }

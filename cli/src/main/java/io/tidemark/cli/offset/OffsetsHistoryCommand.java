@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
                     + " and all groups that the account may read, unless --group names one."
                     + " 'tidemark undo' takes the revision of a change."
         },
-        footerHeading = "%nExamples:%n",
+        footerHeading = "%nExample:%n",
         footer = {"  tidemark offsets history --since 1h", "  tidemark offsets history --group billing --since 2h"})
 final class OffsetsHistoryCommand implements Callable<Integer> {
 
