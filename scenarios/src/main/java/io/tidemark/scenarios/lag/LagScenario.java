@@ -84,7 +84,6 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
 
         StatusWatch statuses = new StatusWatch(stage);
         statuses.await("lag is known", stuck, group -> group.lag() != null && group.status() == GroupStatus.OK);
-        troubled.send(statuses);
         traffic.producer().sendWithheld(1);
         Instant since = Instant.now();
         statuses.await(stuck, GroupStatus.STALLED);

@@ -44,6 +44,7 @@ final class TroubledGroups {
         ordered.registerMessageListener(
                 (MessageListenerOrderly) (messages, context) -> ConsumeOrderlyStatus.SUSPEND_CURRENT_QUEUE_A_MOMENT);
         ordered.start();
+        send(TOPIC, 0);
 
         broker.admin().createTopic(GROWN_TOPIC, 2);
         broker.admin().createGroup(GROWN);
@@ -54,22 +55,18 @@ final class TroubledGroups {
         send(GROWN_TOPIC, 3);
     }
 
-    /** Sends the consumers' messages, once the broker has counted the dead letters for the first time. */
-    void send(StatusWatch statuses) throws IOException {
-        statuses.await("no dead letters", FAILING, group -> Objects.equals(group.deadLetters(), 0L));
-        send(TOPIC, 0);
-    }
-
     void check(StatusWatch statuses) throws InterruptedException {
         OperatorTools tools = new OperatorTools(stage);
         stage.report().check("a group that fails every message shows its dead letters", () -> {
+            // Only recent dead letters mark a group, and the first batch may be too old by now.
+            send(TOPIC, 0);
             statuses.await(
                     "dead letters",
                     FAILING,
-                    group -> Objects.equals(group.deadLetters(), MESSAGES) && Objects.equals(group.lag(), 0L));
+                    group -> Objects.equals(group.deadLetters(), 2 * MESSAGES) && Objects.equals(group.lag(), 0L));
             String list = tools.tidemark("groups", "list", "--topic", TOPIC);
             requireEqual("a warning in " + list, list.contains("but dead letters"), true);
-            String metric = "tidemark_group_dead_letters{group=\"" + FAILING + "\"} " + MESSAGES;
+            String metric = "tidemark_group_dead_letters{group=\"" + FAILING + "\"} " + 2 * MESSAGES;
             Tidemark.awaitValue(
                     metric,
                     () -> tools.metrics(stage.tidemark().cluster().nodes().get(0))
