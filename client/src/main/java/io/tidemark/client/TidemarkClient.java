@@ -21,7 +21,7 @@ import java.util.random.RandomGenerator;
  *
  * <pre>{@code
  * try (TidemarkClient client = TidemarkClient.builder()
- *         .servers("tm1:10921", "tm2:10931", "tm3:10941")
+ *         .servers("tm1:10911", "tm2:10911", "tm3:10911")
  *         .build()) {
  *     PositionKey key = client.key("orders", "billing", 3);
  *     long revision = client.commit(new Position(key, 1_000));
@@ -80,7 +80,7 @@ public final class TidemarkClient implements AutoCloseable {
      * Returns a builder for a client.
      *
      * <pre>{@code
-     * TidemarkClient client = TidemarkClient.builder().servers("tm1:10921", "tm2:10931").build();
+     * TidemarkClient client = TidemarkClient.builder().servers("tm1:10911", "tm2:10911").build();
      * }</pre>
      */
     public static TidemarkClientBuilder builder() {
@@ -531,7 +531,7 @@ public final class TidemarkClient implements AutoCloseable {
      * Makes one node write its snapshot, including {@code consumerOffset.json}, now.
      *
      * <pre>{@code
-     * long revision = client.writeSnapshot(ServerAddress.parse("tm1:10921"), Duration.ofMinutes(1));
+     * long revision = client.writeSnapshot(ServerAddress.parse("tm1:10911"), Duration.ofMinutes(1));
      * }</pre>
      *
      * @param deadline the time limit; writing a large table takes longer than a commit
@@ -553,7 +553,7 @@ public final class TidemarkClient implements AutoCloseable {
      * and must be discarded.
      *
      * <pre>{@code
-     * client.copySnapshot(ServerAddress.parse("tm2:10931"), Duration.ofMinutes(1), part -> file.write(part.content()));
+     * client.copySnapshot(ServerAddress.parse("tm2:10911"), Duration.ofMinutes(1), part -> file.write(part.content()));
      * }</pre>
      *
      * @param deadline the time limit per part; the node writes a snapshot before the first part

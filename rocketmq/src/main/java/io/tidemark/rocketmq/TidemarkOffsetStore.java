@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * after the consumers.
  *
  * <pre>{@code
- * try (TidemarkClient client = TidemarkClient.builder().servers("tm1:10921", "tm2:10931", "tm3:10941")
+ * try (TidemarkClient client = TidemarkClient.builder().servers("tm1:10911", "tm2:10911", "tm3:10911")
  *         .resendUnknown(true) // a consumer is the only writer of its queues' offsets
  *         .build()) {
  *     DefaultMQPushConsumer consumer = new DefaultMQPushConsumer("billing");
