@@ -2,7 +2,7 @@ package io.tidemark.failover.run;
 
 import java.time.Duration;
 
-/** Limits on the time without any acknowledged commit, over many rounds. See docs/internals/faults.md. */
+/** Limits on the time without any acknowledged commit, over many rounds. See docs/internals/fault-testing.md. */
 public record GapLimit(Duration p50, Duration p99, Duration max) {
 
     /** When the leader dies, stands or falls silent. */

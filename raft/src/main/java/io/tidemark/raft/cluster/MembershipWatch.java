@@ -149,7 +149,7 @@ public final class MembershipWatch implements AutoCloseable {
                         + members.addresses() + ", so either its address changed or it was removed";
         return cause
                 + ". Its data is intact, but no leader responds. If a majority of the voters kept their addresses, start them and run: "
-                + command("update") + ". Otherwise follow docs/operating/change-addresses.md";
+                + command("update") + ". Otherwise follow docs/operating/addresses.md#change-addresses";
     }
 
     private boolean keptItsAddress() {

@@ -136,7 +136,7 @@ class MembershipWatchTest {
         assertThat(troubles.lines())
                 .singleElement()
                 .asString()
-                .contains(change, "change-addresses.md")
+                .contains(change, "addresses.md#change-addresses")
                 .doesNotContain("removed");
 
         leadersWord = Optional.of(Standing.NO_MEMBER);

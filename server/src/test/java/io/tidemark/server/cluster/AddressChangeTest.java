@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/operating/change-addresses.md. A node moves by taking its Raft port to another loopback address. */
+/** Follows docs/operating/addresses.md. A node moves by taking its Raft port to another loopback address. */
 @Tag("slow")
 class AddressChangeTest {
 
@@ -131,7 +131,7 @@ class AddressChangeTest {
         readdress(cluster, cluster.nodes(), "127.0.0.3");
         cluster.nodes().forEach(ClusterNode::start);
         awaitWarning(behind, "address changed from " + old);
-        cluster.nodes().forEach(node -> awaitWarning(node, "change-addresses.md"));
+        cluster.nodes().forEach(node -> awaitWarning(node, "addresses.md#change-addresses"));
         cluster.killAll();
 
         assertThat(run(1, "recover", "--config", settings(behind), "--other-logs", lastEntry(newest), "--execute"))
