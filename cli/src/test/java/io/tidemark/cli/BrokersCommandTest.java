@@ -185,6 +185,9 @@ class BrokersCommandTest {
         assertThat(command("forget broker-b --delete-positions --execute").err())
                 .contains("Forgot broker-b", "Deleted 2 positions", "To undo: tidemark undo 103");
         assertThat(node.table().values()).containsExactly(7L);
+        assertThat(node.requests(RequestCode.FORGET_BROKER))
+                .as("for the claim, and for its lineage")
+                .isEqualTo(2);
         assertThat(node.fields(RequestCode.DELETE_OFFSETS).stream()
                         .map(fields -> fields.require(FieldName.OPERATION))
                         .distinct())

@@ -29,8 +29,6 @@ final class AdminHooks {
     /** A queue and its offset in the response to a reset. The keys of that JSON object are objects, which may be quoted. */
     private static final Pattern RESET_QUEUE = Pattern.compile("\"queueId\\\\?\":([0-9]{1,9})[^}]*}\"?:([0-9]{1,18})");
 
-    private static final Pattern GROUPS_OWN_TOPIC = Pattern.compile("^%(RETRY|DLQ)%");
-
     private final BrokerController controller;
     private final Replicator replicator;
     private final BrokerOffsets offsets;
@@ -200,6 +198,7 @@ final class AdminHooks {
         String group = exchange.field("groupName");
         RemotingCommand response = delete(
                 exchange,
+                Kind.DELETE,
                 group,
                 "group deleted at the broker",
                 row -> RowNames.group(row).equals(group),
@@ -215,17 +214,14 @@ final class AdminHooks {
         Predicate<String> ofTopic = row -> RowNames.topic(row).equals(topic);
         // The broker also deletes the retry topics of POP, whose names end with the topic's.
         Predicate<String> affected = ofTopic.or(row -> row.startsWith("%RETRY%") && row.contains(topic + '@'));
-        // After a group, mqadmin deletes that group's retry and dead-letter topics.
-        String subject = GROUPS_OWN_TOPIC.matcher(topic).find()
-                ? topic.substring(topic.indexOf('%', 1) + 1)
-                : RowNames.of(topic, "");
-        RemotingCommand response = delete(exchange, subject, "topic deleted at the broker", affected, same -> {
-            RemotingCommand stock = exchange.process();
-            if (Exchange.succeeded(stock) && !replicator.observes()) {
-                rows(ofTopic).forEach(offsets::remove);
-            }
-            return stock;
-        });
+        RemotingCommand response =
+                delete(exchange, Kind.REWIND, topic, "topic deleted at the broker", affected, same -> {
+                    RemotingCommand stock = exchange.process();
+                    if (Exchange.succeeded(stock) && !replicator.observes()) {
+                        rows(ofTopic).forEach(offsets::remove);
+                    }
+                    return stock;
+                });
         if (Exchange.succeeded(response)) {
             replicator.deletedTopic();
         }
@@ -233,13 +229,18 @@ final class AdminHooks {
     }
 
     private @Nullable RemotingCommand delete(
-            Exchange exchange, String subject, String reason, Predicate<String> affected, Exchange.Handler handler)
+            Exchange exchange,
+            Kind kind,
+            String subject,
+            String reason,
+            Predicate<String> affected,
+            Exchange.Handler handler)
             throws Exception {
         try (AdminChanges.Request request = replicator.adminChanges().begin(affected)) {
             Map<String, Map<Integer, Long>> deleted = copy(affected);
             RemotingCommand response = handler.handle(exchange);
             deleted.keySet().removeIf(offsets.rows()::containsKey);
-            AdminCommand command = session(exchange).continued(Kind.DELETE, subject, reason, deleted.keySet());
+            AdminCommand command = session(exchange).continued(kind, subject, reason, deleted.keySet());
             deleted.forEach((row, before) -> {
                 request.replaced(command, row, before, emptyMap());
                 replicator.resetsInFlight().remove(row);

@@ -127,7 +127,7 @@ public final class LagTracker {
         lagging.sort(Comparator.comparingInt(TrackedRow::priority));
         long wall = wallMillis.getAsLong();
         lagging.forEach(row -> row.addTo(report, now, wall));
-        groups.values().forEach(group -> group.addTo(report, queues, now));
+        groups.values().forEach(group -> group.addTo(report, queues, now, wall));
         lagging.forEach(row -> row.addDetailsTo(report));
         onlyExpired.forEach(row -> row.addDetailsTo(report));
         return report;

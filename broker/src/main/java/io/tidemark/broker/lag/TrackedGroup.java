@@ -57,7 +57,10 @@ final class TrackedGroup {
         return inUse;
     }
 
-    void addTo(QueueReport report, Queues queues, long now) {
+    void addTo(QueueReport report, Queues queues, long now, long wallMillis) {
+        if (deadLetters < 0) {
+            deadLetters = countEarlierDeadLetters(queues, wallMillis);
+        }
         countDeadLetters(queues, now);
         int connected = queues.consumers(name);
         // Requests without a connected consumer may come from any number of them behind a proxy.
@@ -67,6 +70,19 @@ final class TrackedGroup {
         }
     }
 
+    /** Leaves out the queues whose oldest message is recent, because a new group can fail before its first pass. */
+    private long countEarlierDeadLetters(Queues queues, long wallMillis) {
+        long earlier = 0;
+        for (int queueId = queues.readable(deadLetterTopic) - 1; queueId >= 0; queueId--) {
+            long start = queues.start(deadLetterTopic, queueId);
+            long end = queues.end(deadLetterTopic, queueId);
+            boolean isRecent =
+                    start < end && wallMillis - queues.storeMillis(deadLetterTopic, queueId, start) < RATE_MILLIS;
+            earlier += isRecent ? start : end;
+        }
+        return earlier;
+    }
+
     private void countDeadLetters(Queues queues, long now) {
         long total = 0;
         for (int queueId = queues.readable(deadLetterTopic) - 1; queueId >= 0; queueId--) {
@@ -74,7 +90,7 @@ final class TrackedGroup {
         }
         if (total < deadLetters) {
             recent.clear();
-        } else if (deadLetters >= 0 && total > deadLetters) {
+        } else if (total > deadLetters) {
             recent.addLast(new Growth(now, deadLetters));
         }
         deadLetters = total;

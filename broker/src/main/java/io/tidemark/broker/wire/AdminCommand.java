@@ -11,7 +11,9 @@ public final class AdminCommand {
     public enum Kind {
         RESET,
         CLONE,
-        DELETE
+        DELETE,
+        /** A deletion of offsets together with their messages. An undo would skip those of a new topic of that name. */
+        REWIND
     }
 
     public final Kind kind;

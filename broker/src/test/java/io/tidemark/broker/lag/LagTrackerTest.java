@@ -340,6 +340,15 @@ class LagTrackerTest {
     }
 
     @Test
+    void deadLettersFromJustBeforeAGroupsFirstPassGiveARate() {
+        queues.start = 800;
+        queues.end = 900;
+        queues.deadLetters = 860;
+        commit(ROW, 0, 900);
+        assertThat(details().groups().get("billing")).isEqualTo(new QueueDetails.Group(0, 860, 60));
+    }
+
+    @Test
     void newDeadLettersGiveARateForFiveMinutes() {
         commit(ROW, 0, 0);
         queues.consumers = 2;

@@ -112,6 +112,10 @@ final class BrokersForgetCommand implements Callable<Integer> {
                 forget(client);
             }
             deletion.deleteGroups(plan, broker.orElseThrow(), reason, undo);
+            if (client.listBrokers().supported()) {
+                // Drops the positions' lineage too, so that the broker keeps its own offsets if it ever returns.
+                ChangeAnswer unused = client.operation(reason.text()).forgetBroker(name);
+            }
         }
     }
 

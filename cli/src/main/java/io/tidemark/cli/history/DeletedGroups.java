@@ -10,8 +10,10 @@ import io.tidemark.client.NoPermissionException;
 import io.tidemark.client.RefusedException;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
+import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -63,10 +65,17 @@ public final class DeletedGroups {
                         .since(last.time().minus(STEPS_DURATION_MAX))
                         .until(last.time()))
                 .items();
+        Set<PositionKey> deletedLast = events.stream()
+                .filter(event -> event.revision() == last.revision())
+                .flatMap(event -> event.changes().stream())
+                .map(change -> change.key())
+                .collect(Collectors.toSet());
         String revisions = events.stream()
                 .filter(event ->
                         event.revision() < last.revision() && !event.changes().isEmpty())
-                .takeWhile(event -> event.kind() == HistoryEvent.Kind.DELETE)
+                // A position that was deleted twice was in use in between, so the earlier deletion is unrelated.
+                .takeWhile(event -> event.kind() == HistoryEvent.Kind.DELETE
+                        && event.changes().stream().noneMatch(change -> deletedLast.contains(change.key())))
                 .filter(event -> event.operation() == 0 || event.operation() != last.operation())
                 .map(event -> Long.toString(event.revision()))
                 .collect(Collectors.joining(", "));

@@ -136,7 +136,7 @@ public final class UndoCommand implements Callable<Integer> {
             case CLAIM -> "changed a claim, not offsets.";
             case OTHER -> "is a kind of change that this release does not know. Use a newer tidemark command.";
             case REWIND ->
-                "is a backward move by a consumer or broker, and undoing it could skip messages."
+                "is a backward move by a consumer or broker, or a topic's deletion, and undoing it could skip messages."
                         + " 'tidemark offsets history' shows the old offsets, for 'offsets reset --to-offset'.";
         };
         if (!obstacle.isEmpty()) {

@@ -223,10 +223,7 @@ final class ClaimDirectory implements ClaimView {
         if (claim == null) {
             return false;
         }
-        Slot slot = Objects.requireNonNull(slots.remove(broker));
-        hash -= slot.hash;
-        heapBytes -= slot.heapBytes;
-        unseenCount -= slot.unseenCount;
+        drop(broker);
         if (!claim.lineage().isEmpty() && slots.size() < Claim.COUNT_MAX / 2) {
             load(
                     new Claim(
@@ -234,6 +231,16 @@ final class ClaimDirectory implements ClaimView {
                     List.of());
         }
         return true;
+    }
+
+    /** Removes all that is kept for a broker, even the lineage of a forgotten claim. */
+    void drop(String broker) {
+        Slot slot = slots.remove(broker);
+        if (slot != null) {
+            hash -= slot.hash;
+            heapBytes -= slot.heapBytes;
+            unseenCount -= slot.unseenCount;
+        }
     }
 
     /**

@@ -355,6 +355,11 @@ final class RowDirectory {
         }
     }
 
+    /** Scans the table. */
+    boolean hasRowOf(String broker) {
+        return Arrays.stream(segments).anyMatch(segment -> segment.hasRowOf(broker));
+    }
+
     List<Row> select(RowSelection selection) {
         if (selection.isOfOneRow()) {
             Row row = find(selection.rowKey());

@@ -1,6 +1,7 @@
 package io.tidemark.core.offset;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -123,6 +124,10 @@ final class Segment {
     }
 
     /** Returns the rows that match a selection. */
+    boolean hasRowOf(String broker) {
+        return Arrays.stream(slots).anyMatch(row -> row != null && RowKey.isOfBroker(row.key(), broker));
+    }
+
     List<Row> select(RowSelection selection) {
         List<Row> selected = new ArrayList<>();
         for (Row row : slots) {

@@ -101,6 +101,9 @@ final class TableEditor implements OffsetEditor {
     public void removeClaim(String broker) {
         if (claims.remove(broker)) {
             claimsRemoved++;
+        } else if (!rows.hasRowOf(broker)) {
+            // The lineage would prove to a returning broker that the empty table is later than its own.
+            claims.drop(broker);
         }
     }
 

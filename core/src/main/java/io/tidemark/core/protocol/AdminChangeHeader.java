@@ -17,7 +17,9 @@ public record AdminChangeHeader(Kind kind, String address, String reason, long o
     public enum Kind {
         RESET,
         CLONE,
-        DELETE
+        DELETE,
+        /** A deletion of offsets together with their messages, which must not be undone. */
+        REWIND
     }
 
     /**
@@ -35,7 +37,8 @@ public record AdminChangeHeader(Kind kind, String address, String reason, long o
                     case "reset" -> Kind.RESET;
                     case "clone" -> Kind.CLONE;
                     case "delete" -> Kind.DELETE;
-                    default -> throw InvalidFieldException.bad(FieldName.KIND, kind, "reset, clone or delete");
+                    case "rewind" -> Kind.REWIND;
+                    default -> throw InvalidFieldException.bad(FieldName.KIND, kind, "rewind, reset, clone or delete");
                 },
                 text(fields, FieldName.ADDRESS),
                 text(fields, FieldName.REASON),

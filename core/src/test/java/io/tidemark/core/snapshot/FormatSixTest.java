@@ -43,6 +43,24 @@ class FormatSixTest {
         assertThat(loaded.claims()).isEqualTo(table.claims());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 1 log=a:b", "false, ''"})
+    void forgettingABrokerAgainDropsItsLineageOnlyIfItHasNoPositions(boolean hasPositions, String lineage) {
+        OffsetTable table = OffsetTable.empty(FormatLevel.LINEAGE);
+        Claimant claimant = new Claimant(0, "host:1", 1, false);
+        BrokerRows rows = hasPositions
+                ? new BrokerRows.Builder("b").row("t@g", false).put(0, 5).build()
+                : BrokerRows.none("b");
+        table.apply(1, 1, 0, editor -> editor.putClaim("b", claimant, 0));
+        table.apply(2, 1, 0, editor -> editor.write(new BrokerWrite(1, 1, 0, 0, 1, 0, rows, "1 log=a:b", false), 0));
+        table.apply(3, 1, 0, editor -> editor.removeClaim("b"));
+        table.apply(4, 1, 0, editor -> editor.removeClaim("b"));
+
+        table.apply(5, 1, 0, editor -> editor.putClaim("b", claimant, 0));
+
+        assertThat(table.claims()).extracting(Claim::lineage).containsExactly(lineage);
+    }
+
     @Test
     void aForgottenClaimKeepsOnlyItsLineageForTheNextClaimant() throws IOException {
         OffsetTable table = Tables.withLineages();

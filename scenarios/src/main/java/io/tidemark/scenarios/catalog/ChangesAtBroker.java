@@ -86,7 +86,7 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
         broker.admin().deleteTopic(topic);
         group.awaitInBroker(Map.of());
         group.awaitInTidemark(Map.of());
-        requireEqual("events", events(group), List.of("DELETE from " + Installation.HOST));
+        requireEqual("events", events(group), List.of("REWIND from " + Installation.HOST));
     }
 
     private void rewind() throws Exception {

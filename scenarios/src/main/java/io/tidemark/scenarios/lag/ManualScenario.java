@@ -121,6 +121,10 @@ public record ManualScenario(String name, Distribution release, int javaMajor) i
 
     private static void retire(Stage stage, Broker broker) throws Exception {
         OperatorTools tools = new OperatorTools(stage);
+        broker.admin().createGroup("returning");
+        broker.admin().commit("parcels", "returning", 0, 1);
+        broker.awaitOffsetFlush();
+        broker.awaitOffsetFlush();
         broker.kill();
         awaitValue(
                 "the broker is attached",
@@ -134,6 +138,10 @@ public record ManualScenario(String name, Distribution release, int javaMajor) i
         requireEqual("has positions", tools.tidemark("offsets", "export", "-").contains(broker.name()), false);
         tools.shell(undo + " --execute", 0);
         requireEqual("the positions", tools.tidemark("offsets", "export", "-"), before);
+
+        tools.shell(forget + " --execute", 0);
+        broker.start();
+        requireEqual("the returning broker's offsets", broker.admin().offsets("parcels", "returning"), Map.of(0, 1L));
     }
 
     /** Returns the command that a message offers for copying. */

@@ -71,6 +71,14 @@ class AllGroupsHistoryTest {
                             .items())
                     .map(sample -> sample.key())
                     .containsExactly(AUDIT, ORDERS);
+
+            for (long offset : List.of(1L, 2L)) {
+                client.commit(new Position(PositionKey.of("", "orders", "twice", 0), offset));
+                run("groups delete twice --execute", 0);
+            }
+            assertThat(run("groups describe twice", ExitCode.NOT_FOUND))
+                    .contains("To undo")
+                    .doesNotContain("also undo");
         }
     }
 

@@ -64,6 +64,7 @@ public final class BrokerWriteHandlers {
             case RESET -> ChangeKind.RESET;
             case CLONE -> ChangeKind.CLONE;
             case DELETE -> ChangeKind.DELETE;
+            case REWIND -> ChangeKind.REWIND;
         };
         return new Author(kind, exchange.caller().account(), admin.address(), admin.reason(), admin.operation(), 0);
     }
