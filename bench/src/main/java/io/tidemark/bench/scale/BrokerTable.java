@@ -93,7 +93,7 @@ final class BrokerTable {
     QueueReport report() {
         QueueReport report = new QueueReport();
         int wholeRows = size() / QUEUES;
-        for (int row = 0; row < wholeRows && report.topic(topic(row), QUEUES); row += GROUPS_PER_TOPIC) {
+        for (int row = 0; row < wholeRows && report.topic(topic(row), QUEUES, QUEUES); row += GROUPS_PER_TOPIC) {
             for (int queueId = 0; queueId < QUEUES; queueId++) {
                 // The groups of a topic are within one message of each other.
                 report.queue(queueId, 0, offset(row * QUEUES + queueId) + (hasLag(row) ? LAG : -1));
