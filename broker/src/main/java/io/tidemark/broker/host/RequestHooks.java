@@ -164,7 +164,7 @@ final class RequestHooks {
             return response;
         }
         lag.touch(row);
-        if (exchange.request.isOnewayRPC() || isConsumer(exchange)) {
+        if (!byTool) {
             lag.requested(row, queueId, exchange.connection.channel());
         }
         if (exchange.request.isOnewayRPC()) {

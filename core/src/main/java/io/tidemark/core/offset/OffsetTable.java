@@ -241,7 +241,7 @@ public final class OffsetTable {
         }
 
         /**
-         * Adds a row whose queue ids are 0 to {@code size} - 1. Much faster than {@link #put} for each position.
+         * Adds a row whose queue ids are 0 to {@code size} - 1. Unlike {@link #put}, it allocates the row once.
          *
          * @param offsets none of the first {@code size} may be negative
          * @return the row's key, or null if the row exists or a name is invalid. Nothing is changed in these cases
