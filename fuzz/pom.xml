@@ -6,7 +6,7 @@
     <parent>
         <groupId>io.tidemark</groupId>
         <artifactId>tidemark</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.3.0</version>
     </parent>
 
     <artifactId>tidemark-fuzz</artifactId>

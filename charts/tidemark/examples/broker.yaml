@@ -7,7 +7,7 @@ metadata:
 spec:
   initContainers:
     - name: tidemark-plugin
-      image: tidemark:0.1.0-SNAPSHOT
+      image: tidemark:0.3.0
       command: [sh, -c, cp /opt/tidemark/plugins/tidemark-broker-*.jar /plugin/tidemark-broker.jar]
       volumeMounts:
         - name: tidemark-plugin
