@@ -109,6 +109,8 @@
         <publish.developer.name/>
         <publish.developer.email/>
 
+        <error-prone.options>-XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR</error-prone.options>
+
         <!-- Test JVMs per module. Modules whose tests start nodes or brokers use one. -->
         <forkCount>2</forkCount>
 
@@ -460,7 +462,7 @@
                         <arg>-XDstringConcat=inline</arg>
                         <arg>-XDcompilePolicy=simple</arg>
                         <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -XepOpt:NullAway:OnlyNullMarked=true -Xep:NullAway:ERROR</arg>
+                        <arg>-Xplugin:ErrorProne ${error-prone.options}</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
                         <path>
@@ -520,8 +522,8 @@
                 <module>dist</module>
             </modules>
         </profile>
-        <!-- With -DwithoutTests, no test is compiled, and modules do not depend on those that only their tests use. So
-             "-pl MODULE -am" builds just what MODULE needs at run time. -->
+        <!-- With -DwithoutTests, no test is compiled, no linter runs, and modules do not depend on those that only their
+             tests use. So "-pl MODULE -am" builds just what MODULE needs at run time. -->
         <profile>
             <id>without-tests</id>
             <activation>
@@ -532,6 +534,7 @@
             <properties>
                 <maven.test.skip>true</maven.test.skip>
                 <spotless.check.skip>true</spotless.check.skip>
+                <error-prone.options>-XepDisableAllChecks</error-prone.options>
             </properties>
         </profile>
         <!-- What a public Maven repository requires; see docs/internals/publishing.md. -->
