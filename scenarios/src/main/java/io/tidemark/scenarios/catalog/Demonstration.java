@@ -1,16 +1,19 @@
 package io.tidemark.scenarios.catalog;
 
-import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.duplicates.DuplicateCount;
+import io.tidemark.scenarios.duplicates.DuplicatesTable;
+import io.tidemark.scenarios.duplicates.Failure;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
-import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Producer;
-import io.tidemark.scenarios.traffic.Tally;
 
-/** The restart scenario for the quickstart: first the stock broker and then the plug-in, with a commentary. */
+/** The quickstart's controller switch-over on each kind of broker, with a commentary. */
 public final class Demonstration implements Scenario {
 
-    private static final Platform PLATFORM = Platform.V5_5;
+    private final DuplicatesTable table = new DuplicatesTable();
 
     @Override
     public String name() {
@@ -19,27 +22,26 @@ public final class Demonstration implements Scenario {
 
     @Override
     public String description() {
-        return "kills a stock broker and then a broker with the plug-in, and prints the duplicates of each";
+        return "kills the masters of a stock, a tuned and a plug-in broker, and prints the duplicates of each";
     }
 
     @Override
     public void run(Stage stage) throws Exception {
-        String version = PLATFORM.release().version();
-        stage.report().note("Fetching RocketMQ " + version + "; starting its name server and three Tidemark nodes");
-        stage.start(3);
-        Tally stock = demonstrate(stage, false, "Stock broker");
-        Tally plugin = demonstrate(stage, true, "Broker with the jar in lib/ and tidemarkServers in broker.conf");
-        stage.report().compare("restart of " + PLATFORM.label(), new Sides<>(stock, plugin), Restart.FACTOR);
+        Report report = stage.report();
+        report.note("Fetching RocketMQ " + Distribution.V5_3.version()
+                + "; starting its name server, its controller and three Tidemark nodes.");
+        report.note("Three pairs of master and slave follow:");
+        report.note("  stock        RocketMQ's defaults");
+        report.note("  tuned stock  flushConsumerOffsetInterval=" + BrokerKind.TUNED_INTERVAL.toMillis());
+        report.note("  Tidemark     the jar in lib/, and tidemarkServers in broker.conf");
+        report.note("Each pair gets " + Producer.MESSAGES_PER_SECOND + " messages/s for an unmodified consumer.");
+        report.note("kill -9 then ends master and consumer, and the controller promotes the slave.");
+        report.note("This takes about two minutes.");
+        new DuplicateCount(Failure.CONTROLLER, table).run(stage);
     }
 
-    private static Tally demonstrate(Stage stage, boolean withPlugin, String title) throws Exception {
-        stage.report().note(title + ":");
-        stage.report()
-                .note("  sending %d messages/s to an unmodified consumer; kill -9 of broker and consumer; restart"
-                        .formatted(Producer.MESSAGES_PER_SECOND));
-        Tally tally = new Restart(PLATFORM).run(stage.side(withPlugin), JavaRuntime.current());
-        stage.report()
-                .note("  %d messages were consumed twice, %d skipped".formatted(tally.duplicates(), tally.skipped()));
-        return tally;
+    /** Returns the results, which are empty until the demonstration has run. */
+    public DuplicatesTable table() {
+        return table;
     }
 }

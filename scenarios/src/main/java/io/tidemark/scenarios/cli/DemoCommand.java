@@ -2,7 +2,6 @@ package io.tidemark.scenarios.cli;
 
 import io.tidemark.scenarios.catalog.Demonstration;
 import io.tidemark.scenarios.run.Options;
-import io.tidemark.scenarios.run.ResultsTable;
 import io.tidemark.scenarios.run.Runner;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,7 +13,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "Kills a stock broker and then a broker with the plug-in, as scripts/quickstart --rocketmq does.")
+        description = "Shows a failover of stock brokers and of brokers with the plug-in, as scripts/quickstart --rocketmq does.")
 final class DemoCommand implements Callable<Integer> {
 
     private final PrintWriter out;
@@ -28,9 +27,10 @@ final class DemoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Runner.Result result = new Runner(directory.path(), new Options(1, false), out).run(new Demonstration());
-        if (!result.comparisons().isEmpty()) {
-            out.printf("%n%s", ResultsTable.format(result.comparisons()));
+        Demonstration demonstration = new Demonstration();
+        Runner.Result result = new Runner(directory.path(), new Options(1, false), out).run(demonstration);
+        if (!demonstration.table().isEmpty()) {
+            out.printf("%n%s", demonstration.table().format());
             out.flush();
         }
         return result.verdict() == Runner.Verdict.PASSED ? 0 : 1;

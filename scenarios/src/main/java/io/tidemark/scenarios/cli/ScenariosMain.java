@@ -31,6 +31,7 @@ public final class ScenariosMain {
                 .addSubcommand(new RunCommand(out))
                 .addSubcommand(new DemoCommand(out))
                 .addSubcommand(new PlaygroundCommand(out))
+                .addSubcommand(new DuplicatesCommand(out))
                 .addSubcommand(new CostCommand(out))
                 .setOut(out);
     }

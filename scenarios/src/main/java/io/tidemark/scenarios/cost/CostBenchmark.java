@@ -1,8 +1,11 @@
 package io.tidemark.scenarios.cost;
 
+import static java.util.Objects.requireNonNull;
+
 import io.tidemark.client.GroupSummary;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Sides;
@@ -13,19 +16,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Compares the throughput of a stock broker and a plug-in broker in pairs of rounds, and times the plug-in's load. The
- * order within a pair alternates, so that a drift of the machine affects both brokers alike.
+ * Measures what each kind of broker spends while idle, compares the throughput of a stock broker and a plug-in broker in
+ * pairs of rounds, and times the plug-in's load. The order within a pair alternates, so that a drift of the machine affects both brokers alike.
  *
  * @param period the time for sending, and for consuming, in each round
  */
 public record CostBenchmark(int pairs, Duration period) implements Scenario {
 
     private static final int WARM_UP_PAIRS = 2;
+    private static final Duration IDLE_PERIOD = Duration.ofSeconds(20);
     private static final int LOADS = 3;
     private static final double THROUGHPUT_TARGET = 0.97;
     private static final Pattern LOAD_MILLIS = Pattern.compile("tidemark: attached .*loadMillis=(\\d+)");
@@ -47,9 +52,19 @@ public record CostBenchmark(int pairs, Duration period) implements Scenario {
         Report report = stage.report();
         report.note("commit " + Machine.commit() + ", " + Machine.description());
         stage.start(1);
-        Sides<LoadedBroker> brokers = stage.sideBySide(LoadedBroker::new);
+        Map<BrokerKind, LoadedBroker> all = stage.onEach(List.of(BrokerKind.values()), LoadedBroker::new);
         Tidemark.awaitValue(
                 "the idle positions in Tidemark", () -> idlePositions(stage), (long) LoadedBroker.POSITIONS);
+        // A broker first writes its offsets 10 s after its start, and then compiles that code.
+        Thread.sleep(IDLE_PERIOD.toMillis());
+        for (Map.Entry<BrokerKind, LoadedBroker> broker : all.entrySet()) {
+            long pid = broker.getValue().broker().process().process().pid();
+            report.note("idle, " + broker.getKey().title() + ": " + IdleCost.measure(pid, IDLE_PERIOD).describe());
+        }
+        // Its writes would slow the rounds of the other two.
+        requireNonNull(all.get(BrokerKind.TUNED)).broker().kill();
+        Sides<LoadedBroker> brokers =
+                new Sides<>(requireNonNull(all.get(BrokerKind.STOCK)), requireNonNull(all.get(BrokerKind.PLUGIN)));
 
         List<Sides<Round>> rounds = new ArrayList<>();
         for (int number = -WARM_UP_PAIRS; number < pairs; number++) {

@@ -16,7 +16,6 @@ import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
 import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,9 +31,6 @@ import org.apache.rocketmq.remoting.protocol.RequestCode;
  * @param workload plain or delayed messages
  */
 record ControllerSwitchOver(Workload workload) implements Scenario {
-    /** A slave checks every 3 s whether more than 10 s have passed. */
-    private static final Duration SYNC_INTERVAL = Duration.ofSeconds(12);
-
     /** A group without a consumer, whose commits the scenario sends itself. */
     private static final String PROBE_GROUP = "probe";
 
@@ -65,7 +61,7 @@ record ControllerSwitchOver(Workload workload) implements Scenario {
         Broker first = replicas.awaitMaster();
         Traffic traffic = replicas.traffic(first);
         traffic.start();
-        SwitchOver switchOver = new SwitchOver(side, replicas, traffic, SYNC_INTERVAL);
+        SwitchOver switchOver = new SwitchOver(side, replicas, traffic, Replication.Controller.SYNC_INTERVAL);
         Broker master = switchOver.repeat(first);
         Tally tally = side.finish(traffic, master);
         if (side.hasPlugin() && workload == Workload.PLAIN) {

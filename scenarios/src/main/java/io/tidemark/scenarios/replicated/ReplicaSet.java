@@ -9,6 +9,7 @@ import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class ReplicaSet {
     }
 
     /** Creates the side's topic and group, and returns their traffic, not yet started. */
-    Traffic traffic(Broker master) throws IOException, MQClientException {
+    public Traffic traffic(Broker master) throws IOException, MQClientException {
         // A slave would copy them from its master, but only after up to a minute.
         for (Broker slave : others(master)) {
             side.createTopicAndGroup(slave);
@@ -115,10 +116,22 @@ public final class ReplicaSet {
         }
     }
 
-    /** Waits until a slave next copies its master's offsets. */
-    static void awaitOffsetSync(Broker slave) {
+    /** Starts the members that are down, one after the other. */
+    public void startKilledMembers() throws IOException {
+        for (Broker member : members) {
+            if (!member.isRunning()) {
+                member.launch();
+                member.awaitStarted();
+            }
+        }
+    }
+
+    /** Waits until a slave next copies its master's offsets, which it does once per {@code interval}. */
+    public static void awaitOffsetSync(Broker slave, Duration interval) {
         long before = offsetSyncs(slave);
-        slave.process().await(slave + " copies its master's offsets", () -> offsetSyncs(slave) > before);
+        await(slave + " copies its master's offsets")
+                .atMost(ClusterNode.PATIENCE.plus(interval))
+                .until(() -> offsetSyncs(slave) > before);
     }
 
     /** Ends all members, so that they take no CPU time from the other side. */

@@ -9,6 +9,7 @@ import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,9 +17,14 @@ import java.util.StringJoiner;
 
 /** A way to replicate a broker, with its settings. They shorten elections, and leave the handling of offsets alone. */
 public sealed interface Replication {
-    /** Starts the stage, with a name server that supports this kind of replication. */
+    /** Starts the stage with one Tidemark node. */
     default void startStage(Stage stage) throws IOException {
-        stage.start(1, Distribution.V5_3, Map.of());
+        stage.start(1, Distribution.V5_3, nameServerSettings());
+    }
+
+    /** Returns the settings with which a name server supports this kind of replication. */
+    default Map<String, String> nameServerSettings() {
+        return Map.of();
     }
 
     /** Installs and starts the members. */
@@ -31,16 +37,16 @@ public sealed interface Replication {
 
     /** Two replicas, and a controller inside the name server. */
     record Controller(int port, boolean electsLaggingSlaves) implements Replication {
+        /** The time between two copies of the master's offsets. A slave checks every 3 s whether 10 s have passed. */
+        public static final Duration SYNC_INTERVAL = Duration.ofSeconds(12);
+
         public static Controller onFreePort(boolean electsLaggingSlaves) throws IOException {
             return new Controller(new FreePorts().next(HOST), electsLaggingSlaves);
         }
 
         @Override
-        public void startStage(Stage stage) throws IOException {
-            stage.start(
-                    1,
-                    Distribution.V5_3,
-                    Map.of(
+        public Map<String, String> nameServerSettings() {
+            return Map.of(
                             "enableControllerInNamesrv", "true",
                             "controllerDLegerGroup", "controller",
                             "controllerDLegerPeers", "n0-" + HOST + ":" + port,
@@ -49,7 +55,7 @@ public sealed interface Replication {
                             "mappedFileSize", Integer.toString(1 << 20),
                             "scanNotActiveBrokerInterval", "500",
                             "scanInactiveMasterInterval", "1000",
-                            "enableElectUncleanMaster", Boolean.toString(electsLaggingSlaves)));
+                            "enableElectUncleanMaster", Boolean.toString(electsLaggingSlaves));
         }
 
         @Override
@@ -72,6 +78,9 @@ public sealed interface Replication {
 
     /** A fixed master with one asynchronous slave, which serves consumers while the master is down. */
     record MasterAndSlave(boolean slaveActsAsMaster) implements Replication {
+        /** The time between two copies of the master's offsets. */
+        public static final Duration SYNC_INTERVAL = Duration.ofSeconds(60);
+
         /** Configures a stopped slave as master, as an operator does after the loss of the master. */
         static void promote(Broker slave) {
             slave.set("brokerId", 0);
@@ -79,10 +88,9 @@ public sealed interface Replication {
         }
 
         @Override
-        public void startStage(Stage stage) throws IOException {
+        public Map<String, String> nameServerSettings() {
             String acting = Boolean.toString(slaveActsAsMaster);
-            stage.start(
-                    1, Distribution.V5_3, Map.of("supportActingMaster", acting, "notifyMinBrokerIdChanged", acting));
+            return Map.of("supportActingMaster", acting, "notifyMinBrokerIdChanged", acting);
         }
 
         @Override

@@ -48,12 +48,7 @@ record SwitchOver(Side side, ReplicaSet replicas, Traffic traffic, Duration sync
 
     /** Starts the members that are down, and waits until they are in sync. */
     void restartKilledMembers(Broker master) throws IOException {
-        for (Broker member : replicas.others(master)) {
-            if (!member.isRunning()) {
-                member.launch();
-                member.awaitStarted();
-            }
-        }
+        replicas.startKilledMembers();
         replicas.awaitReplicated(master);
     }
 
@@ -61,7 +56,7 @@ record SwitchOver(Side side, ReplicaSet replicas, Traffic traffic, Duration sync
     private void awaitKillPhase(Broker master, int kill) throws InterruptedException {
         side.meet();
         if (!side.hasPlugin()) {
-            ReplicaSet.awaitOffsetSync(replicas.others(master).get(0));
+            ReplicaSet.awaitOffsetSync(replicas.others(master).get(0), syncInterval);
             Thread.sleep(syncInterval.toMillis()
                     * (2L * kill + 1)
                     / (2L * side.stage().options().kills()));

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Phaser;
@@ -25,20 +26,20 @@ import org.apache.rocketmq.client.exception.MQClientException;
 import org.apache.rocketmq.common.MixAll;
 
 /**
- * The stock half or the plug-in's half of a scenario. Each has its own broker name, topic and group, and both share the
- * name server. Owned by one thread.
+ * The part of a scenario that runs on one kind of broker. Each side has its own broker name, topic and group, and all
+ * share the name server. Owned by one thread.
  */
 public final class Side {
 
     private final Stage stage;
-    private final boolean hasPlugin;
+    private final BrokerKind kind;
     private final Phaser sides;
     private final Map<String, Object> pluginSettings = new LinkedHashMap<>();
     private Workload workload = Workload.PLAIN;
 
-    Side(Stage stage, boolean hasPlugin, Phaser sides) {
+    Side(Stage stage, BrokerKind kind, Phaser sides) {
         this.stage = stage;
-        this.hasPlugin = hasPlugin;
+        this.kind = kind;
         this.sides = sides;
     }
 
@@ -46,12 +47,16 @@ public final class Side {
         return stage;
     }
 
+    public BrokerKind kind() {
+        return kind;
+    }
+
     public boolean hasPlugin() {
-        return hasPlugin;
+        return kind == BrokerKind.PLUGIN;
     }
 
     public String name() {
-        return hasPlugin ? "plugin" : "stock";
+        return kind.name().toLowerCase(Locale.ROOT);
     }
 
     public String topic() {
@@ -76,7 +81,11 @@ public final class Side {
         Installation installation = new Installation(directory().resolve(instance), release, java);
         Broker broker = stage.own(new Broker(installation, "broker-" + name(), stage.nameServer(), stage.remoting()));
         workload.configure(broker);
-        if (hasPlugin) {
+        if (kind == BrokerKind.TUNED) {
+            broker.set("flushConsumerOffsetInterval", BrokerKind.TUNED_INTERVAL.toMillis());
+            broker.set("flushDelayOffsetInterval", BrokerKind.TUNED_INTERVAL.toMillis());
+        }
+        if (hasPlugin()) {
             broker.installPlugin();
             broker.set("tidemarkServers", stage.tidemark().servers());
             pluginSettings.forEach(broker::set);
@@ -125,7 +134,7 @@ public final class Side {
                 stage.own(new Consumer(directory().resolve("consumer"), protocol, address, topic(), group())));
     }
 
-    /** Waits until the other side also calls this method, or has ended. */
+    /** Waits until each other side also calls this method, or has ended. */
     public void meet() throws InterruptedException {
         sides.awaitAdvanceInterruptibly(sides.arrive());
     }
@@ -172,7 +181,7 @@ public final class Side {
             int again = copies.size() - Set.copyOf(copies).size();
             stage.report().note("%s: the broker wrote %d messages to the topic again".formatted(name(), again));
         }
-        if (hasPlugin) {
+        if (hasPlugin()) {
             Map<Integer, Long> ends = master.admin().ends(traffic.topic(), Traffic.QUEUES);
             stage.report().check("the broker is attached, and Tidemark has its offsets " + ends.values(), () -> {
                 master.awaitPluginState("ATTACHED");
@@ -203,6 +212,6 @@ public final class Side {
     }
 
     private boolean keepsTime() {
-        return !hasPlugin || sides.getRegisteredParties() == 1;
+        return !hasPlugin() || sides.getRegisteredParties() == 1;
     }
 }

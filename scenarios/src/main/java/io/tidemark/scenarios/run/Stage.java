@@ -1,5 +1,7 @@
 package io.tidemark.scenarios.run;
 
+import static java.util.Objects.requireNonNull;
+
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
@@ -9,6 +11,8 @@ import io.tidemark.scenarios.rocketmq.Remoting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Deque;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
@@ -60,27 +64,38 @@ public final class Stage implements AutoCloseable {
 
     /** Runs a script on the stock side and on the plug-in's side at the same time, each in its own thread. */
     public <T> Sides<T> sideBySide(Script<T> script) throws Exception {
-        Phaser both = new Phaser(2);
-        FutureTask<T> stock = fork(new Side(this, false, both), both, script);
-        FutureTask<T> plugin = fork(new Side(this, true, both), both, script);
-        T stockResult;
-        try {
-            stockResult = result(stock);
-        } catch (Exception e) {
-            // Both threads must end before the stage closes, or one could still start a process.
+        Map<BrokerKind, T> results = onEach(List.of(BrokerKind.STOCK, BrokerKind.PLUGIN), script);
+        return new Sides<>(requireNonNull(results.get(BrokerKind.STOCK)), requireNonNull(results.get(BrokerKind.PLUGIN)));
+    }
+
+    /** Runs a script on a side of each given kind at the same time, each in its own thread. */
+    public <T> Map<BrokerKind, T> onEach(List<BrokerKind> kinds, Script<T> script) throws Exception {
+        Phaser sides = new Phaser(kinds.size());
+        Map<BrokerKind, FutureTask<T>> tasks = new EnumMap<>(BrokerKind.class);
+        kinds.forEach(kind -> tasks.put(kind, fork(new Side(this, kind, sides), sides, script)));
+        Map<BrokerKind, T> results = new EnumMap<>(BrokerKind.class);
+        Exception failure = null;
+        // All threads must end before the stage closes, or one could still start a process.
+        for (Map.Entry<BrokerKind, FutureTask<T>> task : tasks.entrySet()) {
             try {
-                result(plugin);
-            } catch (Exception second) {
-                e.addSuppressed(second);
+                results.put(task.getKey(), result(task.getValue()));
+            } catch (Exception e) {
+                if (failure == null) {
+                    failure = e;
+                } else {
+                    failure.addSuppressed(e);
+                }
             }
-            throw e;
         }
-        return new Sides<>(stockResult, result(plugin));
+        if (failure != null) {
+            throw failure;
+        }
+        return results;
     }
 
     /** Returns a side for a scenario that runs it in its own thread. */
     public Side side(boolean withPlugin) {
-        return new Side(this, withPlugin, new Phaser(1));
+        return new Side(this, withPlugin ? BrokerKind.PLUGIN : BrokerKind.STOCK, new Phaser(1));
     }
 
     /** Closes a resource with this stage. Thread-safe. */
@@ -132,12 +147,12 @@ public final class Stage implements AutoCloseable {
         return part;
     }
 
-    private static <T> FutureTask<T> fork(Side side, Phaser both, Script<T> script) {
+    private static <T> FutureTask<T> fork(Side side, Phaser sides, Script<T> script) {
         FutureTask<T> task = new FutureTask<>(() -> {
             try {
                 return script.run(side);
             } finally {
-                both.arriveAndDeregister();
+                sides.arriveAndDeregister();
             }
         });
         new Thread(task, "side-" + side.name()).start();

@@ -1,0 +1,71 @@
+package io.tidemark.scenarios.duplicates;
+
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Kills master and consumer on each kind of broker, and counts the duplicates of each kill.
+ *
+ * <p>Each side's kills are spread evenly over the cycle in which that side saves its offsets. No side recovers before
+ * all have been killed, because a starting broker would take CPU time from the others just before their kill.
+ */
+public record DuplicateCount(Failure failure, DuplicatesTable table) implements Scenario {
+
+    @Override
+    public String name() {
+        return failure.argument();
+    }
+
+    @Override
+    public String description() {
+        return failure.title();
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Stage.Script<Deployment> deploy = failure.start(stage);
+        table.add(failure, stage.onEach(List.of(BrokerKind.values()), side -> count(side, deploy.run(side))));
+    }
+
+    private static List<Integer> count(Side side, Deployment deployment) throws Exception {
+        Traffic traffic = deployment.traffic();
+        int kills = side.stage().options().kills();
+        List<Integer> duplicates = new ArrayList<>();
+        for (int kill = 0; kill < kills; kill++) {
+            Broker master = deployment.repair();
+            traffic.start();
+            side.meet();
+            Duration phase = deployment.cycle().multipliedBy(2L * kill + 1).dividedBy(2L * kills);
+            Instant due = deployment.awaitSave().plus(phase);
+            Thread.sleep(Math.max(0, Duration.between(Instant.now(), due).toMillis()));
+            traffic.killWith(master);
+            traffic.producer().stop();
+            Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
+            side.meet();
+
+            Broker successor = deployment.recover();
+            traffic.consumer().start();
+            Tally after = traffic.drain(successor);
+            traffic.consumer().kill();
+            int repeated = after.since(before).duplicates();
+            duplicates.add(repeated);
+            String result = "%s, kill %d: %d messages consumed twice, %d skipped"
+                    .formatted(side.kind().title(), kill + 1, repeated, after.skipped());
+            if (side.hasPlugin()) {
+                side.stage().report().require(result, after.skipped() == 0);
+            } else {
+                side.stage().report().note(result);
+            }
+        }
+        return duplicates;
+    }
+}

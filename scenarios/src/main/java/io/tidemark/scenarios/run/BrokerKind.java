@@ -1,0 +1,26 @@
+package io.tidemark.scenarios.run;
+
+import java.time.Duration;
+
+/** The brokers that a scenario can compare. */
+public enum BrokerKind {
+    /** RocketMQ with its default settings for offsets. */
+    STOCK("stock"),
+    /** RocketMQ that writes the offsets of groups and delay levels every {@link #TUNED_INTERVAL}. */
+    TUNED("tuned stock"),
+    /** A stock broker with the plug-in. */
+    PLUGIN("Tidemark");
+
+    public static final Duration TUNED_INTERVAL = Duration.ofMillis(100);
+
+    private final String title;
+
+    BrokerKind(String title) {
+        this.title = title;
+    }
+
+    /** Returns the heading of this kind's column in a table. */
+    public String title() {
+        return title;
+    }
+}
