@@ -48,6 +48,15 @@
                 <include>conf/systemd/**</include>
                 <include>charts/**</include>
                 <include>docs/**</include>
+                <include>examples/README.md</include>
+                <include>examples/*/pom.xml</include>
+                <include>examples/*/src/**</include>
+                <include>ARCHITECTURE.md</include>
+                <include>CHANGELOG.md</include>
+                <include>HACKING.md</include>
+                <include>README.md</include>
+                <include>README.zh-CN.md</include>
+                <include>SECURITY.md</include>
                 <include>LICENSE</include>
                 <include>NOTICE</include>
             </includes>

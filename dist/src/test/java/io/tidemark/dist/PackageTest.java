@@ -203,6 +203,37 @@ class PackageTest {
         assertThat(named).isEqualTo(inside);
     }
 
+    @Test
+    void packageHasTheReadmeAndTheChangelogOfItsVersion() {
+        assertThat(unpacked.resolve("README.md")).content(UTF_8).contains("release " + version());
+        assertThat(unpacked.resolve("CHANGELOG.md")).content(UTF_8).contains("\n## " + version());
+    }
+
+    @Test
+    void everyLinkLeadsToAFileAndHeadingInThePackage() throws IOException {
+        List<Path> pages;
+        try (Stream<Path> files = Files.walk(unpacked)) {
+            pages = files.filter(file -> file.toString().endsWith(".md")).toList();
+        }
+        List<String> dead = new ArrayList<>();
+        for (Path page : pages) {
+            for (String link : MarkdownPage.read(page).links()) {
+                if (!isAlive(page, link)) {
+                    dead.add(unpacked.relativize(page) + ": " + link);
+                }
+            }
+        }
+        assertThat(pages).contains(unpacked.resolve("docs/README.md"));
+        assertThat(dead).isEmpty();
+    }
+
+    private static boolean isAlive(Path page, String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
+        return Files.exists(target)
+                && (parts.length == 1 || MarkdownPage.read(target).anchors().contains(parts[1]));
+    }
+
     private static List<String> jars(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(Files::isRegularFile)

@@ -1,0 +1,57 @@
+package io.tidemark.dist;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** The parts of a page of the manual that tests compare. */
+record MarkdownPage(String text) {
+
+    private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```[a-z]*\n(.*?)^ *```");
+
+    static MarkdownPage read(Path file) throws IOException {
+        return new MarkdownPage(Files.readString(file));
+    }
+
+    /** Returns the lines of the code blocks, without their comments. */
+    List<String> commands() {
+        return matches(CODE_BLOCK, text).stream()
+                .flatMap(String::lines)
+                .map(line -> line.replaceFirst(" +# .*", "").strip())
+                .toList();
+    }
+
+    List<String> codeSpans() {
+        return matches(Pattern.compile("`([^`]+)`"), prose());
+    }
+
+    /** Returns the numbers and versions outside code blocks. */
+    List<String> figures() {
+        return matches(Pattern.compile("(\\d+(?:[.,]\\d+)*)"), prose());
+    }
+
+    /** Returns the targets of the links and images within the project. */
+    List<String> links() {
+        return matches(Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)"), prose());
+    }
+
+    /** Returns the anchors that GitHub gives the headings. */
+    List<String> anchors() {
+        return matches(Pattern.compile("(?m)^#+ (.*)"), prose()).stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\d_ -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    private String prose() {
+        return CODE_BLOCK.matcher(text).replaceAll("");
+    }
+
+    private static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+    }
+}
