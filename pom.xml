@@ -33,6 +33,7 @@
         <module>core</module>
         <module>client</module>
         <module>cli</module>
+        <module>testkit</module>
         <module>failover</module>
         <module>raft</module>
         <module>server</module>
@@ -163,7 +164,7 @@
             </dependency>
             <dependency>
                 <groupId>io.tidemark</groupId>
-                <artifactId>tidemark-failover</artifactId>
+                <artifactId>tidemark-testkit</artifactId>
                 <version>${project.version}</version>
             </dependency>
 

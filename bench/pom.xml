@@ -32,7 +32,7 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-failover</artifactId>
+            <artifactId>tidemark-testkit</artifactId>
         </dependency>
         <!-- Only for scripts/history-cost. Kept out of target/lib, because its services would alter plain JRaft. -->
         <dependency>

@@ -94,7 +94,7 @@
                 </dependency>
                 <dependency>
                     <groupId>io.tidemark</groupId>
-                    <artifactId>tidemark-failover</artifactId>
+                    <artifactId>tidemark-testkit</artifactId>
                     <scope>test</scope>
                 </dependency>
             </dependencies>

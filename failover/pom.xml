@@ -23,6 +23,10 @@
             <artifactId>tidemark-client</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-testkit</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-databind</artifactId>
         </dependency>

@@ -79,7 +79,7 @@
             <dependencies>
                 <dependency>
                     <groupId>io.tidemark</groupId>
-                    <artifactId>tidemark-failover</artifactId>
+                    <artifactId>tidemark-testkit</artifactId>
                     <scope>test</scope>
                 </dependency>
             </dependencies>

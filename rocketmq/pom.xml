@@ -186,7 +186,7 @@
                 </dependency>
                 <dependency>
                     <groupId>io.tidemark</groupId>
-                    <artifactId>tidemark-failover</artifactId>
+                    <artifactId>tidemark-testkit</artifactId>
                     <scope>test</scope>
                 </dependency>
                 <!-- Tests run scripts/tidemark, so it must be built first. -->

@@ -24,7 +24,7 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
-            <artifactId>tidemark-failover</artifactId>
+            <artifactId>tidemark-testkit</artifactId>
         </dependency>
         <!-- Needed only to run real nodes and brokers from their build output; no code here compiles against them. -->
         <dependency>
