@@ -7,6 +7,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
+import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +58,7 @@ record Deployment(LocalCluster nodes, RocketMqCluster rocketMq, TidemarkClient c
         Path tree = Path.of("..").toAbsolutePath().normalize();
         LocalCluster nodes = new LocalCluster(
                 directory.resolve("tidemark"),
-                Collections.nCopies(3, RocketMqCluster.HOST),
+                Collections.nCopies(3, RocketMqServer.HOST),
                 new ScriptLauncher(tree, "256m", List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
         RocketMqCluster rocketMq = null;
         try {

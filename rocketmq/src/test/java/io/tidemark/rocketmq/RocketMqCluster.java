@@ -3,13 +3,10 @@ package io.tidemark.rocketmq;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.RocketMqLauncher;
+import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,13 +28,10 @@ final class RocketMqCluster implements AutoCloseable {
 
     static final String BROKER = "broker-a";
 
-    static final String HOST = "127.0.0.1";
-
     private static final int SEND_TIMEOUT_MILLIS = 30_000;
 
     private final Path directory;
-    private final int nameServerPort;
-    private final JavaProcess nameServer;
+    private final RocketMqServer nameServer;
     private final DefaultMQAdminExt admin = new DefaultMQAdminExt("administration", SEND_TIMEOUT_MILLIS);
     private final DefaultMQProducer producer = new DefaultMQProducer("queue-producer");
     private final BrokerProcess broker;
@@ -46,18 +40,15 @@ final class RocketMqCluster implements AutoCloseable {
 
     RocketMqCluster(Path directory) throws IOException, MQClientException {
         this.directory = directory;
-        nameServerPort = new FreePorts().next(HOST);
+        Path home = directory.resolve("namesrv");
+        nameServer = RocketMqServer.nameServer(home, RocketMqVersion.V5.in(home));
         admin.setNamesrvAddr(nameServerAddress());
         producer.setNamesrvAddr(nameServerAddress());
         producer.setSendMsgTimeout(SEND_TIMEOUT_MILLIS);
-        Path home = Files.createDirectories(directory.resolve("namesrv"));
-        Path config = Files.write(
-                home.resolve("namesrv.conf"), List.of("listenPort=" + nameServerPort, "bindAddress=" + HOST));
-        nameServer =
-                RocketMqVersion.V5.start(home, "org.apache.rocketmq.namesrv.NamesrvStartup", "-c", config.toString());
+        nameServer.launch();
         broker = new BrokerProcess(directory.resolve(BROKER), BROKER, RocketMqVersion.V5, admin);
         try {
-            nameServer.await("the name server listens", () -> listens(nameServerPort));
+            nameServer.awaitStarted();
             admin.start();
             producer.start();
             broker.awaitRegistered();
@@ -68,7 +59,7 @@ final class RocketMqCluster implements AutoCloseable {
     }
 
     String nameServerAddress() {
-        return HOST + ":" + nameServerPort;
+        return nameServer.address();
     }
 
     BrokerProcess broker() {
@@ -95,7 +86,7 @@ final class RocketMqCluster implements AutoCloseable {
     /** Creates a topic or changes its number of queues, and waits until the name server has the route. */
     void createTopic(BrokerProcess on, String topic, int queues) throws Exception {
         admin.createAndUpdateTopicConfig(on.address(), new TopicConfig(topic, queues, queues));
-        nameServer.await(
+        nameServer.process().await(
                 "the name server knows " + topic,
                 () -> admin.examineTopicRouteInfo(topic).getQueueDatas().stream()
                         .anyMatch(data -> data.getBrokerName().equals(on.name()) && data.getReadQueueNums() == queues));
@@ -116,7 +107,7 @@ final class RocketMqCluster implements AutoCloseable {
             assertThat(producer.send(message, queue).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
             bodies.add(body);
         }
-        nameServer.await("the messages are in " + queue, () -> end(queue) == end + count);
+        nameServer.process().await("the messages are in " + queue, () -> end(queue) == end + count);
         return bodies;
     }
 
@@ -126,7 +117,7 @@ final class RocketMqCluster implements AutoCloseable {
                 .limit(count)
                 .toList();
         assertThat(producer.send(batch, queue).getSendStatus()).isEqualTo(SendStatus.SEND_OK);
-        nameServer.await("the messages are in " + queue, () -> end(queue) == count);
+        nameServer.process().await("the messages are in " + queue, () -> end(queue) == count);
         return Instant.ofEpochMilli(admin.earliestMsgStoreTime(queue));
     }
 
@@ -151,8 +142,9 @@ final class RocketMqCluster implements AutoCloseable {
 
     /** Runs {@code mqadmin resetOffsetByTime} of the given version, to before the first message. */
     void resetToStart(RocketMqVersion version, String group, String topic) throws Exception {
-        try (JavaProcess mqadmin = version.start(
-                directory.resolve("mqadmin-" + group),
+        RocketMqLauncher launcher = version.in(directory.resolve("mqadmin-" + group));
+        try (JavaProcess mqadmin = launcher.start(
+                List.of(),
                 "org.apache.rocketmq.tools.command.MQAdminStartup",
                 "resetOffsetByTime",
                 "-n",
@@ -177,12 +169,5 @@ final class RocketMqCluster implements AutoCloseable {
         }
         broker.close();
         nameServer.close();
-    }
-
-    static boolean listens(int port) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return true;
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.rocketmq;
 
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.RocketMqLauncher;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,25 +18,24 @@ enum RocketMqVersion {
     /** The version on the tests' class path. */
     V5;
 
-    /** Starts a program with {@code home} as RocketMQ's home directory. */
-    JavaProcess start(Path home, String main, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                "-Drocketmq.home.dir=" + home,
-                "-Drocketmq.log.level=WARN",
-                "-Drocketmq.broker.diskSpaceWarningLevelRatio=0.99",
-                "-Drocketmq.broker.diskSpaceCleanForciblyRatio=0.99"));
+    /** Returns a launcher with {@code home} as RocketMQ's home directory. */
+    RocketMqLauncher in(Path home) {
+        return (jvmOptions, main, arguments) -> start(home, jvmOptions, main, arguments);
+    }
+
+    private JavaProcess start(Path home, List<String> jvmOptions, String main, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(RocketMqLauncher.commonOptions(home));
         String classPath = System.getProperty("java.class.path");
         if (this == V4) {
             classPath = withVersion4(classPath);
-            command.add("--add-opens=java.base/java.nio=ALL-UNNAMED");
-            command.add("--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED");
-            command.add("--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
+            command.addAll(RocketMqLauncher.MODULE_OPTIONS);
             Path conf = Files.createDirectories(home.resolve("conf"));
             for (String required : List.of("logback_broker.xml", "logback_tools.xml")) {
                 Files.writeString(
                         conf.resolve(required), Files.readString(Path.of("src/test/resources/logback-test.xml")));
             }
         }
+        command.addAll(jvmOptions);
         command.add(main);
         command.addAll(List.of(arguments));
         return JavaProcess.start(home, classPath, command);

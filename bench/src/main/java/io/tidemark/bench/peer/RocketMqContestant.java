@@ -1,5 +1,6 @@
 package io.tidemark.bench.peer;
 
+import static io.tidemark.testkit.RocketMqServer.HOST;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.client.ServerAddress;
@@ -9,21 +10,23 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.RocketMqLauncher;
+import io.tidemark.testkit.RocketMqServer;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * RocketMQ's broker, alone and without a name server: it keeps offsets in memory and writes them to a file every five
- * seconds. It takes offsets only of topics and groups that it knows, so these are made first.
+ * RocketMQ's broker, alone: it keeps offsets in memory and writes them to a file every five seconds. It takes offsets
+ * only of topics and groups that it knows, so these are made first.
  */
 final class RocketMqContestant implements Contestant {
-
-    private static final String HOST = "127.0.0.1";
 
     /** UPDATE_AND_CREATE_TOPIC and UPDATE_AND_CREATE_SUBSCRIPTIONGROUP of RocketMQ 5.5.0. */
     private static final int CREATE_TOPIC = 17;
@@ -35,10 +38,17 @@ final class RocketMqContestant implements Contestant {
 
     private static final int READ_AND_WRITE = 6;
 
-    /** A broker also listens so far below its port. */
-    private static final int FAST_PORT_BELOW = 2;
-
     private static final int ANSWER_MILLIS_MAX = 30_000;
+
+    private static final List<String> JVM_OPTIONS = List.of(
+            // JavaProcess's defaults suit tests. A measured broker gets the JVM's full speed.
+            "-Xms2g",
+            "-Xmx2g",
+            "-XX:-UseSerialGC",
+            "-XX:+UseG1GC",
+            "-XX:TieredStopAtLevel=4",
+            // Responses get binary headers as well, which cost the broker less than its default of JSON.
+            "-Drocketmq.serialize.type=ROCKETMQ");
 
     private final JarsOfPeer jars;
 
@@ -59,47 +69,44 @@ final class RocketMqContestant implements Contestant {
     @Override
     public Running start(Path directory) throws Exception {
         String classPath = jars.classPath();
-        FreePorts ports = new FreePorts();
-        int port = ports.next(HOST);
-        while (!FreePorts.isFree(HOST, port - FAST_PORT_BELOW)) {
-            port = ports.next(HOST);
-        }
-        ServerAddress address = new ServerAddress(HOST, port);
-        Path home = Files.createDirectories(directory.resolve("server"));
-        Path config = home.resolve("broker.conf");
-        Files.write(
-                config,
-                List.of(
-                        "brokerName=broker-a",
-                        "brokerId=0",
-                        "brokerIP1=" + HOST,
-                        "listenPort=" + address.port(),
-                        "haListenPort=" + ports.next(HOST),
-                        "storePathRootDir=" + home.resolve("store"),
-                        "storePathCommitLog=" + home.resolve("store").resolve("commitlog"),
-                        "mappedFileSizeCommitLog=16777216",
-                        "warmMapedFileEnable=false"));
-        ChildJvm process = ChildJvm.start(
-                home,
-                classPath,
-                List.of(
-                        "-Xms2g",
-                        "-Xmx2g",
-                        "-Duser.home=" + home,
-                        "-Drocketmq.home.dir=" + home,
-                        // Answers get binary headers as well, which cost it less than its default of JSON.
-                        "-Drocketmq.serialize.type=ROCKETMQ",
-                        "org.apache.rocketmq.broker.BrokerStartup",
-                        "-c",
-                        config.toString()));
-        ServerProcess server = new ServerProcess(process, address, directory);
+        Path home = directory.resolve("server");
+        RocketMqLauncher launcher = (jvmOptions, mainClass, arguments) -> {
+            List<String> command = new ArrayList<>(RocketMqLauncher.commonOptions(home));
+            command.addAll(jvmOptions);
+            command.add(mainClass);
+            command.addAll(List.of(arguments));
+            return JavaProcess.start(home, classPath, command);
+        };
+        // The load needs no routes, so the name server's address is a port on which nothing listens.
+        String nameServer = HOST + ":" + new FreePorts().next(HOST);
+        RocketMqServer broker = RocketMqServer.broker(home, "broker-a", nameServer, launcher);
+        JVM_OPTIONS.forEach(broker::addJvmOption);
+        RunningBroker running = new RunningBroker(broker, directory);
         try {
-            server.awaitListening();
-            makeTopicAndGroups(address);
-            return server;
+            broker.launch();
+            broker.awaitStarted();
+            makeTopicAndGroups(running.address());
+            return running;
         } catch (Exception e) {
-            server.close();
+            running.close();
             throw e;
+        }
+    }
+
+    private record RunningBroker(RocketMqServer broker, Path directory) implements Running {
+
+        ServerAddress address() {
+            return new ServerAddress(HOST, broker.port());
+        }
+
+        @Override
+        public Speed measure(Work work, Duration warmUp, Duration counted) throws Exception {
+            return FramesLoad.measure(address(), directory, work, warmUp, counted);
+        }
+
+        @Override
+        public void close() {
+            broker.close();
         }
     }
 

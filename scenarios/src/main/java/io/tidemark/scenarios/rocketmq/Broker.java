@@ -1,9 +1,7 @@
 package io.tidemark.scenarios.rocketmq;
 
-import static io.tidemark.scenarios.rocketmq.Installation.HOST;
-
-import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +9,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A broker with its home directory, settings and current process. Owned by one thread. Settings that concern offsets
@@ -42,35 +36,16 @@ public final class Broker implements AutoCloseable {
 
     private final Installation installation;
     private final String name;
-    private final int port = new FreePorts().nextForBroker(HOST);
+    private final RocketMqServer server;
     private final BrokerAdmin admin;
-    private final Map<String, String> settings = new LinkedHashMap<>();
-    private final List<String> jvmOptions = new ArrayList<>();
-    private String mainClass = "org.apache.rocketmq.broker.BrokerStartup";
-    private List<String> argumentsBeforeFile = List.of("-c");
-    private @Nullable JavaProcess process;
 
     /** Configures a stock master without starting it. */
     public Broker(Installation installation, String name, NameServer nameServer, Remoting remoting) throws IOException {
         this.installation = installation;
         this.name = name;
+        this.server = RocketMqServer.broker(installation.home(), name, nameServer.address(), installation::start);
         this.admin = new BrokerAdmin(remoting, address());
-        set("brokerName", name);
         set("brokerClusterName", "cluster-" + name);
-        set("brokerIP1", HOST);
-        set("brokerIP2", HOST);
-        set("bindAddress", HOST);
-        set("namesrvAddr", nameServer.address());
-        set("listenPort", port);
-        set("haListenPort", port + 1);
-        useStore(store());
-        set("mappedFileSizeCommitLog", 16 << 20);
-        set("mappedFileSizeConsumeQueue", 600_000);
-        set("mappedFileSizeTimerLog", 1 << 20);
-        set("maxIndexNum", 100_000);
-        set("maxHashSlotNum", 5_000);
-        set("diskMaxUsedSpaceRatio", 99);
-        set("autoCreateTopicEnable", false);
         set("registerNameServerPeriod", 10_000);
         // The timer wheel is a 37 MB file that the broker reads at start and scans every second. POP and the
         // deletion of a topic need it, so those scenarios turn it on.
@@ -88,11 +63,11 @@ public final class Broker implements AutoCloseable {
     }
 
     public int port() {
-        return port;
+        return server.port();
     }
 
     public String address() {
-        return HOST + ":" + port;
+        return server.address();
     }
 
     public BrokerAdmin admin() {
@@ -117,26 +92,24 @@ public final class Broker implements AutoCloseable {
 
     /** Sets a line of broker.conf for the following starts. */
     public void set(String key, Object value) {
-        settings.put(key, value.toString());
+        server.set(key, value);
     }
 
     public void unset(String key) {
-        settings.remove(key);
+        server.unset(key);
     }
 
     public void useStore(Path store) {
-        set("storePathRootDir", store);
-        set("storePathCommitLog", store.resolve("commitlog"));
+        server.useStore(store);
     }
 
     public void addJvmOption(String option) {
-        jvmOptions.add(option);
+        server.addJvmOption(option);
     }
 
     /** Runs the broker inside another program. The path of broker.conf follows {@code arguments}. */
     public void runInside(String mainClass, String... arguments) {
-        this.mainClass = mainClass;
-        this.argumentsBeforeFile = List.of(arguments);
+        server.runInside(mainClass, arguments);
     }
 
     /** Copies the {@linkplain Build#pluginUnderTest plug-in under test} into {@code lib}. */
@@ -159,23 +132,12 @@ public final class Broker implements AutoCloseable {
 
     /** Starts the process without waiting for it. */
     public void launch() throws IOException {
-        if (isRunning()) {
-            throw new IllegalStateException(this + " is already running");
-        }
-        close();
-        List<String> arguments = new ArrayList<>(argumentsBeforeFile);
-        arguments.add(installation.writeSettings("broker.conf", settings).toString());
-        process = installation.start(jvmOptions, mainClass, arguments.toArray(String[]::new));
+        server.launch();
     }
 
     /** Waits until the program reports a successful start, and the broker responds. */
     public void awaitStarted() {
-        process()
-                .await(
-                        this + " has started",
-                        () -> log().stream()
-                                .anyMatch(line ->
-                                        line.contains("boot success") || line.contains("startup successfully")));
+        server.awaitStarted();
         process().await(this + " responds", () -> !admin.runtimeInfo().isEmpty());
     }
 
@@ -188,7 +150,7 @@ public final class Broker implements AutoCloseable {
 
     /** Waits for the state ATTACHED, unless the broker lacks the plug-in or its server setting. */
     public void awaitAttachedIfConfigured() {
-        if (hasPlugin() && settings.containsKey("tidemarkServers")) {
+        if (hasPlugin() && server.isSet("tidemarkServers")) {
             awaitPluginState("ATTACHED");
         }
     }
@@ -231,14 +193,11 @@ public final class Broker implements AutoCloseable {
 
     /** Returns the latest process, which may have exited. */
     public JavaProcess process() {
-        if (process == null) {
-            throw new IllegalStateException(this + " was never started");
-        }
-        return process;
+        return server.process();
     }
 
     public boolean isRunning() {
-        return process != null && process.process().isAlive();
+        return server.isRunning();
     }
 
     /** Shuts the broker down with SIGTERM. */
@@ -263,14 +222,12 @@ public final class Broker implements AutoCloseable {
 
     @Override
     public void close() {
-        if (process != null) {
-            kill();
-        }
+        server.close();
     }
 
     @Override
     public String toString() {
-        return name + " at " + address();
+        return server.toString();
     }
 
     private Path pluginJar() {

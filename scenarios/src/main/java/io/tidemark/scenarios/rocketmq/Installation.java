@@ -2,6 +2,8 @@ package io.tidemark.scenarios.rocketmq;
 
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.testkit.RocketMqLauncher;
+import io.tidemark.testkit.RocketMqServer;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,14 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /** A RocketMQ home directory with {@code lib} and {@code conf}, from which one program is started. */
 public final class Installation {
 
     /** The address of every process. RocketMQ 4, a broker's replication port and the proxy's gRPC port listen on all. */
-    public static final String HOST = "127.0.0.1";
+    public static final String HOST = RocketMqServer.HOST;
 
     private final Path home;
     private final Distribution distribution;
@@ -53,15 +54,6 @@ public final class Installation {
         return home.resolve("conf");
     }
 
-    /** Writes a properties file into {@code conf}, and returns its path. */
-    public Path writeSettings(String fileName, Map<String, String> settings) throws IOException {
-        return Files.write(
-                conf().resolve(fileName),
-                settings.entrySet().stream()
-                        .map(setting -> setting.getKey() + "=" + setting.getValue())
-                        .toList());
-    }
-
     /** Writes a file into {@code conf}, where the program finds it as a resource. */
     public void writeResource(String name, String text) throws IOException {
         Path file = conf().resolve(name);
@@ -95,12 +87,8 @@ public final class Installation {
      * container images and of releases up to 4.9.2. Otherwise it follows {@code conf} on the class path.
      */
     public JavaProcess start(List<String> jvmOptions, String mainClass, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                "-Drocketmq.home.dir=" + home,
-                "-Drmq.logback.configurationFile=" + conf().resolve("rmq.logback.xml"),
-                "-Drocketmq.log.level=WARN",
-                "-Drocketmq.broker.diskSpaceWarningLevelRatio=0.99",
-                "-Drocketmq.broker.diskSpaceCleanForciblyRatio=0.99"));
+        List<String> command = new ArrayList<>(RocketMqLauncher.commonOptions(home));
+        command.add("-Drmq.logback.configurationFile=" + conf().resolve("rmq.logback.xml"));
         if (distribution != Distribution.PROXY) {
             // A server otherwise spends seconds of each start on a self-signed certificate. Only gRPC clients use TLS.
             command.add("-Dtls.server.mode=disabled");
@@ -115,9 +103,7 @@ public final class Installation {
                             java.home().resolve("lib/ext").toString()));
         } else {
             classPath += File.pathSeparator + lib() + "/*";
-            command.add("--add-opens=java.base/java.nio=ALL-UNNAMED");
-            command.add("--add-opens=java.base/jdk.internal.ref=ALL-UNNAMED");
-            command.add("--add-exports=java.base/sun.nio.ch=ALL-UNNAMED");
+            command.addAll(RocketMqLauncher.MODULE_OPTIONS);
         }
         command.addAll(jvmOptions);
         command.add(mainClass);
