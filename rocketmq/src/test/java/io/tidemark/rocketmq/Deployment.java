@@ -1,10 +1,8 @@
 package io.tidemark.rocketmq;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
 import io.tidemark.testkit.RocketMqServer;
@@ -76,7 +74,7 @@ record Deployment(LocalCluster nodes, RocketMqCluster rocketMq, TidemarkClient c
     }
 
     /** Runs {@code scripts/tidemark} against the nodes, and requires exit code 0. */
-    void runCommand(String... arguments) throws IOException, InterruptedException {
+    void runCommand(String... arguments) {
         List<String> command = new ArrayList<>(List.of("../scripts/tidemark"));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -86,9 +84,7 @@ record Deployment(LocalCluster nodes, RocketMqCluster rocketMq, TidemarkClient c
                         nodes.nodes().stream()
                                 .map(node -> node.address().toString())
                                 .collect(Collectors.joining(",")));
-        Process process = builder.start();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor()).as(output).isZero();
+        EndedProgram.of(builder, "").requireSuccess();
     }
 
     @Override

@@ -1,11 +1,10 @@
 package io.tidemark.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.tidemark.failover.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,13 +29,8 @@ public final class Guide {
     }
 
     /** Runs the page's {@code sh} code blocks in a directory and returns their output. */
-    public String runCommands(Path directory) throws IOException, InterruptedException {
-        Process shell = new ProcessBuilder("bash", "-e", "-c", blocks(COMMANDS))
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(shell.getInputStream().readAllBytes(), UTF_8);
-        assertThat(shell.waitFor()).as(output).isZero();
-        return output;
+    public String runCommands(Path directory) throws IOException {
+        return EndedProgram.in(directory, List.of("bash", "-e", "-c", blocks(COMMANDS)))
+                .requireSuccess();
     }
 }

@@ -1,17 +1,11 @@
 package io.tidemark.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
-import java.io.File;
-import java.io.IOException;
+import io.tidemark.failover.cluster.JavaProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,24 +15,16 @@ class MainTest {
     @TempDir
     Path directory;
 
-    final List<Process> processes = new ArrayList<>();
-
-    @AfterEach
-    void endProcesses() {
-        processes.forEach(Process::destroyForcibly);
-    }
-
     @Test
     void aBadSettingIsExitCode2AndNamedOnStandardError() throws Exception {
         Path config = directory.resolve("tidemark.conf");
         Files.writeString(config, "listenport=1\n");
 
-        Process process = start(Main.class, "--config", config.toString());
-
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).isEqualTo(2);
-        assertThat(output).contains(config + ":1: listenport=1", "closest is listenPort", "nodeId is missing");
+        try (JavaProcess process = start(Main.class, config)) {
+            assertThat(process.awaitExit()).isEqualTo(2);
+            assertThat(String.join("\n", process.printed()))
+                    .contains(config + ":1: listenport=1", "closest is listenPort", "nodeId is missing");
+        }
     }
 
     @Test
@@ -51,42 +37,17 @@ class MainTest {
                 httpPort=0
                 storePathRootDir=%s
                 """.formatted(directory.resolve("data")));
-        Process process = start(SignalledNode.class, "--config", config.toString());
-        BufferedReader output = process.inputReader(UTF_8);
-        awaitLine(output, "open");
+        try (JavaProcess process = start(SignalledNode.class, config)) {
+            process.await("the node is open", () -> process.printed().contains("open"));
 
-        // Not Process.destroy, which closes the pipe that the last words come through.
-        assertThat(process.toHandle().destroy()).isTrue();
+            process.stop();
 
-        awaitLine(output, "store closed");
-        assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(process.exitValue()).isZero();
-    }
-
-    private Process start(Class<?> main, String... arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                main.getName()));
-        command.addAll(List.of(arguments));
-        Process process = new ProcessBuilder(command)
-                .directory(new File(directory.toString()))
-                .redirectErrorStream(true)
-                .start();
-        processes.add(process);
-        return process;
-    }
-
-    private static void awaitLine(BufferedReader output, String expected) throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (String line = output.readLine(); line != null; line = output.readLine()) {
-            if (line.equals(expected)) {
-                return;
-            }
-            lines.add(line);
+            assertThat(process.printed()).contains("store closed");
+            assertThat(process.awaitExit()).isZero();
         }
-        throw new AssertionError("the process ended without the line '" + expected + "': " + lines);
+    }
+
+    private JavaProcess start(Class<?> main, Path config) {
+        return JavaProcess.start(directory, List.of("-Xmx64m", main.getName(), "--config", config.toString()));
     }
 }

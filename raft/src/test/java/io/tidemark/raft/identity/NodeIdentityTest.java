@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.raft.rpc.Ports;
 import io.tidemark.raft.start.ForeignClusterException;
 import io.tidemark.raft.start.WrongNodeException;
@@ -146,8 +147,7 @@ class NodeIdentityTest {
         byte[] content = Files.readAllBytes(vote);
         Files.delete(vote);
         // Who reads a pipe waits until it is written.
-        assertThat(new ProcessBuilder("mkfifo", vote.toString()).start().waitFor())
-                .isZero();
+        EndedProgram.of(List.of("mkfifo", vote.toString())).requireSuccess();
         TestNode reading = cluster.start("n1", false);
 
         await().untilAsserted(() -> assertThat(cluster.rollCall("n3", "n1"))

@@ -6,6 +6,7 @@ import io.tidemark.failover.cluster.Browser;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.JavaProcess;
+import io.tidemark.failover.cluster.Signals;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.MissingToolException;
@@ -64,10 +65,7 @@ public final class PlaygroundTour implements Scenario {
             new Visit(stage, browser, String.join("\n", playground.printed())).tryEverything();
         }
         stage.report().check("Ctrl-C ends all " + children.size() + " processes, the paused broker too", () -> {
-            new ProcessBuilder(
-                            "kill", "-INT", Long.toString(playground.process().pid()))
-                    .start()
-                    .waitFor();
+            Signals.send("INT", playground.process());
             playground.awaitExit();
             Awaitility.await("the processes end")
                     .atMost(ClusterNode.PATIENCE)

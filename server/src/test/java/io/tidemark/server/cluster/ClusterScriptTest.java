@@ -1,19 +1,17 @@
 package io.tidemark.server.cluster;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.failover.cluster.JavaProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,23 +45,14 @@ class ClusterScriptTest {
         Path node = Files.createDirectories(directory.toRealPath().resolve("n1"));
         Files.writeString(directory.resolve("cluster.conf"), "nodes=1\nbasePort=10911\n");
         int port = new FreePorts().next(LOOPBACK);
-        Process process = startStandIn(port, node);
-        try {
-            await("the stand-in listens")
-                    .atMost(ClusterNode.PATIENCE)
-                    .until(() -> process.getInputStream().available() > 0);
-            Files.writeString(node.resolve("server.pid"), process.pid() + "\n");
+        try (JavaProcess standIn = startStandIn(port, node)) {
+            standIn.await("the stand-in listens", () -> standIn.printed().contains("listening on " + port));
+            Files.writeString(node.resolve("server.pid"), standIn.process().pid() + "\n");
 
-            Process kill = new ProcessBuilder("../scripts/cluster", "kill", "--dir", directory.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(kill.getInputStream().readAllBytes(), UTF_8);
+            EndedProgram kill = EndedProgram.of(List.of("../scripts/cluster", "kill", "--dir", directory.toString()));
 
             assertThat(FreePorts.isFree(LOOPBACK, port)).as("the port is free").isTrue();
-            assertThat(output).isEqualTo("n1 killed\n");
-            assertThat(kill.waitFor()).isZero();
-        } finally {
-            process.destroyForcibly().waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            assertThat(kill).isEqualTo(new EndedProgram(0, "n1 killed"));
         }
     }
 
@@ -102,18 +91,16 @@ class ClusterScriptTest {
     }
 
     /** The script recognizes a node by the path of its settings file in its command line. */
-    private static Process startStandIn(int port, Path node) throws IOException {
-        return new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    private static JavaProcess startStandIn(int port, Path node) {
+        return JavaProcess.start(
+                node,
+                Path.of("target", "test-classes").toAbsolutePath().toString(),
+                List.of(
                         "-Xms1g",
+                        "-Xmx1g",
                         "-XX:+AlwaysPreTouch",
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        Path.of("target", "test-classes").toString(),
                         SlowToExit.class.getName(),
                         Integer.toString(port),
-                        node.resolve("tidemark.conf").toString())
-                .redirectErrorStream(true)
-                .start();
+                        node.resolve("tidemark.conf").toString()));
     }
 }

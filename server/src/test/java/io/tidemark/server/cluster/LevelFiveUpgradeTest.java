@@ -22,6 +22,7 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.WriteBrokerRequestHeader;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
 import io.tidemark.failover.cluster.ServerLauncher;
@@ -29,14 +30,12 @@ import io.tidemark.failover.wire.RawClient;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -263,22 +262,12 @@ class LevelFiveUpgradeTest {
     private String runReleased(LocalCluster cluster, String words) throws Exception {
         List<String> command = arguments(cluster, words);
         command.add(
-                0, Path.of(System.getProperty(RELEASE), "scripts", "tidemark").toString());
-        Path output = directory.resolve("released.out");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS))
-                    .as("%s ends", words)
-                    .isTrue();
-        } finally {
-            process.destroyForcibly();
+                0, Path.of(System.getProperty(RELEASE), "scripts", "tidemark").toAbsolutePath().toString());
+        try (JavaProcess process = JavaProcess.start(directory.resolve("released"), new ProcessBuilder(command))) {
+            int code = process.awaitExit();
+            String output = String.join("\n", process.printed());
+            assertThat(code).as("%s: %s", words, output).isZero();
+            return output;
         }
-        assertThat(process.exitValue())
-                .as("%s: %s", words, Files.readString(output))
-                .isZero();
-        return Files.readString(output);
     }
 }

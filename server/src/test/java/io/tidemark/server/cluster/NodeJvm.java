@@ -3,6 +3,7 @@ package io.tidemark.server.cluster;
 import static java.util.stream.Collectors.joining;
 
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.ServerLauncher;
 import io.tidemark.raft.storage.RocksDbLibrary;
 import io.tidemark.server.Main;
@@ -76,7 +77,7 @@ final class NodeJvm implements ServerLauncher {
                 dumpArchive();
             }
             return LAUNCHER;
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException e) {
             throw new AssertionError("cannot prepare the jars and class archive of the nodes in " + DIRECTORY, e);
         }
     }
@@ -90,22 +91,16 @@ final class NodeJvm implements ServerLauncher {
         return options;
     }
 
-    private static void dumpArchive() throws IOException, InterruptedException {
-        Path log = DIRECTORY.resolve("dump.log");
-        Process dump = new ProcessBuilder(
+    private static void dumpArchive() {
+        EndedProgram.of(List.of(
                         JAVA,
                         "-Xmx256m",
                         "-Xshare:dump",
                         "-XX:SharedClassListFile=../scripts/lib/server.classlist",
                         "-XX:SharedArchiveFile=" + ARCHIVE,
                         "-cp",
-                        classPath)
-                .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
-                .start();
-        if (dump.waitFor() != 0) {
-            throw new IOException("the JVM could not create the class archive; see " + log);
-        }
+                        classPath))
+                .requireSuccess();
     }
 
     private static String jars() {

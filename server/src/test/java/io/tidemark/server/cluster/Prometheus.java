@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.FreePorts;
+import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.server.http.HttpTestClient;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,10 +26,10 @@ final class Prometheus implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
 
-    private final Process process;
+    private final JavaProcess process;
     private final HttpTestClient client;
 
-    private Prometheus(Process process, int port) {
+    private Prometheus(JavaProcess process, int port) {
         this.process = process;
         this.client = new HttpTestClient(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     }
@@ -56,16 +57,12 @@ final class Prometheus implements AutoCloseable {
                 authority,
                 nodes.stream().map(node -> "'" + node.httpAddress() + "'").collect(joining(", "))));
         int port = new FreePorts().next(HOST);
-        Process process = new ProcessBuilder(
-                        "prometheus",
-                        "--config.file=prometheus.yml",
-                        "--storage.tsdb.path=data",
-                        "--web.listen-address=" + HOST + ":" + port)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("prometheus.log").toFile())
-                .start();
-        return new Prometheus(process, port);
+        ProcessBuilder command = new ProcessBuilder(
+                "prometheus",
+                "--config.file=prometheus.yml",
+                "--storage.tsdb.path=data",
+                "--web.listen-address=" + HOST + ":" + port);
+        return new Prometheus(JavaProcess.start(directory, command), port);
     }
 
     /** Waits until it has read the metrics of so many nodes. */
@@ -115,7 +112,6 @@ final class Prometheus implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly();
-        process.onExit().join();
+        process.close();
     }
 }

@@ -1,8 +1,6 @@
 package io.tidemark.server.metrics;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
+import io.tidemark.failover.cluster.EndedProgram;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,18 +10,10 @@ final class Promtool {
 
     private Promtool() {}
 
-    /** What it says; it fails with that when it finds something. */
-    static String run(Path directory, List<String> arguments) throws IOException, InterruptedException {
+    /** Returns the output, and fails with it if promtool finds a problem. */
+    static String run(Path directory, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of("promtool"));
         command.addAll(arguments);
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(process.getInputStream().readAllBytes(), UTF_8);
-        if (process.waitFor() != 0) {
-            throw new AssertionError(command + " found: " + said);
-        }
-        return said;
+        return EndedProgram.in(directory, command).requireSuccess();
     }
 }

@@ -18,11 +18,11 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.core.tls.TlsFiles;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.wire.CertificateAuthority;
 import io.tidemark.server.audit.AuditLog;
 import io.tidemark.server.settings.TlsSettings;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -140,11 +140,7 @@ class TlsClientTest {
             Map<String, String> environment = command.environment();
             environment.put("TIDEMARK_TLS_CA", authority.certificate().toString());
 
-            Process process = command.start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-
-            assertThat(process.waitFor()).as(said).isZero();
-            assertThat(said).contains("Committed at revision 1.");
+            assertThat(EndedProgram.of(command, "").requireSuccess()).contains("Committed at revision 1.");
             await().untilAsserted(() -> assertThat(audit.lines())
                     .singleElement(STRING)
                     .contains("\"account\":\"anonymous\"", "\"certificate\":\"CN=billing\""));

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -18,6 +19,11 @@ public record EndedProgram(int code, String said) {
     /** Runs a command; what it writes as errors is in what it said. */
     public static EndedProgram of(List<String> command) {
         return of(new ProcessBuilder(command).redirectErrorStream(true), "");
+    }
+
+    /** As {@link #of(List)}, in a working directory. */
+    public static EndedProgram in(Path directory, List<String> command) {
+        return of(new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true), "");
     }
 
     /**
@@ -46,5 +52,17 @@ public record EndedProgram(int code, String said) {
     /** Whether it did what it was asked for. */
     public boolean isGood() {
         return code == 0;
+    }
+
+    /**
+     * Returns the output of a program that must have succeeded.
+     *
+     * @throws IllegalStateException if the exit code is not 0
+     */
+    public String requireSuccess() {
+        if (code != 0) {
+            throw new IllegalStateException("the program exited with code " + code + ":\n" + said);
+        }
+        return said;
     }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.Signals;
 import io.tidemark.failover.run.Requirement;
 import java.io.IOException;
@@ -73,13 +74,8 @@ public final class EtcdNode {
         if (!Requirement.ETCD.isMet()) {
             return Optional.empty();
         }
-        try {
-            Process asked = new ProcessBuilder("etcd", "--version").start();
-            String said = new String(asked.getInputStream().readAllBytes(), UTF_8);
-            return said.lines().findFirst().map(line -> line.replace("etcd Version: ", ""));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String output = EndedProgram.of(List.of("etcd", "--version")).said();
+        return output.lines().findFirst().map(line -> line.replace("etcd Version: ", ""));
     }
 
     /** Where clients reach it, as a URL. */

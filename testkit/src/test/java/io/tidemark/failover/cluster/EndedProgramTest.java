@@ -3,9 +3,13 @@ package io.tidemark.failover.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class EndedProgramTest {
 
@@ -28,5 +32,19 @@ class EndedProgramTest {
         assertThatThrownBy(() -> EndedProgram.of(List.of("no-such-program")))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("no-such-program");
+    }
+
+    @Test
+    void runsInTheGivenDirectory(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("file"), "content");
+
+        assertThat(EndedProgram.in(directory, List.of("cat", "file")).requireSuccess())
+                .isEqualTo("content");
+    }
+
+    @Test
+    void requireSuccessReportsTheExitCodeAndOutput() {
+        assertThatThrownBy(new EndedProgram(3, "no such file")::requireSuccess)
+                .hasMessageContainingAll("code 3", "no such file");
     }
 }
