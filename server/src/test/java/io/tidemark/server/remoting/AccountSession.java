@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** One connection that signs its requests as an account. Fields are written as {@code name=value name=value}. */
-final class AccountSession {
+public final class AccountSession {
 
     private static final String ACCOUNTS = """
             ops.secretKey=%1$s
@@ -41,14 +41,14 @@ final class AccountSession {
     private final RawClient client;
     private final String account;
 
-    AccountSession(ServedStore served, String account) throws IOException {
+    public AccountSession(ServedStore served, String account) throws IOException {
         this.served = served;
         this.client = served.connect();
         this.account = account;
     }
 
     /** Serves a store at the format level of history, with the accounts ops, owner, app, narrow and reader. */
-    static ServedStore serve(Path directory, LimitSettings limits) throws Exception {
+    public static ServedStore serve(Path directory, LimitSettings limits) throws Exception {
         Path accounts = Files.writeString(directory.resolve("accounts.conf"), ACCOUNTS);
         ServedStore served = new ServedStore(
                 ServedStore.settings(4_096, limits, Duration.ofMinutes(2)), AccessControl.by(accounts, new Troubles()));
@@ -57,7 +57,7 @@ final class AccountSession {
     }
 
     /** Builds a body from positions of the default broker, each written as {@code topic group queueId offset}. */
-    static CommitOffsetsBody offsets(String... positions) {
+    public static CommitOffsetsBody offsets(String... positions) {
         CommitOffsetsBody.Builder body = CommitOffsetsBody.builder();
         for (String position : positions) {
             String[] parts = position.split(" ", -1);
@@ -67,7 +67,7 @@ final class AccountSession {
     }
 
     /** Formats a page of positions as {@link #offsets} reads them, with a '*' after each held offset. */
-    static List<String> positionsOf(RemotingCommand response) {
+    public static List<String> positionsOf(RemotingCommand response) {
         GroupOffsetsBody body =
                 GroupOffsetsBody.decode(BrokerSession.succeeded(response).body());
         PositionList all = body.positions();
@@ -77,15 +77,15 @@ final class AccountSession {
                 .toList();
     }
 
-    static long revisionOf(RemotingCommand response) {
+    public static long revisionOf(RemotingCommand response) {
         return AnswerHeader.from(BrokerSession.succeeded(response).extFields()).revision();
     }
 
-    RemotingCommand call(int code, String fields) throws Exception {
+    public RemotingCommand call(int code, String fields) throws Exception {
         return call(code, fields, new byte[0]);
     }
 
-    RemotingCommand call(int code, String fields, byte[] body) throws Exception {
+    public RemotingCommand call(int code, String fields, byte[] body) throws Exception {
         ExtFields.Builder sent = ExtFields.builder();
         for (String field : fields.isEmpty() ? new String[0] : fields.split(" ", -1)) {
             sent.add(field.substring(0, field.indexOf('=')), field.substring(field.indexOf('=') + 1));
@@ -94,12 +94,12 @@ final class AccountSession {
                 new RequestSigner(BrokerSession.SECRET).sign(served.request(code, sent.build(), body), account));
     }
 
-    long commit(String... positions) throws Exception {
+    public long commit(String... positions) throws Exception {
         return revisionOf(
                 call(RequestCode.COMMIT_OFFSETS, "", offsets(positions).encode()));
     }
 
-    List<String> describe(String group) throws Exception {
+    public List<String> describe(String group) throws Exception {
         return positionsOf(call(RequestCode.DESCRIBE_GROUP, "consumerGroup=" + group));
     }
 }

@@ -30,11 +30,11 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** One connection that sends the broker plug-in's requests for one broker. Rows are written as {@code key 0=5 1=7}. */
-final class BrokerSession {
+public final class BrokerSession {
 
-    static final String SECRET = "q7/Gc2Rk0aXwN1pV";
+    public static final String SECRET = "q7/Gc2Rk0aXwN1pV";
 
-    final RawClient client;
+    public final RawClient client;
 
     private final ServedStore served;
     private final String broker;
@@ -42,12 +42,12 @@ final class BrokerSession {
     private long token;
     private long sequence;
 
-    BrokerSession(ServedStore served, String broker) throws IOException {
+    public BrokerSession(ServedStore served, String broker) throws IOException {
         this(served, broker, "");
     }
 
     /** @param account the account that signs with {@link #SECRET}, or "" */
-    BrokerSession(ServedStore served, String broker, String account) throws IOException {
+    public BrokerSession(ServedStore served, String broker, String account) throws IOException {
         this.served = served;
         this.broker = broker;
         this.account = account;
@@ -55,13 +55,13 @@ final class BrokerSession {
     }
 
     /** Raises a store's format level to the one that allows claims. */
-    static ServedStore upgraded(ServedStore served) {
+    public static ServedStore upgraded(ServedStore served) {
         served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         return served;
     }
 
     /** Parses rows; a key that starts with '!' replaces its row. */
-    static byte[] rows(String... rows) {
+    public static byte[] rows(String... rows) {
         BrokerRowsBody.Builder body = BrokerRowsBody.builder();
         for (String row : rows) {
             String[] parts = row.split(" ", -1);
@@ -75,7 +75,7 @@ final class BrokerSession {
     }
 
     /** Formats the rows of a successful response as {@link #rows} reads them, with a '*' after each held offset. */
-    static List<String> rowsOf(RemotingCommand response) {
+    public static List<String> rowsOf(RemotingCommand response) {
         BrokerRowsBody body = BrokerRowsBody.decodeResponse(succeeded(response).body());
         List<String> rows = new ArrayList<>();
         for (int row = 0; row < body.rowCount(); row++) {
@@ -88,64 +88,64 @@ final class BrokerSession {
         return rows;
     }
 
-    static List<Rejection> rejectionsOf(RemotingCommand response) {
+    public static List<Rejection> rejectionsOf(RemotingCommand response) {
         return RejectionsBody.decode(succeeded(response).body()).rejections();
     }
 
-    static RemotingCommand succeeded(RemotingCommand response) {
+    public static RemotingCommand succeeded(RemotingCommand response) {
         assertThat(response.code()).as(response.remark()).isEqualTo(ResponseCode.SUCCESS);
         return response;
     }
 
-    static @Nullable ErrorKind errorOf(RemotingCommand response) {
+    public static @Nullable ErrorKind errorOf(RemotingCommand response) {
         return AnswerHeader.from(response.extFields()).errorKind();
     }
 
-    RemotingCommand call(int code, ExtFields fields, byte[] body) throws Exception {
+    public RemotingCommand call(int code, ExtFields fields, byte[] body) throws Exception {
         return client.call(signed(served.request(code, fields, body)));
     }
 
-    RemotingCommand describe() throws Exception {
+    public RemotingCommand describe() throws Exception {
         return call(RequestCode.DESCRIBE_CLAIM, ExtFields.of(FieldName.BROKER_NAME, broker), new byte[0]);
     }
 
-    ClaimResponseHeader currentClaim() throws Exception {
+    public ClaimResponseHeader currentClaim() throws Exception {
         return ClaimResponseHeader.from(succeeded(describe()).extFields());
     }
 
-    RemotingCommand claim(long previousToken, long epoch, long session) throws Exception {
+    public RemotingCommand claim(long previousToken, long epoch, long session) throws Exception {
         ClaimBrokerRequestHeader header =
                 new ClaimBrokerRequestHeader(broker, previousToken, epoch, "10.0.0.1:10911", session, false);
         return call(RequestCode.CLAIM_BROKER, header.toFields(), new byte[0]);
     }
 
     /** Replaces the current claim, and writes under the new claim from now on. */
-    BrokerSession claimed() throws Exception {
+    public BrokerSession claimed() throws Exception {
         ClaimResponseHeader current = currentClaim();
         succeeded(claim(current.token(), current.epoch() + 1, current.session() + 1));
         token = currentClaim().token();
         return this;
     }
 
-    RemotingCommand write(String... rows) throws Exception {
+    public RemotingCommand write(String... rows) throws Exception {
         return write(rows(rows));
     }
 
-    RemotingCommand write(byte[] body) throws Exception {
+    public RemotingCommand write(byte[] body) throws Exception {
         WriteBrokerRequestHeader header =
                 new WriteBrokerRequestHeader(broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0);
         return call(RequestCode.WRITE_BROKER_OFFSETS, header.toFields(), body);
     }
 
     /** Writes as a broker with {@code tidemarkMode=observe}. */
-    RemotingCommand writeObserving(String... rows) throws Exception {
+    public RemotingCommand writeObserving(String... rows) throws Exception {
         WriteBrokerRequestHeader header = new WriteBrokerRequestHeader(
                 broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0, "", true);
         return call(RequestCode.WRITE_BROKER_OFFSETS, header.toFields(), rows(rows));
     }
 
     /** Writes no rows, with this value in the field {@code lineage}. */
-    RemotingCommand writeLineage(String lineage) throws Exception {
+    public RemotingCommand writeLineage(String lineage) throws Exception {
         ExtFields.Builder fields = ExtFields.builder().add(FieldName.LINEAGE, lineage);
         new WriteBrokerRequestHeader(broker, token, ++sequence, 0, 0, WriteBrokerRequestHeader.NO_MARK, 0)
                 .toFields()
@@ -154,7 +154,7 @@ final class BrokerSession {
     }
 
     /** Writes a row as the change of an admin tool at 192.0.2.7; {@code previous} is the field's value. */
-    RemotingCommand writeAdminChange(String kind, String previous, String row) throws Exception {
+    public RemotingCommand writeAdminChange(String kind, String previous, String row) throws Exception {
         ExtFields.Builder fields = ExtFields.builder()
                 .add(FieldName.KIND, kind)
                 .add(FieldName.ADDRESS, "192.0.2.7")
@@ -167,29 +167,29 @@ final class BrokerSession {
         return call(RequestCode.WRITE_BROKER_OFFSETS, fields.build(), rows(row));
     }
 
-    RemotingCommand note(String kind, String text) throws Exception {
+    public RemotingCommand note(String kind, String text) throws Exception {
         return call(RequestCode.NOTE_BROKER, new NoteBrokerRequestHeader(broker, kind, text).toFields(), new byte[0]);
     }
 
-    RemotingCommand advance(long claimToken, long claimSequence, String... rows) throws Exception {
+    public RemotingCommand advance(long claimToken, long claimSequence, String... rows) throws Exception {
         return call(
                 RequestCode.ADVANCE_BROKER_OFFSETS,
                 new AdvanceBrokerRequestHeader(broker, claimToken, claimSequence).toFields(),
                 rows(rows));
     }
 
-    RemotingCommand list(String after, String row) throws Exception {
+    public RemotingCommand list(String after, String row) throws Exception {
         return call(
                 RequestCode.LIST_BROKER_OFFSETS,
                 new ListBrokerRequestHeader(broker, after, row).toFields(),
                 new byte[0]);
     }
 
-    List<String> listed() throws Exception {
+    public List<String> listed() throws Exception {
         return rowsOf(list("", ""));
     }
 
-    RemotingCommand watch(long since, long waitMillis) throws Exception {
+    public RemotingCommand watch(long since, long waitMillis) throws Exception {
         return client.call(watchRequest(since, waitMillis));
     }
 

@@ -99,7 +99,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /** Reports this client address as the leader's from now on. */
-    void leaderIsAt(String address) {
+    public void leaderIsAt(String address) {
         leaderAddress = address;
     }
 
@@ -161,11 +161,11 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /** How many commits, queries and reads came in. */
-    int asked() {
+    public int asked() {
         return asked.get();
     }
 
-    List<AdminRequest> adminRequests() {
+    public List<AdminRequest> adminRequests() {
         return adminRequests;
     }
 
@@ -219,7 +219,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
 
     /** Returns the author of the last change, or null if it had none. */
     @Nullable
-    Author lastAuthor() {
+    public Author lastAuthor() {
         return lastAuthor;
     }
 
@@ -347,7 +347,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /** What a copy of the table is made of; answered in parts of this length. */
-    void snapshotIs(byte[] file, int part) {
+    public void snapshotIs(byte[] file, int part) {
         snapshot = file;
         partBytes = part;
     }
@@ -374,7 +374,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     /** How many positions a reset holds. */
-    long held() {
+    public long held() {
         return table.held();
     }
 

@@ -17,18 +17,18 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** A history that returns the items it was given, and records the arguments of each read. */
 public final class ScriptedHistory implements History {
 
-    static final long REVISION = 99;
-    static final long KNOWN_SINCE_MILLIS = 500;
+    public static final long REVISION = 99;
+    public static final long KNOWN_SINCE_MILLIS = 500;
 
     public final List<HistoryEvent> events = new CopyOnWriteArrayList<>();
     public final List<HistorySample> samples = new CopyOnWriteArrayList<>();
     public final List<KnownOffset> offsets = new CopyOnWriteArrayList<>();
 
     /** The arguments of each read, without its listener. */
-    final List<List<Object>> reads = new CopyOnWriteArrayList<>();
+    public final List<List<Object>> reads = new CopyOnWriteArrayList<>();
 
     /** The cursor that every page returns. */
-    volatile String next = "";
+    public volatile String next = "";
 
     @Override
     public void events(HistoryRange range, String cursor, int max, ReadListener<HistoryPage<HistoryEvent>> listener) {

@@ -28,7 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** A listener on a free port of loopback over a {@link FakeOffsetStore}; closes the clients it made. */
 public final class ServedStore implements AutoCloseable {
 
-    static final String BROKER = "broker-a";
+    public static final String BROKER = "broker-a";
 
     public final FakeOffsetStore store = new FakeOffsetStore();
     public final Lag lag = new Lag(store, 1_000);
@@ -37,7 +37,7 @@ public final class ServedStore implements AutoCloseable {
     final Troubles troubles = new Troubles();
 
     /** What clients were refused for, in the order in which they were. */
-    final List<ClientLimit> limited = new CopyOnWriteArrayList<>();
+    public final List<ClientLimit> limited = new CopyOnWriteArrayList<>();
 
     private final RequestObserver observer = new RequestObserver() {
         @Override
@@ -49,12 +49,12 @@ public final class ServedStore implements AutoCloseable {
     private final List<RawClient> clients = new ArrayList<>();
     private final AtomicInteger opaque = new AtomicInteger();
 
-    ServedStore(ListenSettings settings) throws ListenException {
+    public ServedStore(ListenSettings settings) throws ListenException {
         this(settings, AccessControl.open());
     }
 
     /** One that asks for accounts. */
-    ServedStore(ListenSettings settings, AccessControl access) throws ListenException {
+    public ServedStore(ListenSettings settings, AccessControl access) throws ListenException {
         listener = RemotingListener.start(settings, store, lag, BROKER, "127.0.0.1:10911", access, observer, troubles);
     }
 
@@ -66,15 +66,15 @@ public final class ServedStore implements AutoCloseable {
         return new ServedStore(defaults(), access);
     }
 
-    static ListenSettings defaults() {
+    public static ListenSettings defaults() {
         return settings(4_096, Duration.ofMinutes(2));
     }
 
-    static ListenSettings settings(int connectionsMax, Duration idle) {
+    public static ListenSettings settings(int connectionsMax, Duration idle) {
         return settings(connectionsMax, LimitSettings.NONE, idle);
     }
 
-    static ListenSettings settings(int connectionsMax, LimitSettings limits, Duration idle) {
+    public static ListenSettings settings(int connectionsMax, LimitSettings limits, Duration idle) {
         return new ListenSettings(
                 "127.0.0.1",
                 0,
@@ -121,29 +121,29 @@ public final class ServedStore implements AutoCloseable {
         return log.lines();
     }
 
-    RemotingCommand request(int code, ExtFields fields) {
+    public RemotingCommand request(int code, ExtFields fields) {
         return RemotingCommand.request(code, opaque.incrementAndGet(), fields);
     }
 
-    RemotingCommand request(int code, ExtFields fields, byte[] body) {
+    public RemotingCommand request(int code, ExtFields fields, byte[] body) {
         return RemotingCommand.request(code, opaque.incrementAndGet(), fields, body);
     }
 
-    RemotingCommand commit(int queueId, long offset) {
+    public RemotingCommand commit(int queueId, long offset) {
         return commit("", queueId, offset);
     }
 
-    RemotingCommand commit(String broker, int queueId, long offset) {
+    public RemotingCommand commit(String broker, int queueId, long offset) {
         return request(
                 UPDATE_CONSUMER_OFFSET,
                 new UpdateConsumerOffsetRequestHeader("group", "topic", queueId, offset, broker).toFields());
     }
 
-    RemotingCommand query(int queueId) {
+    public RemotingCommand query(int queueId) {
         return query("", queueId, Consistency.LINEARIZABLE);
     }
 
-    RemotingCommand query(String broker, int queueId, Consistency consistency) {
+    public RemotingCommand query(String broker, int queueId, Consistency consistency) {
         return request(
                 QUERY_CONSUMER_OFFSET,
                 new QueryConsumerOffsetRequestHeader("group", "topic", queueId, broker, consistency).toFields());

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.handler.admin;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,203 @@
+package io.tidemark.server.handler.broker;
+
+import static io.tidemark.server.remoting.BrokerSession.errorOf;
+import static io.tidemark.server.remoting.BrokerSession.succeeded;
+import static io.tidemark.server.remoting.BrokerSession.upgraded;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.core.offset.Author;
+import io.tidemark.core.offset.ChangeKind;
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.offset.FormatLevel;
+import io.tidemark.core.offset.Notice;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.NoteBrokerRequestHeader;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.raft.TableChange;
+import io.tidemark.server.access.Caller;
+import io.tidemark.server.remoting.BrokerSession;
+import io.tidemark.server.remoting.ServedStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The broker plug-in's requests of format level 5. */
+class LineageAndNoticeRequestsTest {
+
+    ServedStore served;
+    BrokerSession master;
+
+    @BeforeEach
+    void start() throws Exception {
+        served = upgraded(ServedStore.withDefaults());
+        raiseTo(FormatLevel.HISTORY);
+        master = new BrokerSession(served, "broker-b").claimed();
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        served.close();
+    }
+
+    private void raiseTo(int level) {
+        served.store.changeAndWait(TableChange.raiseFormatLevel(level));
+    }
+
+    @Test
+    void belowLevel5ALineageIsIgnoredAndANoticeIsRejected() throws Exception {
+        succeeded(master.writeLineage("log 1"));
+        RemotingCommand noted = master.note("failed", "text");
+
+        assertThat(master.describe().extFields().get(FieldName.LINEAGE)).isNull();
+        assertThat(errorOf(noted)).isEqualTo(ErrorKind.REFUSED);
+        assertThat(noted.remark()).contains("notice needs format level 5");
+        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
+    }
+
+    @Test
+    void aLineageOutlivesItsClaimUntilAWriteWithoutOneClearsIt() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        String lineage = "\"a\" \\".repeat(204) + "1024";
+        succeeded(master.writeLineage(lineage));
+
+        BrokerSession successor = new BrokerSession(served, "broker-b").claimed();
+        assertThat(errorOf(master.writeLineage("deposed"))).isEqualTo(ErrorKind.FENCED);
+        assertThat(successor.currentClaim().lineage()).isEqualTo(lineage);
+
+        succeeded(successor.write());
+        assertThat(successor.describe().extFields().get(FieldName.LINEAGE)).isNull();
+    }
+
+    @Test
+    void aNoticeNeedsNoTokenAndChangesNothingElse() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        Claim before = served.store.claims().get(0);
+        String text = "x".repeat(Notice.TEXT_LENGTH_MAX);
+
+        assertThat(new BrokerSession(served, "broker-b")
+                        .note("name-clash", text)
+                        .extFields())
+                .hasToString("{revision=5}");
+
+        Claim after = served.store.claims().get(0);
+        assertThat(after).usingRecursiveComparison().ignoringFields("notice").isEqualTo(before);
+        assertThat(after.notice()).extracting(Notice::kind, Notice::text).containsExactly("name-clash", text);
+        assertThat(served.store.lastAuthor())
+                .extracting(Author::reason)
+                .isEqualTo("name-clash: " + "x".repeat(241) + "...");
+    }
+
+    @Test
+    void anInformationalNoteIsAnEventButKeepsTheNotice() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        succeeded(master.note("failed", "text"));
+        List<Claim> before = served.store.claims();
+
+        NoteBrokerRequestHeader note = new NoteBrokerRequestHeader("broker-b", "observed", "saved 7", true);
+        succeeded(master.call(RequestCode.NOTE_BROKER, note.toFields(), new byte[0]));
+
+        assertThat(served.store.claims()).isEqualTo(before);
+        assertThat(served.store.lastAuthor()).extracting(Author::reason).isEqualTo("observed: saved 7");
+    }
+
+    private static String base64(String row) {
+        return Base64.getEncoder().encodeToString(BrokerSession.rows(row));
+    }
+
+    @Test
+    void anAdminsChangeHasTheToolsAddressAndHoldsNothing() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        succeeded(master.writeAdminChange("reset", base64("t@g 0=5"), "t@g 0=90"));
+
+        assertThat(master.listed()).containsExactly("t@g 0=90");
+        assertThat(served.store.lastAuthor())
+                .isEqualTo(new Author(ChangeKind.RESET, Caller.ANONYMOUS, "192.0.2.7", "at the broker", 42, 0));
+    }
+
+    @Test
+    void belowLevel5AnAdminsChangeIsAnOrdinaryWrite() throws Exception {
+        succeeded(master.writeAdminChange("reset", base64("t@g 0=5"), "t@g 0=90"));
+
+        assertThat(master.listed()).containsExactly("t@g 0=90");
+        assertThat(served.store.lastAuthor()).isNull();
+        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
+    }
+
+    @Test
+    void anInvalidFieldOfAnAdminsChangeIsNamed() throws Exception {
+        assertThat(master.writeAdminChange("undo", base64("t@g 0=5"), "t@g 0=9").remark())
+                .contains("kind", "reset, clone or delete");
+        assertThat(master.writeAdminChange("reset", "?", "t@g 0=9").remark()).contains("previous", "Base64");
+        assertThat(master.writeAdminChange("reset", "AQU=", "t@g 0=9").remark()).contains("previous", "Base64");
+        assertThat(master.listed()).isEmpty();
+    }
+
+    @Test
+    void belowLevel5ObservingIsIgnored() throws Exception {
+        succeeded(master.writeObserving("t@g 0=5"));
+
+        assertThat(master.listed()).containsExactly("t@g 0=5");
+        assertThat(master.currentClaim().observing()).isFalse();
+        assertThat(served.store.status().table().formatLevel()).isEqualTo(FormatLevel.HISTORY);
+    }
+
+    @Test
+    void aBrokerIsObservingUntilAWriteWithoutTheFieldOrAForget() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        succeeded(master.writeObserving());
+
+        BrokerSession successor = new BrokerSession(served, "broker-b").claimed();
+        assertThat(errorOf(master.write())).isEqualTo(ErrorKind.FENCED);
+        assertThat(successor.currentClaim().observing()).isTrue();
+        assertThat(listedBrokers()).contains("\"observing\":true");
+
+        succeeded(successor.write());
+        assertThat(successor.currentClaim().observing()).isFalse();
+        assertThat(listedBrokers()).doesNotContain("observing");
+
+        succeeded(successor.writeObserving());
+        served.store.changeAndWait(TableChange.forget("broker-b"));
+        assertThat(successor.claimed().currentClaim().observing()).isFalse();
+    }
+
+    private String listedBrokers() throws Exception {
+        return new String(
+                succeeded(master.call(RequestCode.LIST_BROKERS, ExtFields.EMPTY, new byte[0]))
+                        .body(),
+                StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aNoticeCreatesNoClaim() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+
+        succeeded(new BrokerSession(served, "other").note("failed", "text"));
+
+        assertThat(served.store.claims())
+                .singleElement()
+                .extracting(Claim::notice)
+                .isNull();
+    }
+
+    @Test
+    void anInvalidFieldIsNamed() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+
+        for (String lineage : List.of("x".repeat(1_025), "a\nb", "\u00e9")) {
+            assertThat(master.writeLineage(lineage).remark()).contains("lineage=", "1 to 1024 printable");
+        }
+        for (String kind : List.of("x".repeat(33), "Failed", "a b")) {
+            assertThat(master.note(kind, "text").remark()).contains("kind=", "1 to 32 characters");
+        }
+        for (String text : List.of("x".repeat(1_001), "a\tb")) {
+            assertThat(master.note("failed", text).remark()).contains("text=", "1 to 1000 printable");
+        }
+    }
+}

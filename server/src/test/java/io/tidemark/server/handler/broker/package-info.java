@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.handler.broker;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,130 @@
+package io.tidemark.server.handler.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.core.protocol.CommitOffsetsBody;
+import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.GroupOffsetsBody;
+import io.tidemark.core.protocol.ListOffsetsRequestHeader;
+import io.tidemark.core.protocol.PageResponseHeader;
+import io.tidemark.core.protocol.PositionList;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.failover.wire.RawClient;
+import io.tidemark.raft.FailureKind;
+import io.tidemark.raft.StoreFailure;
+import io.tidemark.server.remoting.ServedStore;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Our request for all positions, page by page. */
+class ListOffsetsTest {
+
+    private ServedStore served;
+    private RawClient client;
+
+    @BeforeEach
+    void serve() throws Exception {
+        served = ServedStore.withDefaults();
+        client = served.connect();
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        served.close();
+    }
+
+    @Test
+    void allGroupsOfAllBrokersAreListedWithWhatIsHeld() throws Exception {
+        commit(CommitOffsetsBody.builder()
+                .add("", "orders", "billing", 0, 5)
+                .add("broker-b", "orders", "billing", 3, 6)
+                .add("", "refunds", "audit", 0, 7));
+        CommitOffsetsBody reset =
+                CommitOffsetsBody.builder().add("", "refunds", "audit", 0, 1).build();
+        assertThat(client.call(served.request(RequestCode.RESET_OFFSETS, ExtFields.EMPTY, reset.encode()))
+                        .code())
+                .isZero();
+
+        RemotingCommand answer = list("", Consistency.LINEARIZABLE);
+
+        assertThat(PageResponseHeader.from(answer.extFields())).isEqualTo(new PageResponseHeader(2, false, false));
+        assertThat(positions(answer))
+                .containsExactlyInAnyOrder(
+                        "orders@billing/0=5", "orders@billing@broker-b/3=6", "refunds@audit/0=1 held");
+    }
+
+    @Test
+    void pagesPutTogetherAreTheWholeTableAndHaveWholeRowsOnly() throws Exception {
+        List<String> expected = new ArrayList<>();
+        for (int group = 0; group < 9; group++) {
+            CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
+            for (int queue = 0; queue < 20_000; queue++) {
+                batch.add("", "orders", "g" + group, queue, group);
+                expected.add("orders@g" + group + "/" + queue + "=" + group);
+            }
+            commit(batch);
+        }
+
+        List<String> found = new ArrayList<>();
+        List<Integer> pages = new ArrayList<>();
+        String after = "";
+        boolean more = true;
+        while (more) {
+            RemotingCommand answer = list(after, Consistency.LINEARIZABLE);
+            List<String> page = positions(answer);
+            found.addAll(page);
+            pages.add(page.size());
+            String last = page.get(page.size() - 1);
+            after = last.substring(0, last.indexOf('/'));
+            more = PageResponseHeader.from(answer.extFields()).more();
+        }
+
+        assertThat(pages).containsExactly(60_000, 60_000, 60_000);
+        assertThat(found).hasSameSizeAs(expected);
+        assertThat(new HashSet<>(found)).isEqualTo(new HashSet<>(expected));
+    }
+
+    @Test
+    void anEmptyTableIsAnEmptyPage() throws Exception {
+        RemotingCommand answer = list("", Consistency.STALE);
+
+        assertThat(positions(answer)).isEmpty();
+        assertThat(PageResponseHeader.from(answer.extFields())).isEqualTo(new PageResponseHeader(0, true, false));
+    }
+
+    @Test
+    void withoutALeaderNoPageIsAnswered() throws Exception {
+        served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
+
+        assertThat(list("", Consistency.LINEARIZABLE).code()).isEqualTo(14);
+    }
+
+    private void commit(CommitOffsetsBody.Builder batch) throws Exception {
+        assertThat(client.call(served.commitBatch(batch)).code()).isZero();
+    }
+
+    private RemotingCommand list(String after, Consistency consistency) throws Exception {
+        return client.call(
+                served.request(RequestCode.LIST_OFFSETS, new ListOffsetsRequestHeader(after, consistency).toFields()));
+    }
+
+    private static List<String> positions(RemotingCommand answer) {
+        assertThat(answer.code()).as(answer.remark()).isZero();
+        GroupOffsetsBody body = GroupOffsetsBody.decode(answer.body());
+        PositionList list = body.positions();
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < list.size(); i++) {
+            int row = list.rowOf(i);
+            String broker = list.broker(row).isEmpty() ? "" : "@" + list.broker(row);
+            texts.add(list.topic(row) + "@" + list.group(row) + broker + "/" + list.queueId(i) + "=" + body.offset(i)
+                    + (body.held(i) ? " held" : ""));
+        }
+        return texts;
+    }
+}

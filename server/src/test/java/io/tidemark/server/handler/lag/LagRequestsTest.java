@@ -1,0 +1,255 @@
+package io.tidemark.server.handler.lag;
+
+import static io.tidemark.server.remoting.BrokerSession.errorOf;
+import static io.tidemark.server.remoting.BrokerSession.succeeded;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.tidemark.core.offset.Position;
+import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.lag.GroupLagListBody;
+import io.tidemark.core.protocol.lag.GroupLagSummary;
+import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.core.protocol.lag.QueueReportBody;
+import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
+import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
+import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
+import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
+import io.tidemark.server.remoting.BrokerSession;
+import io.tidemark.server.remoting.ServedStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.rocketmq.remoting.protocol.admin.ConsumeStats;
+import org.apache.rocketmq.remoting.protocol.body.ConsumeStatsList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The lag requests and RocketMQ's statistics, after broker-b has reported a topic whose queues end at 100. */
+class LagRequestsTest {
+    private static final String REPORTING = "broker-b";
+
+    private static final QueueReportBody REPORT = new QueueReportBody(
+            false,
+            Map.of("orders", List.of(new Queue(0, 0, 100), new Queue(1, 0, 100))),
+            Map.of(
+                    "orders@stuck", new LaggingRow(60_000, List.of(waiting(1, 90))),
+                    "orders@gone", new LaggingRow(QueueReportBody.NONE, List.of(waiting(0, 20)))));
+
+    private final ServedStore served = BrokerSession.upgraded(ServedStore.withDefaults());
+    private final BrokerSession broker = new BrokerSession(served, REPORTING).claimed();
+
+    LagRequestsTest() throws Exception {
+        served.store.commitAndWait(List.of(
+                position(REPORTING, "orders", "stuck", 0, 100),
+                position(REPORTING, "orders", "stuck", 1, 90),
+                position("", "bills", "stuck", 0, 5),
+                position(REPORTING, "orders", "gone", 0, 20),
+                position(REPORTING, "orders", "current", 0, 100),
+                position("", "bills", "unreported", 0, 5)));
+        succeeded(report(broker.currentClaim().token(), REPORT.encode()));
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        served.close();
+    }
+
+    private static Backlog waiting(int queueId, long offset) {
+        return new Backlog(queueId, offset, false, false, 45_000, 40_000, 0, 0);
+    }
+
+    private static Position position(String broker, String topic, String group, int queueId, long offset) {
+        return new Position(PositionKey.of(broker, topic, group, queueId), offset);
+    }
+
+    private RemotingCommand report(long token, byte[] body) throws Exception {
+        return broker.call(
+                RequestCode.REPORT_QUEUES, new ReportQueuesRequestHeader(REPORTING, token, 1).toFields(), body);
+    }
+
+    /** @param fields each as {@code name=value}, separated by spaces */
+    private RemotingCommand call(int code, String fields) throws Exception {
+        ExtFields.Builder builder = ExtFields.builder();
+        for (String field : fields.split(" ", -1)) {
+            builder.add(field.substring(0, field.indexOf('=')), field.substring(field.indexOf('=') + 1));
+        }
+        return broker.call(code, builder.build(), new byte[0]);
+    }
+
+    private GroupLagListBody list(String fields) throws Exception {
+        return GroupLagListBody.decode(
+                succeeded(call(RequestCode.LIST_GROUP_LAG, fields)).body());
+    }
+
+    private GroupLagBody describe(String fields) throws Exception {
+        return GroupLagBody.decode(
+                succeeded(call(RequestCode.DESCRIBE_GROUP_LAG, fields)).body());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sort=name, current=0 gone=80 stuck=10 unreported=null",
+        "sort=lag, gone=80 stuck=10 current=0 unreported=null",
+        "sort=worst, stuck=10 gone=80 current=0 unreported=null",
+        "status=stopped, gone=80",
+        "search=TUC, stuck=10",
+        "topic=bills, stuck=null unreported=null",
+        "bname=broker-a, stuck=null unreported=null",
+        "bname=broker-b status=STALLED, stuck=10",
+        "idleMillis=9000000000000, ''"
+    })
+    void listsTheMatchingGroupsInOrderWhateverThePageSize(String fields, String expected) throws Exception {
+        for (int max : new int[] {1, 3, 4}) {
+            List<String> groups = new ArrayList<>();
+            String after = "";
+            do {
+                GroupLagListBody page = list(fields + " max=" + max + " after=" + after);
+                page.groups().forEach(group -> groups.add(group.group() + "=" + group.lag()));
+                after = page.next();
+            } while (!after.isEmpty());
+            assertThat(String.join(" ", groups)).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void withoutAReportAStalledGroupStaysStalledAndNoGroupCountsAsHealthy() throws Exception {
+        new BrokerSession(served, REPORTING).claimed();
+
+        assertThat(list("status=stalled").groups()).map(GroupLagSummary::group).containsExactly("stuck");
+        assertThat(list("bname=broker-b").statuses()).containsOnlyKeys(GroupStatus.STALLED, GroupStatus.STOPPED);
+        GroupLagListBody unknown = list("status=unknown");
+        assertThat(unknown.groups()).map(GroupLagSummary::group).containsExactly("current", "gone", "stuck");
+        assertThat(unknown.groups()).allMatch(group -> group.unknownMillis() != null && group.lag() == null);
+        assertThat(unknown.unknown()).isEqualTo(3);
+        assertThat(describe("consumerGroup=stuck status=unknown").positions())
+                .hasSize(2)
+                .allMatch(position -> position.unknownMillis() != null && position.noLastStatus() == null);
+    }
+
+    @Test
+    void describesTheClientOfALaggingQueueAndTheQueuesWithoutAnOffset() throws Exception {
+        QueueDetails.Client client = new QueueDetails.Client("worker@7", "10.0.0.9:5000");
+        QueueDetails details = new QueueDetails(
+                false,
+                Map.of(),
+                Map.of("gone", new QueueDetails.Group(2, 0, 0), "current", new QueueDetails.Group(1, 30, 6)),
+                Map.of("orders@gone", List.of(new QueueDetails.Position(0, 7, client))));
+        succeeded(broker.call(
+                RequestCode.REPORT_QUEUES,
+                new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
+                new QueueReportBody(false, REPORT.topics(), REPORT.rows(), details).encode()));
+
+        GroupLagBody gone = describe("consumerGroup=gone");
+
+        assertThat(gone.positions())
+                .singleElement()
+                .extracting("client", "clientAddress", "consumers", "expired")
+                .containsExactly("worker@7", "10.0.0.9:5000", 2L, 7L);
+        assertThat(gone.queuesWithoutOffset())
+                .singleElement()
+                .extracting("queueId", "offset", "lag")
+                .containsExactly(1, -1L, 100L);
+        assertThat(gone.summary()).extracting("lag", "consumers", "expired").containsExactly(180L, 2L, 7L);
+        assertThat(describe("consumerGroup=current").summary())
+                .extracting("deadLetters", "deadLettersPerMinute")
+                .containsExactly(30L, 6L);
+    }
+
+    @Test
+    void countsTheStatusesOfAllPagesBeforeTheStatusFilter() throws Exception {
+        assertThat(list("status=stalled max=1 search=c").statuses())
+                .containsEntry(GroupStatus.STALLED, 1L)
+                .hasSize(2);
+    }
+
+    @Test
+    void staleListingsOfALargeTableShareOneScanPerSample() throws Exception {
+        for (String topic : List.of("a", "b")) {
+            served.store.commitAndWait(IntStream.range(0, 50_000)
+                    .mapToObj(queueId -> position("", topic, "large", queueId, 1))
+                    .toList());
+        }
+        assertThat(list("search=gone consistency=stale").groups())
+                .map(GroupLagSummary::lag)
+                .containsExactly(80L);
+        served.store.commitAndWait(List.of(position(REPORTING, "orders", "gone", 0, 30)));
+
+        assertThat(list("search=gone consistency=stale").groups())
+                .map(GroupLagSummary::lag)
+                .containsExactly(80L);
+        assertThat(list("search=gone").groups()).map(GroupLagSummary::lag).containsExactly(70L);
+        assertThat(list("search=gone consistency=stale topic=orders").groups())
+                .map(GroupLagSummary::lag)
+                .containsExactly(70L);
+
+        served.lag.sample();
+        served.store.commitAndWait(List.of(position(REPORTING, "orders", "gone", 0, 40)));
+        assertThat(list("search=gone consistency=stale").groups())
+                .map(GroupLagSummary::lag)
+                .containsExactly(70L);
+    }
+
+    @Test
+    void describesEachPositionAndLeavesUnknownValuesOut() throws Exception {
+        served.lag.sample();
+        GroupLagBody first = describe("consumerGroup=stuck sort=worst max=1");
+        GroupLagBody rest = describe("consumerGroup=stuck sort=worst after=" + first.next());
+
+        assertThat(first.summary())
+                .extracting("status", "lag", "lagMillis", "positions", "unknownPositions", "series.lags")
+                .containsExactly(GroupStatus.STALLED, 10L, 45_000L, 3L, 1L, List.of(10L));
+        assertThat(first.positions())
+                .extracting("broker", "queueId", "offset", "queueEnd", "lag", "status")
+                .containsExactly(tuple(REPORTING, 1, 90L, 100L, 10L, GroupStatus.STALLED));
+        assertThat(rest.positions())
+                .extracting("topic", "queueEnd", "lag")
+                .containsExactly(tuple("orders", 100L, 0L), tuple("bills", null, null));
+        assertThat(errorOf(call(RequestCode.DESCRIBE_GROUP_LAG, "consumerGroup=absent")))
+                .isEqualTo(ErrorKind.NOT_FOUND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"sort=size", "status=bad", "max=0", "after=1:x:3:a", "idleMillis=-1", "topic=a@b", "bname=@"})
+    void namesAnInvalidField(String field) throws Exception {
+        RemotingCommand response = call(RequestCode.LIST_GROUP_LAG, field);
+
+        assertThat(errorOf(response)).isEqualTo(ErrorKind.INVALID_FIELD);
+        assertThat(response.remark()).contains(field.substring(0, field.indexOf('=')));
+    }
+
+    @Test
+    void rejectsAMalformedAnOversizedAndAFencedReport() throws Exception {
+        long token = broker.currentClaim().token();
+
+        assertThat(errorOf(report(token, new byte[] {1, 0, 9}))).isEqualTo(ErrorKind.INVALID_FIELD);
+        assertThat(errorOf(report(token, new byte[QueueReportBody.BYTES_MAX + 1])))
+                .isEqualTo(ErrorKind.INVALID_FIELD);
+        assertThat(errorOf(report(token + 1, REPORT.encode()))).isEqualTo(ErrorKind.FENCED);
+        assertThat(list("status=stalled").groups()).hasSize(1);
+    }
+
+    @Test
+    void rocketMqsStatisticsHaveTheKnownLag() throws Exception {
+        ConsumeStats group = ConsumeStats.decode(
+                call(RequestCode.GET_CONSUME_STATS, "consumerGroup=stuck").body(), ConsumeStats.class);
+        ConsumeStatsList all = ConsumeStatsList.decode(
+                call(RequestCode.GET_BROKER_CONSUME_STATS, "isOrder=false").body(), ConsumeStatsList.class);
+
+        assertThat(group.computeTotalDiff()).isEqualTo(10);
+        assertThat(group.computeInflightTotalDiff()).isZero();
+        assertThat(all.getTotalDiff()).isEqualTo(90);
+    }
+}

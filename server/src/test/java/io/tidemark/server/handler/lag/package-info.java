@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.handler.lag;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.handler.offset;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.server.scan;
+
+import org.jspecify.annotations.NullMarked;
