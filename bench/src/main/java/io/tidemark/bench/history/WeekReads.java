@@ -12,6 +12,7 @@ import io.tidemark.failover.cluster.ScriptLauncher;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.raft.identity.FoundingFile;
 import io.tidemark.raft.storage.DataDirectory;
+import io.tidemark.testkit.table.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -131,16 +132,16 @@ final class WeekReads {
     }
 
     private void report(Map<String, long[]> nanos) {
-        out.printf("%n%-14s %10s %10s %14s%n", "one group", "median ms", "p99 ms", "x describe");
+        Table table = new Table().left("one group").right("median ms", "p99 ms", "x describe");
         nanos.values().forEach(Arrays::sort);
         long[] describes = nanos.values().iterator().next();
         int median = describes.length / 2;
-        nanos.forEach((name, sorted) -> out.printf(
-                Locale.ROOT,
-                "%-14s %10.2f %10.2f %14.2f%n",
+        nanos.forEach((name, sorted) -> table.row(
                 name,
-                sorted[median] / 1e6,
-                sorted[sorted.length * 99 / 100] / 1e6,
-                (double) sorted[median] / describes[median]));
+                Table.number(sorted[median] / 1e6, 2),
+                Table.number(sorted[sorted.length * 99 / 100] / 1e6, 2),
+                Table.number((double) sorted[median] / describes[median], 2)));
+        out.println();
+        table.text().forEach(out::println);
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.bench.peer;
 
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.tidemark.testkit.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +66,14 @@ record PeersResults(String command, String commit, String machine, String ended,
                     .toList();
             return speeds.isEmpty() ? Optional.empty() : Optional.of(speeds.get((speeds.size() - 1) / 2));
         }
+
+        /** Returns the median round's throughput, p50 and p99 as a table cell. */
+        String medianText(Work work) {
+            return median(work)
+                    .map(speed -> String.format(
+                            Locale.ROOT, "%,.0f (%.2f, %.1f)", speed.perSecond(), speed.p50Millis(), speed.p99Millis()))
+                    .orElse("-");
+        }
     }
 
     /** One start of a contestant: by the work's title what it did. */
@@ -98,12 +107,11 @@ record PeersResults(String command, String commit, String machine, String ended,
                 "Single-offset commits/s in the median round, with that round's p50 and p99 latency in ms.",
                 "Servers and load share the machine. The columns are connections x commits in flight on each.",
                 ""));
-        lines.add("| | an acknowledged commit is |" + cells(Work::title));
-        lines.add("| --- | --- |" + " ---: |".repeat(Work.WARM.size()));
+        Table table = workloadTable("", "an acknowledged commit is");
         for (Row row : rows) {
-            lines.add("| %s | %s |".formatted(row.title(), row.durability())
-                    + cells(work -> row.median(work).map(PeersResults::text).orElse("-")));
+            table.row(cells(row::medianText, row.title(), row.durability()));
         }
+        lines.addAll(table.markdown());
         rows.stream().filter(Row::isOurs).findFirst().ifPresent(ours -> {
             ratios(ours, lines);
             lines.addAll(new PeersTargets(ours, rows).lines());
@@ -120,12 +128,12 @@ record PeersResults(String command, String commit, String machine, String ended,
                 "",
                 "Tidemark's throughput divided by each system's in the same round: the median, lowest and highest ratio.",
                 "Then the same ratio for the p50 latency.",
-                "",
-                "| |" + cells(Work::title),
-                "| --- |" + " ---: |".repeat(Work.WARM.size())));
+                ""));
+        Table table = workloadTable("");
         rows.stream()
                 .filter(row -> !row.isOurs())
-                .forEach(row -> lines.add("| %s |".formatted(row.title()) + cells(work -> ratio(ours, row, work))));
+                .forEach(row -> table.row(cells(work -> ratio(ours, row, work), row.title())));
+        lines.addAll(table.markdown());
     }
 
     /** Each round is compared with itself: what the machine did meanwhile, it did to both. Of two in the middle, the worse for us counts. */
@@ -158,14 +166,14 @@ record PeersResults(String command, String commit, String machine, String ended,
         return Objects.requireNonNull(row.rounds().get(round).speeds().get(work.title()));
     }
 
-    static String text(Speed speed) {
-        return String.format(
-                Locale.ROOT, "%,.0f (%.2f, %.1f)", speed.perSecond(), speed.p50Millis(), speed.p99Millis());
+    /** Returns a table with these columns, followed by one for each workload. */
+    private static Table workloadTable(String... headings) {
+        return new Table()
+                .left(headings)
+                .right(Work.WARM.stream().map(Work::title).toArray(String[]::new));
     }
 
-    private static String cells(Function<Work, String> cell) {
-        StringBuilder cells = new StringBuilder();
-        Work.WARM.forEach(work -> cells.append(' ').append(cell.apply(work)).append(" |"));
-        return cells.toString();
+    private static List<String> cells(Function<Work, String> cell, String... first) {
+        return Stream.concat(Stream.of(first), Work.WARM.stream().map(cell)).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.bench.peer;
 
+import io.tidemark.testkit.table.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,10 @@ final class PeersTargets {
 
         static Target p50(Work work, double ratioMax, String system) {
             return new Target(work, system, work, true, ratioMax);
+        }
+
+        String text() {
+            return (latency ? "p50 at most " : "at least ") + ratio + " x " + system;
         }
 
         String cell(Speed ours, Speed theirs) {
@@ -51,36 +56,26 @@ final class PeersTargets {
     }
 
     List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of(
-                "",
-                "| Tidemark only | load | positions/s (p50, p99) |",
-                "| --- | --- | ---: |",
-                own(Work.COLD, "seconds 6 to 14 of a load that starts when a new cluster has a leader"),
-                own(Work.PLUGIN, "8 simulated brokers, each with one write of 1,024 positions in flight"),
+        Table own = new Table().left("Tidemark only", "load").right("positions/s (p50, p99)");
+        own.row(
+                Work.COLD.title(),
+                "seconds 6 to 14 of a load that starts when a new cluster has a leader",
+                ours.medianText(Work.COLD));
+        own.row(
+                Work.PLUGIN.title(),
+                "8 simulated brokers, each with one write of 1,024 positions in flight",
+                ours.medianText(Work.PLUGIN));
+        Table targets = new Table().left("workload", "target", "rounds");
+        TARGETS.forEach(target -> targets.row(target.work().title(), target.text(), rounds(target)));
+
+        List<String> lines = new ArrayList<>(List.of(""));
+        lines.addAll(own.markdown());
+        lines.addAll(List.of(
                 "",
                 "The targets, with the ratio in each round. The other systems are always warm. Misses are bold.",
-                "",
-                "| workload | target | rounds |",
-                "| --- | --- | --- |"));
-        for (Target target : TARGETS) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "| %s | %s %s x %s | %s |",
-                    target.work().title(),
-                    target.latency() ? "p50 at most" : "at least",
-                    target.ratio(),
-                    target.system(),
-                    rounds(target)));
-        }
+                ""));
+        lines.addAll(targets.markdown());
         return lines;
-    }
-
-    private String own(Work work, String load) {
-        return "| %s | %s | %s |"
-                .formatted(
-                        work.title(),
-                        load,
-                        ours.median(work).map(PeersResults::text).orElse("-"));
     }
 
     private String rounds(Target target) {

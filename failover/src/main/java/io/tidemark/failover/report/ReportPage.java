@@ -1,12 +1,12 @@
 package io.tidemark.failover.report;
 
 import io.tidemark.failover.run.FaultResult;
+import io.tidemark.testkit.table.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** The results as a page in Markdown, a row for each fault, with a chart beside it for each that was run. */
 public final class ReportPage {
@@ -49,10 +49,13 @@ public final class ReportPage {
                                 results.unchecked() ? "answered, and not checked," : "checked"),
                 "client, from the fault to the end of the round, in ms over all rounds. The slowdown is the p99 of acknowledged",
                 "commits during the fault divided by the p99 before it, the median of all rounds.",
-                "",
-                "| fault | | rounds | operations | gap p50 | p99 | max | slowdown | verdict |",
-                "| --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | --- |"));
-        results.faults().forEach(fault -> lines.add(row(fault)));
+                ""));
+        Table table = new Table()
+                .left("fault", "")
+                .right("rounds", "operations", "gap p50", "p99", "max", "slowdown")
+                .left("verdict");
+        results.faults().forEach(fault -> table.row(cells(fault)));
+        lines.addAll(table.markdown());
         results.faults().forEach(fault -> section("What failed in " + fault.id(), fault.allFailures(), lines));
         results.faults()
                 .forEach(fault ->
@@ -64,21 +67,19 @@ public final class ReportPage {
         return lines;
     }
 
-    private String row(FaultResult fault) {
+    private List<String> cells(FaultResult fault) {
         if (fault.isSkipped()) {
-            return "| %s | %s | | | | | | | skipped: %s |".formatted(fault.id(), fault.title(), fault.skipped());
+            return List.of(fault.id(), fault.title(), "", "", "", "", "", "", "skipped: " + fault.skipped());
         }
-        return String.format(
-                Locale.ROOT,
-                "| %s | %s | %d | %,d | %.0f | %.0f | %.0f | %s | %s |",
+        return List.of(
                 fault.id(),
                 fault.title(),
-                fault.rounds().size(),
-                fault.operations(),
-                fault.gapMillis(0.5),
-                fault.gapMillis(0.99),
-                fault.gapMillis(1),
-                fault.slowdown() == 0 ? "" : String.format(Locale.ROOT, "%.1f", fault.slowdown()),
+                Table.number(fault.rounds().size(), 0),
+                Table.number((double) fault.operations(), 0),
+                Table.number(fault.gapMillis(0.5), 0),
+                Table.number(fault.gapMillis(0.99), 0),
+                Table.number(fault.gapMillis(1), 0),
+                fault.slowdown() == 0 ? "" : Table.number(fault.slowdown(), 1),
                 verdict(fault));
     }
 

@@ -1,0 +1,4 @@
+@NullMarked
+package io.tidemark.testkit.table;
+
+import org.jspecify.annotations.NullMarked;
