@@ -1,8 +1,6 @@
 package io.tidemark.bench.history;
 
-import io.tidemark.bench.peer.FramesLoad;
 import io.tidemark.bench.peer.Work;
-import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
 import io.tidemark.failover.report.Machine;
@@ -82,12 +80,6 @@ final class PairedThroughput {
     }
 
     private double measure(LocalCluster cluster, Work load, Duration round) throws IOException, InterruptedException {
-        ClusterNode leader = cluster.awaitAllFollow();
-        double perSecond = FramesLoad.measure(leader.address(), directory, load, GENERATOR_WARM_UP, round)
-                .perSecond();
-        if (!cluster.awaitAllFollow().equals(leader)) {
-            throw new IOException("the leader changed during a round");
-        }
-        return perSecond;
+        return load.measure(cluster, directory, GENERATOR_WARM_UP, round).perSecond();
     }
 }

@@ -7,6 +7,7 @@ import io.tidemark.client.TidemarkException;
 import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.SnapshotOrigin;
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
 import io.tidemark.failover.report.Machine;
@@ -15,7 +16,6 @@ import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.testkit.table.Table;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,24 +64,20 @@ final class WeekReads {
     }
 
     /** Restores the week's last table on the node, and returns the id of its new cluster. */
-    private String restore(ClusterNode node) throws IOException, InterruptedException {
+    private String restore(ClusterNode node) throws IOException {
         Path backup = node.directory().resolve("backup.json");
         new OffsetSnapshotWriter()
                 .write(week.lastTable(), new SnapshotOrigin(UUID.randomUUID().toString(), node.name()), backup);
-        Path output = node.logs().resolve("restore.log");
-        Process restore = new ProcessBuilder(
-                        Machine.tree().resolve("scripts/tidemark").toString(),
-                        "restore",
-                        backup.toString(),
-                        "--config",
-                        node.directory().resolve("tidemark.conf").toString(),
-                        "--replace",
-                        "--execute")
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        if (restore.waitFor() != 0) {
-            throw new IOException("cannot restore the table: " + Files.readString(output));
+        EndedProgram restore = EndedProgram.of(List.of(
+                Machine.tree().resolve("scripts/tidemark").toString(),
+                "restore",
+                backup.toString(),
+                "--config",
+                node.directory().resolve("tidemark.conf").toString(),
+                "--replace",
+                "--execute"));
+        if (!restore.isGood()) {
+            throw new IOException("cannot restore the table: " + restore.said());
         }
         return new FoundingFile(DataDirectory.at(node.data()))
                 .peek()

@@ -28,11 +28,15 @@ interface Contestant {
      */
     Running start(Path directory) throws Exception;
 
-    /** A started one. */
-    interface Running extends AutoCloseable {
+    /** Measures a started system. */
+    interface Load {
 
-        /** Does the work for so long before anything counts, and then for so long. */
+        /** Runs the workload for the warm-up, and then for the time that counts. */
         Speed measure(Work work, Duration warmUp, Duration counted) throws Exception;
+    }
+
+    /** A started one. */
+    interface Running extends Load, AutoCloseable {
 
         /** Ends all its processes. */
         @Override

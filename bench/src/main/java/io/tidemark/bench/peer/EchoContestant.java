@@ -2,13 +2,12 @@ package io.tidemark.bench.peer;
 
 import io.tidemark.client.ServerAddress;
 import io.tidemark.failover.cluster.FreePorts;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The limit: {@link EchoServer}. */
 final class EchoContestant implements Contestant {
-
-    private static final String HOST = "127.0.0.1";
 
     @Override
     public String title() {
@@ -22,18 +21,16 @@ final class EchoContestant implements Contestant {
 
     @Override
     public Running start(Path directory) throws Exception {
-        ServerAddress address = new ServerAddress(HOST, new FreePorts().next(HOST));
-        ChildJvm process = ChildJvm.start(
-                directory.resolve("server"),
-                System.getProperty("java.class.path"),
-                List.of("-Xmx512m", EchoServer.class.getName(), address.host(), Integer.toString(address.port())));
-        ServerProcess server = new ServerProcess(process, address, directory);
-        try {
-            server.awaitListening();
-            return server;
-        } catch (Exception e) {
-            server.close();
-            throw e;
-        }
+        ServerAddress address = new ServerAddress(Jvms.HOST, new FreePorts().next(Jvms.HOST));
+        List<String> arguments =
+                List.of("-Xmx512m", EchoServer.class.getName(), address.host(), Integer.toString(address.port()));
+        return Jvms.launch(servers -> {
+            servers.start(directory.resolve("server"), Jvms.OWN_CLASS_PATH, arguments)
+                    .await("the echo server listens on " + address, () -> {
+                        new Socket(address.host(), address.port()).close();
+                        return true;
+                    });
+            return (work, warmUp, counted) -> FramesLoad.measure(address, directory, work, warmUp, counted);
+        });
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.bench.peer;
 
 import static java.util.stream.Collectors.joining;
 
-import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.failover.etcd.EtcdNode;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
@@ -15,7 +14,6 @@ import java.util.Optional;
 final class EtcdContestant implements Contestant {
 
     private static final int NODES = 3;
-    private static final String HOST = "127.0.0.1";
 
     private final JarsOfPeer jars;
     private final Path sources;
@@ -44,24 +42,19 @@ final class EtcdContestant implements Contestant {
 
     @Override
     public Running start(Path directory) throws Exception {
-        String classPath = jars.classPathOfLoad();
+        String unused = jars.classPath(); // throws if the jars are missing
         if (version.isEmpty()) {
             throw new MissingException("no etcd on the PATH");
         }
         HttpClient http = HttpClient.newHttpClient();
-        FreePorts ports = new FreePorts();
+        List<String> addresses = Jvms.freeAddresses(2 * NODES);
         List<EtcdNode> nodes = new ArrayList<>();
-        for (int number = 1; number <= NODES; number++) {
-            String name = "n" + number;
+        for (int i = 0; i < NODES; i++) {
+            String name = "n" + (i + 1);
             nodes.add(new EtcdNode(
-                    name,
-                    HOST + ":" + ports.next(HOST),
-                    HOST + ":" + ports.next(HOST),
-                    directory.resolve(name),
-                    List.of(),
-                    http));
+                    name, addresses.get(i), addresses.get(NODES + i), directory.resolve(name), List.of(), http));
         }
-        Nodes running = new Nodes(nodes, directory, classPath);
+        Nodes running = new Nodes(nodes, directory);
         try {
             running.start();
             return running;
@@ -76,13 +69,11 @@ final class EtcdContestant implements Contestant {
 
         private final List<EtcdNode> nodes;
         private final Path directory;
-        private final String classPath;
         private final Thread endWithThisProcess = new Thread(this::end, "end-etcd");
 
-        Nodes(List<EtcdNode> nodes, Path directory, String classPath) {
+        Nodes(List<EtcdNode> nodes, Path directory) {
             this.nodes = nodes;
             this.directory = directory;
-            this.classPath = classPath;
             Runtime.getRuntime().addShutdownHook(endWithThisProcess);
         }
 
@@ -101,14 +92,8 @@ final class EtcdContestant implements Contestant {
                     .filter(node -> node.leads().orElse(false))
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException("no etcd node reports that it is the leader"));
-            return LoadProcess.measure(
-                    directory,
-                    classPath,
-                    sources.resolve("EtcdLoad.java"),
-                    work.inFlight(),
-                    warmUp,
-                    counted,
-                    List.of(leader.clientUrl()));
+            return jars.load(directory, sources.resolve("EtcdLoad.java"), leader.clientUrl())
+                    .measure(work, warmUp, counted);
         }
 
         @Override

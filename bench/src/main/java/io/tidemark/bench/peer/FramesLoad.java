@@ -44,10 +44,8 @@ public final class FramesLoad {
                 "--warm-up=" + warmUp.toSeconds(),
                 "--seconds=" + counted.toSeconds(),
                 "--json=" + json);
-        try (ChildJvm load =
-                ChildJvm.start(directory.resolve("load"), System.getProperty("java.class.path"), arguments)) {
-            load.awaitSuccess(warmUp.plus(counted).toSeconds() + SLACK_SECONDS);
-        }
+        Duration timeout = warmUp.plus(counted).plusSeconds(SLACK_SECONDS);
+        Jvms.run(directory.resolve("load"), Jvms.OWN_CLASS_PATH, arguments, timeout);
         JsonNode commits = JSON.readTree(json.toFile()).path("operations").path("commit");
         return new Speed(
                 commits.path("perSecond").asDouble(),

@@ -1,6 +1,5 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.failover.cluster.FreePorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,9 +13,8 @@ import java.util.List;
 final class KafkaContestant implements Contestant {
 
     private static final int NODES = 3;
-    private static final String HOST = "127.0.0.1";
     private static final String CLUSTER = "4L6g3nShT-eMCtK--X86sw";
-    private static final long FORMAT_SECONDS_MAX = 60;
+    private static final Duration FORMAT_TIMEOUT = Duration.ofSeconds(60);
 
     /** Consumers are threads and some megabytes each. */
     private static final int CONSUMERS_MAX = 512;
@@ -48,50 +46,23 @@ final class KafkaContestant implements Contestant {
     @Override
     public Running start(Path directory) throws Exception {
         String classPath = jars.classPathOfLoad();
-        FreePorts ports = new FreePorts();
-        List<String> clients = new ArrayList<>();
-        List<String> controllers = new ArrayList<>();
-        for (int node = 1; node <= NODES; node++) {
-            clients.add(HOST + ":" + ports.next(HOST));
-            controllers.add(HOST + ":" + ports.next(HOST));
-        }
-        ChildJvms brokers = new ChildJvms();
-        try {
+        List<String> addresses = Jvms.freeAddresses(2 * NODES);
+        List<String> clients = addresses.subList(0, NODES);
+        List<String> controllers = addresses.subList(NODES, 2 * NODES);
+        return Jvms.launch(brokers -> {
             for (int node = 1; node <= NODES; node++) {
                 Path own = Files.createDirectories(directory.resolve("node-" + node));
                 Path config = Files.write(
                         own.resolve("server.properties"), config(node, own, clients.get(node - 1), controllers));
-                try (ChildJvm format = ChildJvm.start(
+                Jvms.run(
                         own.resolve("format"),
                         classPath,
-                        List.of("kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c", config.toString()))) {
-                    format.awaitSuccess(FORMAT_SECONDS_MAX);
-                }
-                brokers.add(ChildJvm.start(
-                        own.resolve("run"), classPath, List.of("-Xmx1g", "kafka.Kafka", config.toString())));
+                        List.of("kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c", config.toString()),
+                        FORMAT_TIMEOUT);
+                brokers.start(own.resolve("run"), classPath, List.of("-Xmx1g", "kafka.Kafka", config.toString()));
             }
-        } catch (Exception e) {
-            brokers.close();
-            throw e;
-        }
-        return new Running() {
-            @Override
-            public Speed measure(Work work, Duration warmUp, Duration counted) throws Exception {
-                return LoadProcess.measure(
-                        directory,
-                        classPath,
-                        sources.resolve("KafkaLoad.java"),
-                        work.inFlight(),
-                        warmUp,
-                        counted,
-                        List.of(String.join(",", clients)));
-            }
-
-            @Override
-            public void close() {
-                brokers.close();
-            }
-        };
+            return jars.load(directory, sources.resolve("KafkaLoad.java"), String.join(",", clients));
+        });
     }
 
     private static List<String> config(int node, Path own, String client, List<String> controllers) {

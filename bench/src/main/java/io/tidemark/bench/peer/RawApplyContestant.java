@@ -1,19 +1,18 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.failover.cluster.FreePorts;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.failover.cluster.JavaProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /** JRaft as it comes, with its default options and its own log storage: {@link RawApplyNode}. */
 final class RawApplyContestant implements Contestant {
 
     private static final int NODES = 3;
-    private static final String HOST = "127.0.0.1";
     private static final long SLACK_SECONDS = 120;
     private static final int POLL_MILLIS = 50;
 
@@ -34,67 +33,48 @@ final class RawApplyContestant implements Contestant {
 
     @Override
     public Running start(Path directory) throws Exception {
-        FreePorts ports = new FreePorts();
-        List<String> addresses = new ArrayList<>();
-        for (int node = 0; node < NODES; node++) {
-            addresses.add(HOST + ":" + ports.next(HOST));
-        }
-        List<ChildJvm> nodes = new ArrayList<>();
-        ChildJvms all = new ChildJvms();
-        try {
-            for (String address : addresses) {
-                Path own = directory.resolve("node-" + address.substring(address.indexOf(':') + 1));
-                nodes.add(all.add(ChildJvm.start(
+        List<String> addresses = Jvms.freeAddresses(NODES);
+        String all = String.join(",", addresses);
+        return Jvms.launch(servers -> {
+            List<JavaProcess> nodes = new ArrayList<>();
+            for (int i = 0; i < NODES; i++) {
+                Path own = directory.resolve("node-" + (i + 1));
+                nodes.add(servers.start(
                         own,
-                        System.getProperty("java.class.path"),
-                        List.of(
-                                "-Xmx512m",
-                                RawApplyNode.class.getName(),
-                                own.toString(),
-                                address,
-                                String.join(",", addresses)))));
+                        Jvms.OWN_CLASS_PATH,
+                        List.of("-Xmx512m", RawApplyNode.class.getName(), own.toString(), addresses.get(i), all)));
             }
-        } catch (Exception e) {
-            all.close();
-            throw e;
-        }
-        return new Running() {
-            @Override
-            public Speed measure(Work work, Duration warmUp, Duration counted) throws Exception {
-                long seconds = warmUp.plus(counted).toSeconds() + SLACK_SECONDS;
-                return ask(nodes, work.inFlight() + " " + warmUp.toSeconds() + " " + counted.toSeconds(), seconds);
-            }
-
-            @Override
-            public void close() {
-                all.close();
-            }
-        };
+            return (work, warmUp, counted) -> measure(nodes, work, warmUp, counted);
+        });
     }
 
-    /** Tells all nodes what to do, of which the leader does it, and returns what that one says. */
-    private static Speed ask(List<ChildJvm> nodes, String what, long seconds) throws IOException, InterruptedException {
-        Map<ChildJvm, Integer> before = new HashMap<>();
-        for (ChildJvm node : nodes) {
-            before.put(node, node.lines(Speed::isLine).size());
+    /** Sends the workload to all nodes. Only the leader runs it and prints a result. */
+    private static Speed measure(List<JavaProcess> nodes, Work work, Duration warmUp, Duration counted)
+            throws IOException, InterruptedException {
+        List<Integer> before = nodes.stream().map(node -> results(node).size()).toList();
+        String request = work.inFlight() + " " + warmUp.toSeconds() + " " + counted.toSeconds() + "\n";
+        for (JavaProcess node : nodes) {
+            node.process().getOutputStream().write(request.getBytes(UTF_8));
+            node.process().getOutputStream().flush();
         }
-        for (ChildJvm node : nodes) {
-            node.tell(what);
-        }
-        long until = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+        long until = System.nanoTime()
+                + warmUp.plus(counted).plusSeconds(SLACK_SECONDS).toNanos();
         while (System.nanoTime() - until < 0) {
-            for (ChildJvm node : nodes) {
-                List<String> said = node.lines(Speed::isLine);
-                if (said.size() > before.getOrDefault(node, 0)) {
-                    return Speed.parse(said.get(said.size() - 1));
+            for (int i = 0; i < NODES; i++) {
+                List<String> results = results(nodes.get(i));
+                if (results.size() > before.get(i)) {
+                    return Speed.parse(results.get(results.size() - 1));
                 }
-                if (!node.isRunning()) {
-                    throw new IOException("a node exited: " + node.lastLines());
+                if (!nodes.get(i).process().isAlive()) {
+                    throw Jvms.failure("a node exited", nodes.get(i));
                 }
             }
             Thread.sleep(POLL_MILLIS);
         }
-        throw new IOException(
-                "no leader reported its throughput: " + nodes.get(0).lastLines());
+        throw Jvms.failure("no leader reported its throughput", nodes.get(0));
+    }
+
+    private static List<String> results(JavaProcess node) {
+        return node.printed().stream().filter(Speed::isLine).toList();
     }
 }

@@ -1,16 +1,12 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.failover.cluster.FreePorts;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** JRaft's own key-value store: one region on three nodes, with its tables in memory as Tidemark has them. */
 final class RheaKvContestant implements Contestant {
 
     private static final int NODES = 3;
-    private static final String HOST = "127.0.0.1";
 
     private final JarsOfPeer jars;
     private final Path sources;
@@ -39,47 +35,15 @@ final class RheaKvContestant implements Contestant {
     @Override
     public Running start(Path directory) throws Exception {
         String classPath = jars.classPathOfLoad();
-        FreePorts ports = new FreePorts();
-        List<String> addresses = new ArrayList<>();
-        for (int node = 0; node < NODES; node++) {
-            addresses.add(HOST + ":" + ports.next(HOST));
-        }
+        List<String> addresses = Jvms.freeAddresses(NODES);
         String all = String.join(",", addresses);
-        ChildJvms nodes = new ChildJvms();
-        try {
-            for (String address : addresses) {
-                Path own = directory.resolve("node-" + address.substring(address.indexOf(':') + 1));
-                nodes.add(ChildJvm.start(
-                        own,
-                        classPath,
-                        List.of(
-                                "-Xmx512m",
-                                sources.resolve("RheaKvNode.java").toString(),
-                                address,
-                                all,
-                                own.toString())));
+        String source = sources.resolve("RheaKvNode.java").toString();
+        return Jvms.launch(nodes -> {
+            for (int i = 0; i < NODES; i++) {
+                Path own = directory.resolve("node-" + (i + 1));
+                nodes.start(own, classPath, List.of("-Xmx512m", source, addresses.get(i), all, own.toString()));
             }
-        } catch (Exception e) {
-            nodes.close();
-            throw e;
-        }
-        return new Running() {
-            @Override
-            public Speed measure(Work work, Duration warmUp, Duration counted) throws Exception {
-                return LoadProcess.measure(
-                        directory,
-                        classPath,
-                        sources.resolve("RheaKvLoad.java"),
-                        work.inFlight(),
-                        warmUp,
-                        counted,
-                        List.of(all));
-            }
-
-            @Override
-            public void close() {
-                nodes.close();
-            }
-        };
+            return jars.load(directory, sources.resolve("RheaKvLoad.java"), all);
+        });
     }
 }

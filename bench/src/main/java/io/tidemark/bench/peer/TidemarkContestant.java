@@ -1,8 +1,6 @@
 package io.tidemark.bench.peer;
 
-import io.tidemark.bench.scale.BrokerWrites;
 import io.tidemark.bench.scale.NodeUsage;
-import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
 import java.io.PrintWriter;
@@ -52,14 +50,8 @@ final class TidemarkContestant implements Contestant {
             return new Running() {
                 @Override
                 public Speed measure(Work work, Duration warmUp, Duration counted) throws Exception {
-                    ClusterNode leader = cluster.awaitAllFollow();
                     NodeUsage before = NodeUsage.of(cluster.nodes());
-                    Speed speed = work.kind() == Work.Kind.PLUGIN
-                            ? BrokerWrites.measure(cluster, work, warmUp, counted)
-                            : FramesLoad.measure(leader.address(), directory, work, warmUp, counted);
-                    if (!cluster.awaitAllFollow().equals(leader)) {
-                        throw new IllegalStateException("leadership moved during " + work.title());
-                    }
+                    Speed speed = work.measure(cluster, directory, warmUp, counted);
                     out.printf(
                             Locale.ROOT,
                             "%-28s          %-16s  %.2f us of the nodes' CPU time per position%n",

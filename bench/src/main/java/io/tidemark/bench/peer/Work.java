@@ -1,5 +1,11 @@
 package io.tidemark.bench.peer;
 
+import io.tidemark.bench.scale.BrokerWrites;
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.LocalCluster;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -39,6 +45,24 @@ public record Work(int connections, int inFlight, Kind kind) {
 
     public Work(int connections, int inFlight) {
         this(connections, inFlight, Kind.WARM);
+    }
+
+    /**
+     * Runs this workload against a Tidemark cluster.
+     *
+     * @param directory receives the load generator's files
+     * @throws IOException if the load fails, or the leader changes meanwhile
+     */
+    public Speed measure(LocalCluster cluster, Path directory, Duration warmUp, Duration counted)
+            throws IOException, InterruptedException {
+        ClusterNode leader = cluster.awaitAllFollow();
+        Speed speed = kind == Kind.PLUGIN
+                ? BrokerWrites.measure(cluster, this, warmUp, counted)
+                : FramesLoad.measure(leader.address(), directory, this, warmUp, counted);
+        if (!cluster.awaitAllFollow().equals(leader)) {
+            throw new IOException("the leader changed during " + title());
+        }
+        return speed;
     }
 
     /** Its name in tables, such as 8 x 64. */
