@@ -34,9 +34,12 @@ final class BrokerProcess implements AutoCloseable {
 
     void awaitRegistered() {
         server.awaitStarted();
-        server.process().await(
-                "the broker is registered",
-                () -> admin.examineBrokerClusterInfo().getBrokerAddrTable().containsKey(name));
+        server.process()
+                .await(
+                        "the broker is registered",
+                        () -> admin.examineBrokerClusterInfo()
+                                .getBrokerAddrTable()
+                                .containsKey(name));
     }
 
     /** Returns the length of the commit log in bytes. */

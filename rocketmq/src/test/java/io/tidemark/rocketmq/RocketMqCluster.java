@@ -86,10 +86,13 @@ final class RocketMqCluster implements AutoCloseable {
     /** Creates a topic or changes its number of queues, and waits until the name server has the route. */
     void createTopic(BrokerProcess on, String topic, int queues) throws Exception {
         admin.createAndUpdateTopicConfig(on.address(), new TopicConfig(topic, queues, queues));
-        nameServer.process().await(
-                "the name server knows " + topic,
-                () -> admin.examineTopicRouteInfo(topic).getQueueDatas().stream()
-                        .anyMatch(data -> data.getBrokerName().equals(on.name()) && data.getReadQueueNums() == queues));
+        nameServer
+                .process()
+                .await(
+                        "the name server knows " + topic,
+                        () -> admin.examineTopicRouteInfo(topic).getQueueDatas().stream()
+                                .anyMatch(data ->
+                                        data.getBrokerName().equals(on.name()) && data.getReadQueueNums() == queues));
     }
 
     void deleteTopic(BrokerProcess on, String topic) throws Exception {

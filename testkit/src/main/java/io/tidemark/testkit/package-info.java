@@ -1,6 +1,6 @@
 /**
- * Starts RocketMQ's name server and broker as processes. The module's other packages keep their released names under
- * {@code io.tidemark.failover}.
+ * Starts RocketMQ's name server and broker as processes. The module's packages under {@code io.tidemark.failover} keep
+ * their released names.
  */
 @NullMarked
 package io.tidemark.testkit;

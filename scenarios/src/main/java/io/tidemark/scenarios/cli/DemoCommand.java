@@ -13,7 +13,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
-        description = "Shows a failover of stock brokers and of brokers with the plug-in, as scripts/quickstart --rocketmq does.")
+        description =
+                "Shows a failover of stock brokers and of brokers with the plug-in, as scripts/quickstart --rocketmq does.")
 final class DemoCommand implements Callable<Integer> {
 
     private final PrintWriter out;
@@ -30,8 +31,8 @@ final class DemoCommand implements Callable<Integer> {
         Demonstration demonstration = new Demonstration();
         Runner.Result result = new Runner(directory.path(), new Options(1, false), out).run(demonstration);
         if (!demonstration.table().isEmpty()) {
-            out.printf("%n%s", demonstration.table().format());
-            out.flush();
+            out.println();
+            demonstration.table().lines().forEach(out::println);
         }
         return result.verdict() == Runner.Verdict.PASSED ? 0 : 1;
     }

@@ -68,7 +68,8 @@ final class DuplicatesCommand implements Callable<Integer> {
             passed &= runner.run(new DuplicateCount(failure, table)).verdict() == Runner.Verdict.PASSED;
         }
         if (!table.isEmpty()) {
-            out.printf("%n%s", table.format());
+            out.println();
+            table.lines().forEach(out::println);
         }
         return passed ? 0 : 1;
     }

@@ -59,7 +59,8 @@ public record CostBenchmark(int pairs, Duration period) implements Scenario {
         Thread.sleep(IDLE_PERIOD.toMillis());
         for (Map.Entry<BrokerKind, LoadedBroker> broker : all.entrySet()) {
             long pid = broker.getValue().broker().process().process().pid();
-            report.note("idle, " + broker.getKey().title() + ": " + IdleCost.measure(pid, IDLE_PERIOD).describe());
+            report.note("idle, " + broker.getKey().title() + ": "
+                    + IdleCost.measure(pid, IDLE_PERIOD).describe());
         }
         // Its writes would slow the rounds of the other two.
         requireNonNull(all.get(BrokerKind.TUNED)).broker().kill();

@@ -47,15 +47,15 @@ public sealed interface Replication {
         @Override
         public Map<String, String> nameServerSettings() {
             return Map.of(
-                            "enableControllerInNamesrv", "true",
-                            "controllerDLegerGroup", "controller",
-                            "controllerDLegerPeers", "n0-" + HOST + ":" + port,
-                            "controllerDLegerSelfId", "n0",
-                            "controllerThreadPoolNums", "4",
-                            "mappedFileSize", Integer.toString(1 << 20),
-                            "scanNotActiveBrokerInterval", "500",
-                            "scanInactiveMasterInterval", "1000",
-                            "enableElectUncleanMaster", Boolean.toString(electsLaggingSlaves));
+                    "enableControllerInNamesrv", "true",
+                    "controllerDLegerGroup", "controller",
+                    "controllerDLegerPeers", "n0-" + HOST + ":" + port,
+                    "controllerDLegerSelfId", "n0",
+                    "controllerThreadPoolNums", "4",
+                    "mappedFileSize", Integer.toString(1 << 20),
+                    "scanNotActiveBrokerInterval", "500",
+                    "scanInactiveMasterInterval", "1000",
+                    "enableElectUncleanMaster", Boolean.toString(electsLaggingSlaves));
         }
 
         @Override

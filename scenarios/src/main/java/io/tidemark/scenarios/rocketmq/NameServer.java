@@ -30,10 +30,12 @@ public final class NameServer implements AutoCloseable {
 
     /** Waits until a topic's route has a broker's address as master. */
     public void awaitMaster(String topic, Broker broker) {
-        server.process().await(
-                "the route of " + topic + " has the master " + broker.address(),
-                () -> route(topic).findValues("brokerAddrs").stream()
-                        .anyMatch(addresses -> addresses.path("0").asText().equals(broker.address())));
+        server.process()
+                .await(
+                        "the route of " + topic + " has the master " + broker.address(),
+                        () -> route(topic).findValues("brokerAddrs").stream()
+                                .anyMatch(addresses ->
+                                        addresses.path("0").asText().equals(broker.address())));
     }
 
     public JsonNode route(String topic) throws IOException {

@@ -1,55 +1,41 @@
 package io.tidemark.scenarios.run;
 
 import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.testkit.table.Table;
 import java.util.List;
-import java.util.Locale;
 
 /** Formats comparisons as a text table. */
 public final class ResultsTable {
-
-    private static final String LINE = "%-44s %9s %8s %10s  %9s %8s %10s  %6s  %6s  %s%n";
 
     private ResultsTable() {}
 
     /** Returns the table, with a line break after each line. */
     public static String format(List<Comparison> comparisons) {
-        StringBuilder table = new StringBuilder();
-        table.append(
-                "%-44s %29s  %29s%n".formatted("", "----------- stock ----------", "---------- plug-in ---------"));
-        table.append(LINE.formatted(
-                "scenario",
-                "consumed",
-                "skipped",
-                "duplicates",
-                "consumed",
-                "skipped",
-                "duplicates",
-                "ratio",
-                "target",
-                "met"));
-        comparisons.forEach(comparison -> table.append(line(comparison)));
-        return table.toString();
+        Table table = new Table()
+                .left("scenario")
+                .right("stock: consumed", "skipped", "duplicates")
+                .right("plug-in: consumed", "skipped", "duplicates")
+                .right("ratio", "target")
+                .left("met");
+        for (Comparison comparison : comparisons) {
+            Tally stock = comparison.stock();
+            Tally plugin = comparison.plugin();
+            table.row(
+                    comparison.label(),
+                    stock.consumed(),
+                    stock.skipped(),
+                    stock.duplicates(),
+                    plugin.consumed(),
+                    plugin.skipped(),
+                    plugin.duplicates(),
+                    ratio(plugin.duplicates(), stock.duplicates()),
+                    ratio(1, comparison.factor().orElse(0)),
+                    plugin.skipped() == 0 && comparison.meetsRatio() ? "yes" : "NO");
+        }
+        return String.join("\n", table.text()) + "\n";
     }
 
-    private static String line(Comparison comparison) {
-        Tally stock = comparison.stock();
-        Tally plugin = comparison.plugin();
-        return LINE.formatted(
-                comparison.label(),
-                stock.consumed(),
-                stock.skipped(),
-                stock.duplicates(),
-                plugin.consumed(),
-                plugin.skipped(),
-                plugin.duplicates(),
-                stock.duplicates() == 0 ? "-" : decimal((double) plugin.duplicates() / stock.duplicates()),
-                comparison.factor().isEmpty()
-                        ? "-"
-                        : decimal(1.0 / comparison.factor().getAsInt()),
-                plugin.skipped() == 0 && comparison.meetsRatio() ? "yes" : "NO");
-    }
-
-    private static String decimal(double value) {
-        return String.format(Locale.ROOT, "%.3f", value);
+    private static String ratio(int dividend, int divisor) {
+        return divisor == 0 ? "-" : Table.number((double) dividend / divisor, 3);
     }
 }

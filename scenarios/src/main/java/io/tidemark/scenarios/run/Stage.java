@@ -65,7 +65,8 @@ public final class Stage implements AutoCloseable {
     /** Runs a script on the stock side and on the plug-in's side at the same time, each in its own thread. */
     public <T> Sides<T> sideBySide(Script<T> script) throws Exception {
         Map<BrokerKind, T> results = onEach(List.of(BrokerKind.STOCK, BrokerKind.PLUGIN), script);
-        return new Sides<>(requireNonNull(results.get(BrokerKind.STOCK)), requireNonNull(results.get(BrokerKind.PLUGIN)));
+        return new Sides<>(
+                requireNonNull(results.get(BrokerKind.STOCK)), requireNonNull(results.get(BrokerKind.PLUGIN)));
     }
 
     /** Runs a script on a side of each given kind at the same time, each in its own thread. */

@@ -1,7 +1,6 @@
 package io.tidemark.server.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.FreePorts;

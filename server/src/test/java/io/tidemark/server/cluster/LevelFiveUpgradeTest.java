@@ -262,7 +262,10 @@ class LevelFiveUpgradeTest {
     private String runReleased(LocalCluster cluster, String words) throws Exception {
         List<String> command = arguments(cluster, words);
         command.add(
-                0, Path.of(System.getProperty(RELEASE), "scripts", "tidemark").toAbsolutePath().toString());
+                0,
+                Path.of(System.getProperty(RELEASE), "scripts", "tidemark")
+                        .toAbsolutePath()
+                        .toString());
         try (JavaProcess process = JavaProcess.start(directory.resolve("released"), new ProcessBuilder(command))) {
             int code = process.awaitExit();
             String output = String.join("\n", process.printed());
