@@ -92,10 +92,10 @@ class BackupCommandTest {
     }
 
     @Test
-    void whatIsDamagedOnItsWayIsNoBackup() throws IOException {
-        byte[] damaged = table.clone();
-        damaged[table.length / 2] ^= 1;
-        follower.file = damaged;
+    void whatIsCorruptedOnItsWayIsNoBackup() throws IOException {
+        byte[] corrupt = table.clone();
+        corrupt[table.length / 2] ^= 1;
+        follower.file = corrupt;
 
         assertThat(backUp("").err())
                 .contains("the backup from n2 is corrupt: crc32c=")
@@ -103,7 +103,7 @@ class BackupCommandTest {
         assertThat(backup).hasBinaryContent(table);
 
         Files.delete(backup);
-        leader.file = damaged;
+        leader.file = corrupt;
         CommandRun result = backUp("");
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         assertThat(result.out()).isEmpty();

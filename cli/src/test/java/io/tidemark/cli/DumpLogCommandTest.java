@@ -35,7 +35,7 @@ class DumpLogCommandTest {
     }
 
     @Test
-    void namesADamagedEntryAndGoesOnAndFails() {
+    void namesACorruptEntryAndGoesOnAndFails() {
         CommandRun result = run("dump-log damaged");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);

@@ -381,7 +381,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void aDamagedFileIsNotImported() throws IOException {
+    void aCorruptFileIsNotImported() throws IOException {
         String golden = Files.readString(GOLDEN.resolve("consumerOffset-tidemark-1.json"));
         Path file = Files.writeString(directory.resolve("damaged.json"), golden.replaceFirst(":250", ":251"));
         CommandRun result = command("import " + file + " --execute");

@@ -192,7 +192,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void toldToStopWhileItsStorageIsLoadedItDoesNotCallThatDamaged() throws Exception {
+    void toldToStopWhileItsStorageIsLoadedItDoesNotCallThatCorrupt() throws Exception {
         CountDownLatch loading = new CountDownLatch(1);
         StoreFactory interrupted = (settings, host) -> {
             loading.countDown();

@@ -77,13 +77,13 @@ final class AuthoredCodec implements BodyCodec<Authored> {
         CommandType<?> type = CommandType.numbered(body.readVarint("type", 1, Byte.MAX_VALUE));
         // Checked before reading the body, so that a corrupt entry cannot overflow the stack.
         if (type.kind() == Authored.class) {
-            throw body.damaged("the wrapped command has an author too");
+            throw body.corruption("the wrapped command has an author too");
         }
         Command command = type.readBody(timeMillis, body);
         try {
             return new Authored(new Author(kind, account, address, reason, operation, undoes), command);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("author", e);
+            throw body.corruption("author", e);
         }
     }
 }

@@ -80,7 +80,7 @@ final class BrokerRowsCodec {
             try {
                 rows.row(key, body.readVarint("replace", 0, 1) == 1);
             } catch (InvalidPositionException e) {
-                throw body.damaged("key", e);
+                throw body.corruption("key", e);
             }
             int nextId = 0;
             for (int left = body.readVarint("rowPositions", 0, positions - rows.positions()); left > 0; left--) {
@@ -90,7 +90,7 @@ final class BrokerRowsCodec {
             }
         }
         if (rows.positions() < positions) {
-            throw body.damaged("positions=%d, expected %d".formatted(rows.positions(), positions));
+            throw body.corruption("positions=%d, expected %d".formatted(rows.positions(), positions));
         }
         return rows.build();
     }

@@ -49,7 +49,7 @@ final class ClaimBrokerCodec implements BodyCodec<ClaimBroker> {
         try {
             return new ClaimBroker(timeMillis, broker, previousToken, new Claimant(epoch, owner, session, acting));
         } catch (IllegalArgumentException e) {
-            throw body.damaged("claimant", e);
+            throw body.corruption("claimant", e);
         }
     }
 }

@@ -45,7 +45,7 @@ final class ClaimGroupCodec implements BodyCodec<ClaimGroup> {
         try {
             return new ClaimGroup(timeMillis, group, scope, previousToken, owner, session);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("claim", e);
+            throw body.corruption("claim", e);
         }
     }
 }

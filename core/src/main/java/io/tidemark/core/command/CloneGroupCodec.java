@@ -33,7 +33,7 @@ final class CloneGroupCodec implements BodyCodec<CloneGroup> {
         try {
             return new CloneGroup(timeMillis, source, destination);
         } catch (InvalidPositionException e) {
-            throw body.damaged("clone", e);
+            throw body.corruption("clone", e);
         }
     }
 }

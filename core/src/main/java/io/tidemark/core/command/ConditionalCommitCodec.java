@@ -87,7 +87,7 @@ final class ConditionalCommitCodec implements BodyCodec<ConditionalCommit> {
             }
             return new ConditionalCommit(timeMillis, positions, fence);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("commit", e);
+            throw body.corruption("commit", e);
         }
     }
 }

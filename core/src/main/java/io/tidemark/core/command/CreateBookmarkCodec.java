@@ -31,7 +31,7 @@ final class CreateBookmarkCodec implements BodyCodec<CreateBookmark> {
         try {
             return new CreateBookmark(timeMillis, name, group);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("bookmark", e);
+            throw body.corruption("bookmark", e);
         }
     }
 }

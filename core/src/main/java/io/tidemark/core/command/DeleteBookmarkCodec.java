@@ -31,7 +31,7 @@ final class DeleteBookmarkCodec implements BodyCodec<DeleteBookmark> {
         try {
             return new DeleteBookmark(timeMillis, name, group);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("bookmark", e);
+            throw body.corruption("bookmark", e);
         }
     }
 }

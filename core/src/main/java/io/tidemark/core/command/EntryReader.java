@@ -26,18 +26,18 @@ final class EntryReader {
         long value = 0;
         for (int shift = 0; shift < Varint.LONG_BYTES_MAX * 7; shift += 7) {
             if (at == end) {
-                throw damaged("truncated varint");
+                throw corruption("truncated varint");
             }
             byte next = bytes[at++];
             value |= (next & 0x7fL) << shift;
             if (next >= 0) {
                 if (next == 0 && shift > 0) {
-                    throw damaged("varint is not in its shortest encoding");
+                    throw corruption("varint is not in its shortest encoding");
                 }
                 return value;
             }
         }
-        throw damaged("varint has more than 63 bits");
+        throw corruption("varint has more than 63 bits");
     }
 
     /**
@@ -47,7 +47,7 @@ final class EntryReader {
     int readVarint(String what, int least, int most) throws DamagedCommandException {
         long value = readVarint();
         if (value < least || value > most) {
-            throw damaged("%s=%d, expected %d to %d".formatted(what, value, least, most));
+            throw corruption("%s=%d, expected %d to %d".formatted(what, value, least, most));
         }
         return (int) value;
     }
@@ -60,7 +60,7 @@ final class EntryReader {
         int length = readVarint(what, least, most);
         // Checked after reading the length, so that remaining() excludes the length prefix.
         if (length > remaining()) {
-            throw damaged("%s=%d, expected at most %d".formatted(what, length, remaining()));
+            throw corruption("%s=%d, expected at most %d".formatted(what, length, remaining()));
         }
         String text = new String(bytes, at, length, StandardCharsets.ISO_8859_1);
         at += length;
@@ -72,7 +72,7 @@ final class EntryReader {
         byte[] encoded = readAscii(what, 0, most).getBytes(StandardCharsets.ISO_8859_1);
         String text = new String(encoded, StandardCharsets.UTF_8);
         if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
-            throw damaged(what + "=" + encoded.length + ", but those bytes are not valid UTF-8");
+            throw corruption(what + "=" + encoded.length + ", but those bytes are not valid UTF-8");
         }
         return text;
     }
@@ -83,7 +83,7 @@ final class EntryReader {
         try {
             return RowKey.requireValid(key);
         } catch (InvalidPositionException e) {
-            throw damaged("key", e);
+            throw corruption("key", e);
         }
     }
 
@@ -92,25 +92,25 @@ final class EntryReader {
         try {
             return RowKey.requireBroker(readAscii("brokerLength", 0, RowKey.LENGTH_MAX));
         } catch (InvalidPositionException e) {
-            throw damaged("broker", e);
+            throw corruption("broker", e);
         }
     }
 
     /** Creates the exception for an invalid name or value. */
-    DamagedCommandException damaged(String what, IllegalArgumentException cause) {
-        DamagedCommandException damaged = damaged(what + ": " + cause.getMessage());
-        damaged.initCause(cause);
-        return damaged;
+    DamagedCommandException corruption(String what, IllegalArgumentException cause) {
+        DamagedCommandException corrupt = corruption(what + ": " + cause.getMessage());
+        corrupt.initCause(cause);
+        return corrupt;
     }
 
     /** Checks that the body has no trailing bytes. */
     void requireEnd() throws DamagedCommandException {
         if (remaining() > 0) {
-            throw damaged("bytes left=" + remaining());
+            throw corruption("bytes left=" + remaining());
         }
     }
 
-    DamagedCommandException damaged(String what) {
+    DamagedCommandException corruption(String what) {
         return new DamagedCommandException("at=" + at + ": " + what);
     }
 }

@@ -39,7 +39,7 @@ final class NoteBrokerCodec implements BodyCodec<NoteBroker> {
         try {
             return new NoteBroker(broker, new Notice(kind, text, timeMillis), informational);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("notice", e);
+            throw body.corruption("notice", e);
         }
     }
 }

@@ -36,13 +36,13 @@ final class PositionKeyCodec {
     PositionKey read(EntryReader body) throws DamagedCommandException {
         String key = body.readAscii("keyLength", row.isEmpty() ? 1 : 0, RowKey.LENGTH_MAX);
         if (key.equals(row)) {
-            throw body.damaged("key=" + row + " twice in a row");
+            throw body.corruption("key=" + row + " twice in a row");
         }
         if (!key.isEmpty()) {
             try {
                 row = RowKey.requireValid(key);
             } catch (IllegalArgumentException e) {
-                throw body.damaged("key", e);
+                throw body.corruption("key", e);
             }
         }
         return new PositionKey(row, body.readVarint("queueId", 0, PositionKey.QUEUE_ID_MAX));

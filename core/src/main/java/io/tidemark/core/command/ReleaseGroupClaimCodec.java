@@ -36,7 +36,7 @@ final class ReleaseGroupClaimCodec implements BodyCodec<ReleaseGroupClaim> {
         try {
             return new ReleaseGroupClaim(timeMillis, group, scope, token);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("claim", e);
+            throw body.corruption("claim", e);
         }
     }
 }

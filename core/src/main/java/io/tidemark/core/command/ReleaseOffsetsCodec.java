@@ -63,7 +63,7 @@ final class ReleaseOffsetsCodec implements BodyCodec<ReleaseOffsets> {
         while (keys.size() < positions) {
             String row = body.readRowKey();
             if (row.equals(before)) {
-                throw body.damaged("key=" + row + " twice in a row");
+                throw body.corruption("key=" + row + " twice in a row");
             }
             int run = body.readVarint("runPositions", 1, positions - keys.size());
             for (int i = 0; i < run; i++) {

@@ -50,7 +50,8 @@ final class RestoreOffsetsCodec implements BodyCodec<RestoreOffsets> {
         for (int left = body.readVarint("positions", 1, body.remaining()); left > 0; left--) {
             PositionKey key = keys.read(body);
             if (!offsets.isEmpty() && key.compareTo(offsets.lastKey()) <= 0) {
-                throw body.damaged("key=%s queueId=%d is not in ascending order".formatted(key.row(), key.queueId()));
+                throw body.corruption(
+                        "key=%s queueId=%d is not in ascending order".formatted(key.row(), key.queueId()));
             }
             offsets.put(key, body.readVarint("hasOffset", 0, 1) == 1 ? body.readVarint() : OffsetView.NONE);
         }

@@ -37,7 +37,7 @@ final class RowSelectionCodec {
         try {
             return new RowSelection(topic, group, broker);
         } catch (InvalidPositionException e) {
-            throw body.damaged("selection", e);
+            throw body.corruption("selection", e);
         }
     }
 }

@@ -98,7 +98,7 @@ final class WriteBrokerOffsetsCodec implements BodyCodec<WriteBrokerOffsets> {
                     new BrokerWrite(token, sequence, seen, logPosition, mark, skipped, rows, lineage, observing),
                     previous);
         } catch (IllegalArgumentException e) {
-            throw body.damaged("write", e);
+            throw body.corruption("write", e);
         }
     }
 }

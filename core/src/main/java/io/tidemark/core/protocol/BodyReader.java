@@ -37,7 +37,7 @@ public final class BodyReader {
     int version(int oldest, int newest) {
         int version = remaining() == 0 ? -1 : bytes[at++] & 0xFF;
         if (version < oldest || version > newest) {
-            throw damaged("version=" + version + ", expected " + oldest + (newest == oldest ? "" : " to " + newest));
+            throw corruption("version=" + version + ", expected " + oldest + (newest == oldest ? "" : " to " + newest));
         }
         return version;
     }
@@ -45,11 +45,11 @@ public final class BodyReader {
     /** Reads a byte of flags, of which only those in {@code allowed} may be set. */
     public int flags(int allowed) {
         if (remaining() == 0) {
-            throw damaged("truncated flags");
+            throw corruption("truncated flags");
         }
         int flags = bytes[at++] & 0xFF;
         if ((flags & ~allowed) != 0) {
-            throw damaged("flags=" + flags + " before at=" + at + ", expected at most " + allowed);
+            throw corruption("flags=" + flags + " before at=" + at + ", expected at most " + allowed);
         }
         return flags;
     }
@@ -59,7 +59,7 @@ public final class BodyReader {
         long value = 0;
         for (int i = 0; i < VARINT_BYTES_MAX; i++) {
             if (at == bytes.length) {
-                throw damaged("truncated varint");
+                throw corruption("truncated varint");
             }
             byte next = bytes[at++];
             if (i == VARINT_BYTES_MAX - 1 && (next & 0xFE) != 0) {
@@ -70,14 +70,14 @@ public final class BodyReader {
                 return value;
             }
         }
-        throw damaged("the varint before at=" + at + " has more than 64 bits");
+        throw corruption("the varint before at=" + at + " has more than 64 bits");
     }
 
     /** Reads an element count, and checks that so many elements of at least {@code bytesEach} bytes can follow. */
     public int count(String what, int bytesEach) {
         long count = varint();
         if (count < 0 || count > remaining() / bytesEach) {
-            throw damaged(what + "=" + Long.toUnsignedString(count) + " remainingBytes=" + remaining());
+            throw corruption(what + "=" + Long.toUnsignedString(count) + " remainingBytes=" + remaining());
         }
         return (int) count;
     }
@@ -86,7 +86,7 @@ public final class BodyReader {
     public int index(String what, int size) {
         long index = varint();
         if (index < 0 || index >= size) {
-            throw damaged(what + "=" + Long.toUnsignedString(index) + ", expected less than " + size);
+            throw corruption(what + "=" + Long.toUnsignedString(index) + ", expected less than " + size);
         }
         return (int) index;
     }
@@ -117,11 +117,11 @@ public final class BodyReader {
 
     public void end() {
         if (remaining() != 0) {
-            throw damaged("at=" + at + " remainingBytes=" + remaining() + ", expected the end");
+            throw corruption("at=" + at + " remainingBytes=" + remaining() + ", expected the end");
         }
     }
 
-    public static InvalidFieldException damaged(String what) {
+    public static InvalidFieldException corruption(String what) {
         return new InvalidFieldException(FieldName.BODY, "body: " + what);
     }
 }

@@ -95,7 +95,7 @@ public final class BrokerRowsBody {
     private static int readRowCount(BodyReader in, int rowsMax) {
         int rows = in.count("rows", ELEMENT_BYTES_MIN);
         if (rows > rowsMax) {
-            throw BodyReader.damaged("rows=" + rows + ", expected at most " + rowsMax);
+            throw BodyReader.corruption("rows=" + rows + ", expected at most " + rowsMax);
         }
         return rows;
     }
@@ -109,13 +109,13 @@ public final class BrokerRowsBody {
             content.row(in.text(), in.flags(REPLACE) != 0);
             int positions = in.count(FieldName.POSITIONS, ELEMENT_BYTES_MIN);
             if (positions > positionsMax - content.positions) {
-                throw BodyReader.damaged("positions=" + (content.positions + positions) + " up to row " + row
+                throw BodyReader.corruption("positions=" + (content.positions + positions) + " up to row " + row
                         + ", expected at most " + positionsMax);
             }
             for (int i = 0; i < positions; i++) {
                 long queueId = in.varint();
                 if (queueId < 0 || queueId > Integer.MAX_VALUE) {
-                    throw BodyReader.damaged("queueId=" + Long.toUnsignedString(queueId) + " in row " + row
+                    throw BodyReader.corruption("queueId=" + Long.toUnsignedString(queueId) + " in row " + row
                             + ", expected at most " + Integer.MAX_VALUE);
                 }
                 content.position((int) queueId, in.varint(), in.flags(positionFlags) != 0);
@@ -234,7 +234,7 @@ public final class BrokerRowsBody {
             }
             int previous = positions == starts[rows - 1] ? -1 : queueIds[positions - 1];
             if (queueId <= previous) {
-                throw BodyReader.damaged(
+                throw BodyReader.corruption(
                         "queueId=" + queueId + " in row " + (rows - 1) + ", expected more than " + previous);
             }
             if (positions == queueIds.length) {

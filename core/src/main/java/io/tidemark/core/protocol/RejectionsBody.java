@@ -38,7 +38,7 @@ public record RejectionsBody(List<Rejection> rejections) {
 
         public Rejection {
             if (row < 0 || queueId < WHOLE_ROW || reason.isEmpty()) {
-                throw BodyReader.damaged("row=" + row + " queueId=" + queueId + " reasonLength=" + reason.length()
+                throw BodyReader.corruption("row=" + row + " queueId=" + queueId + " reasonLength=" + reason.length()
                         + ", expected a row, a queue id or -1, and a reason");
             }
         }
@@ -59,7 +59,7 @@ public record RejectionsBody(List<Rejection> rejections) {
             int row = in.index(FieldName.ROW, BrokerRowsBody.ROWS_MAX);
             long queueId = in.varint() - 1;
             if (queueId < WHOLE_ROW || queueId > Integer.MAX_VALUE) {
-                throw BodyReader.damaged(
+                throw BodyReader.corruption(
                         "queueId=" + Long.toUnsignedString(queueId) + ", expected at most " + Integer.MAX_VALUE);
             }
             String text = in.text();

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  */
 public final class OffsetSnapshotLoader {
 
-    private static final String DAMAGED =
+    private static final String CORRUPT =
             "nothing was loaded from it; it cannot be repaired by hand: use 'member replace' to "
                     + "restore this node from the other nodes, which have the whole table";
 
@@ -24,8 +24,8 @@ public final class OffsetSnapshotLoader {
      * @throws IOException the file is missing or cannot be read
      */
     public LoadedSnapshot load(Path file) throws IOException {
-        new SnapshotChecksum(file, DAMAGED).verify();
-        try (OffsetJsonReader json = OffsetJsonReader.strict(file, DAMAGED)) {
+        new SnapshotChecksum(file, CORRUPT).verify();
+        try (OffsetJsonReader json = OffsetJsonReader.strict(file, CORRUPT)) {
             return new SnapshotText(json).read();
         } catch (SnapshotFormatException e) {
             // A newer format may fail to parse before its format number is reached. Report that as unsupported, not
@@ -37,7 +37,7 @@ public final class OffsetSnapshotLoader {
 
     private static void requireKnownFormat(Path file, SnapshotFormatException failure) throws IOException {
         OptionalLong format;
-        try (OffsetJsonReader json = OffsetJsonReader.strict(file, DAMAGED)) {
+        try (OffsetJsonReader json = OffsetJsonReader.strict(file, CORRUPT)) {
             format = SnapshotText.format(json);
         } catch (SnapshotFormatException e) {
             failure.addSuppressed(e);

@@ -75,7 +75,7 @@ class ChangeCodecTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void everyCutBodyWithAGoodChecksumIsDamage(Entry entry) {
+    void everyCutBodyWithAGoodChecksumIsCorruption(Entry entry) {
         byte[] whole = EntryBytes.ofHex(entry.hex);
         for (int length = 12; length < whole.length; length++) {
             byte[] cut = EntryBytes.withChecksum(Arrays.copyOf(whole, length));
@@ -107,7 +107,7 @@ class ChangeCodecTest {
                 NO_OP + "00", // a byte left over
                 RAISE + "00", // no such level
             })
-    void bodyThatContradictsItselfIsDamage(String hex) {
+    void bodyThatContradictsItselfIsCorruption(String hex) {
         assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(hex))))
                 .isInstanceOf(DamagedCommandException.class);
     }

@@ -67,7 +67,7 @@ class ClaimsTextTest {
     void anEditedClaimIsRejectedEvenWithAValidChecksum(String text, String edited, String problem) throws IOException {
         Path file = directory.resolve("edited.json");
         Files.writeString(
-                file, DamagedSnapshotTest.withChecksum(Files.readString(GOLDEN).replace(text, edited)));
+                file, CorruptSnapshotTest.withChecksum(Files.readString(GOLDEN).replace(text, edited)));
 
         assertThatThrownBy(() -> new OffsetSnapshotLoader().load(file))
                 .isInstanceOf(SnapshotFormatException.class)

@@ -95,7 +95,7 @@ class FormatSixTest {
         assertThat(text).containsOnlyOnce("\"noticeTime\":1795348409833,\"observing\":1,\"unseen\"");
         assertThat(new OffsetSnapshotLoader().load(file).table().claims()).isEqualTo(table.claims());
 
-        Files.writeString(file, DamagedSnapshotTest.withChecksum(text.replace("\"observing\":1,", "")));
+        Files.writeString(file, CorruptSnapshotTest.withChecksum(text.replace("\"observing\":1,", "")));
         assertThatThrownBy(() -> new OffsetSnapshotLoader().load(file)).hasMessageContaining("tableHash");
 
         Path converted = directory.resolve("converted.json");
@@ -153,7 +153,7 @@ class FormatSixTest {
     void anEditedClaimIsRejectedEvenWithAValidChecksum(String text, String edited, String problem) throws IOException {
         Path file = directory.resolve("edited.json");
         Files.writeString(
-                file, DamagedSnapshotTest.withChecksum(Files.readString(GOLDEN).replace(text, edited)));
+                file, CorruptSnapshotTest.withChecksum(Files.readString(GOLDEN).replace(text, edited)));
 
         assertThatThrownBy(() -> new OffsetSnapshotLoader().load(file))
                 .isInstanceOf(SnapshotFormatException.class)

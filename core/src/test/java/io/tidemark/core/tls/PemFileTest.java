@@ -107,7 +107,7 @@ class PemFileTest {
     }
 
     @Test
-    void damageIsNamed() throws Exception {
+    void corruptionIsNamed() throws Exception {
         certify("node", "ed25519");
         String certificate = Files.readString(file("node.crt"));
         Files.writeString(file("torn.crt"), certificate + certificate.replaceFirst("\nMII", "\nMIII"));

@@ -33,7 +33,7 @@ final class RefusingVoter {
     }
 
     /** Starts it, and requires that it ends because of this file, without having served anything. */
-    void requireDamaged(Path file) {
+    void requireCorrupt(Path file) {
         requireThatItRefuses(4, file.toString(), "member replace");
     }
 

@@ -66,7 +66,7 @@ final class SwappedOffsets implements Fault {
             RefusingVoter.requireNothingForged(round, node);
         } else {
             RefusingVoter voter = new RefusingVoter(round, node);
-            voter.requireDamaged(file);
+            voter.requireCorrupt(file);
             voter.bringBack();
         }
     }

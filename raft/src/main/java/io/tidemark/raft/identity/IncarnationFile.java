@@ -3,7 +3,7 @@ package io.tidemark.raft.identity;
 import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.DirectoryFailedException;
 import io.tidemark.raft.storage.ChecksummedFile;
-import io.tidemark.raft.storage.DamagedFileException;
+import io.tidemark.raft.storage.CorruptFileException;
 import io.tidemark.raft.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,10 +31,10 @@ final class IncarnationFile {
             return file.read().getOrDefault("incarnation", "");
         } catch (NoSuchFileException e) {
             return create();
-        } catch (DamagedFileException e) {
+        } catch (CorruptFileException e) {
             throw new DamagedStorageException(
                     file.path(),
-                    e.damage(),
+                    e.corruption(),
                     "This node never belonged to a cluster: delete the file and start again.",
                     e);
         } catch (IOException e) {

@@ -57,7 +57,7 @@ public final class LoneFounder {
         try {
             present = new IdentityFile(directory).read();
         } catch (IOException e) {
-            throw StorageInspection.damaged(directory.identityFile(), e);
+            throw StorageInspection.corruption(directory.identityFile(), e);
         }
         if (present.isPresent() && !present.get().nodeId().equals(settings.nodeId())) {
             throw new WrongNodeException(directory.identityFile(), present.get().nodeId(), settings.nodeId());

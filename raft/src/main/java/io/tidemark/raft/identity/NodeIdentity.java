@@ -170,7 +170,7 @@ public final class NodeIdentity implements AutoCloseable {
         try {
             known = identityFile.read();
         } catch (IOException e) {
-            return replaceDamaged(Optional.empty(), StorageInspection.damaged(directory.identityFile(), e));
+            return replaceCorrupt(Optional.empty(), StorageInspection.corruption(directory.identityFile(), e));
         }
         if (known.isPresent()) {
             if (!known.get().nodeId().equals(settings.nodeId())) {
@@ -185,8 +185,8 @@ public final class NodeIdentity implements AutoCloseable {
         StorageInspection.Finding found;
         try {
             found = StorageInspection.inspect(directory, snapshotTables);
-        } catch (DamagedStorageException damage) {
-            return replaceDamaged(known, damage);
+        } catch (DamagedStorageException corruption) {
+            return replaceCorrupt(known, corruption);
         }
         if (known.isPresent()) {
             return found.complete() ? restart(known.get()) : rejoin(known, found.missing());
@@ -295,21 +295,22 @@ public final class NodeIdentity implements AutoCloseable {
     }
 
     /** Handles corrupt storage. Fails unless a leader confirms in time that this node is not a voter. */
-    private StoredIdentity replaceDamaged(Optional<StoredIdentity> known, DamagedStorageException damage)
+    private StoredIdentity replaceCorrupt(Optional<StoredIdentity> known, DamagedStorageException corruption)
             throws StoreStartException {
         storageLost(known);
-        LOG.error("{}", damage.getMessage());
+        LOG.error("{}", corruption.getMessage());
         if (settings.waitWhenEmpty()) {
-            return awaitReplacement(known, "its storage is corrupt (" + damage.file() + ": " + damage.damage() + ")");
+            return awaitReplacement(
+                    known, "its storage is corrupt (" + corruption.file() + ": " + corruption.corruption() + ")");
         }
         Optional<ClusterEnquiry.Answer> answer =
-                enquiry().askLeader("its storage is corrupt (" + damage.damage() + ")", CORRUPTION_TIMEOUT);
+                enquiry().askLeader("its storage is corrupt (" + corruption.corruption() + ")", CORRUPTION_TIMEOUT);
         if (answer.isEmpty()) {
-            throw damage;
+            throw corruption;
         }
         requireSameCluster(known, answer.get());
         if (answer.get().voter()) {
-            throw damage;
+            throw corruption;
         }
         return startEmpty(answer.get());
     }

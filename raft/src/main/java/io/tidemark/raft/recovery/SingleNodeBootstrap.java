@@ -81,7 +81,7 @@ public final class SingleNodeBootstrap implements Founding {
             }
         } catch (DamagedStorageException e) {
             throw new IOException(
-                    e.file() + " cannot be used: " + e.damage()
+                    e.file() + " cannot be used: " + e.corruption()
                             + ". Nothing was changed. You can restore any node's consumerOffset.json as a"
                             + " backup if it passes 'tidemark verify'.",
                     e);

@@ -85,12 +85,12 @@ public final class NodeSnapshots implements TableSnapshots, AutoCloseable {
             Troubles troubles,
             StoreObserver observer,
             StartFault startFault,
-            Consumer<RuntimeException> onDamagedLog) {
+            Consumer<RuntimeException> onCorruptLog) {
         this.table = table;
         this.startFault = startFault;
         SnapshotBallast ballast = new SnapshotBallast(directory);
         this.serviceFactory =
-                new TidemarkServiceFactory(directory, ballast, startFault, observer::logged, onDamagedLog);
+                new TidemarkServiceFactory(directory, ballast, startFault, observer::logged, onCorruptLog);
         SnapshotOrigin origin = new SnapshotOrigin(identity.clusterId(), identity.nodeId());
         this.store = new OffsetSnapshotStore(origin, loader, ballast, serviceFactory::recordLogEnd);
         this.current = new NodeTable(table, node, origin);

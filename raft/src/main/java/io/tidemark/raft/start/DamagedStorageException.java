@@ -8,25 +8,25 @@ public final class DamagedStorageException extends StoreStartException {
     private static final long serialVersionUID = 1L;
 
     private final String file;
-    private final String damage;
+    private final String corruption;
 
     /**
      * Creates the exception.
      *
-     * @param damage a description of the corruption, with the log index if there is one
+     * @param corruption a description of the corruption, with the log index if there is one
      * @param remedy what the operator should do
      */
-    public DamagedStorageException(Path file, String damage, String remedy) {
-        super("corrupt storage: file=" + file + ", " + damage + ". " + remedy);
+    public DamagedStorageException(Path file, String corruption, String remedy) {
+        super("corrupt storage: file=" + file + ", " + corruption + ". " + remedy);
         this.file = file.toString();
-        this.damage = damage;
+        this.corruption = corruption;
     }
 
     /** Like {@link #DamagedStorageException(Path, String, String)}, with a cause. */
-    public DamagedStorageException(Path file, String damage, String remedy, Throwable cause) {
-        super("corrupt storage: file=" + file + ", " + damage + ". " + remedy, cause);
+    public DamagedStorageException(Path file, String corruption, String remedy, Throwable cause) {
+        super("corrupt storage: file=" + file + ", " + corruption + ". " + remedy, cause);
         this.file = file.toString();
-        this.damage = damage;
+        this.corruption = corruption;
     }
 
     /** Returns the corrupt file or directory. */
@@ -35,7 +35,7 @@ public final class DamagedStorageException extends StoreStartException {
     }
 
     /** Returns a description of the corruption. */
-    public String damage() {
-        return damage;
+    public String corruption() {
+        return corruption;
     }
 }

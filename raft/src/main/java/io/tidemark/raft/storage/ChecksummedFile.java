@@ -44,7 +44,7 @@ public final class ChecksummedFile {
      * Reads the fields in the order in which they were written.
      *
      * @throws NoSuchFileException when there is no file
-     * @throws DamagedFileException when the file is not exactly what was written
+     * @throws CorruptFileException when the file is not exactly what was written
      */
     public Map<String, String> read() throws IOException {
         return text.parse(path, Files.readAllBytes(path));

@@ -51,23 +51,23 @@ final class ChecksummedText {
      * Returns the fields in the order in which they were written.
      *
      * @param path the source of the text, for error messages
-     * @throws DamagedFileException if the text is corrupt
+     * @throws CorruptFileException if the text is corrupt
      */
-    Map<String, String> parse(Path path, byte[] content) throws DamagedFileException {
+    Map<String, String> parse(Path path, byte[] content) throws CorruptFileException {
         Map<String, String> fields = new LinkedHashMap<>();
         String[] lines = new String(content, StandardCharsets.UTF_8).split("\n", -1);
         for (int i = 1; i < lines.length - 2; i++) {
             int equals = lines[i].indexOf('=');
             if (equals < 0) {
-                throw new DamagedFileException(path, "line " + (i + 1) + " has no '='");
+                throw new CorruptFileException(path, "line " + (i + 1) + " has no '='");
             }
             fields.put(lines[i].substring(0, equals), lines[i].substring(equals + 1));
         }
         if (!lines[0].equals(title)) {
-            throw new DamagedFileException(path, "the first line is not '" + title + "'");
+            throw new CorruptFileException(path, "the first line is not '" + title + "'");
         }
         if (!Arrays.equals(content, render(fields))) {
-            throw new DamagedFileException(path, "its checksum does not match its content");
+            throw new CorruptFileException(path, "its checksum does not match its content");
         }
         return fields;
     }

@@ -78,7 +78,7 @@ final class LogEnd {
             long index = Long.parseLong(fields.getOrDefault("index", ""));
             return new LogEnd(file, new Place(index, Long.parseLong(fields.getOrDefault("term", ""))));
         } catch (NumberFormatException e) {
-            throw new DamagedFileException(file.path(), "it has no index and term");
+            throw new CorruptFileException(file.path(), "it has no index and term");
         }
     }
 

@@ -29,12 +29,12 @@ final class RaftMetaFile {
         Map<String, String> fields = file.read();
         PeerId votedFor = new PeerId();
         if (!votedFor.parse(fields.getOrDefault("votedFor", ""))) {
-            throw new DamagedFileException(file.path(), "votedFor is not a peer");
+            throw new CorruptFileException(file.path(), "votedFor is not a peer");
         }
         try {
             return new Promise(Long.parseLong(fields.getOrDefault("term", "")), votedFor);
         } catch (NumberFormatException e) {
-            throw new DamagedFileException(file.path(), "term is not a number");
+            throw new CorruptFileException(file.path(), "term is not a number");
         }
     }
 

@@ -106,13 +106,13 @@ final class RocksLog implements AutoCloseable {
     /**
      * Opens a log read-only, without changing its directory.
      *
-     * @param damaged whether to skip corrupt records in RocksDB's write-ahead log instead of failing
+     * @param corrupt whether to skip corrupt records in RocksDB's write-ahead log instead of failing
      */
-    static RocksLog openReadOnly(Path directory, boolean damaged) throws RocksDBException {
+    static RocksLog openReadOnly(Path directory, boolean corrupt) throws RocksDBException {
         RocksDB.loadLibrary();
         LRUCache cache = new LRUCache(8 * MIB);
         Options options = options(cache, false);
-        if (damaged) {
+        if (corrupt) {
             options.setWalRecoveryMode(WALRecoveryMode.SkipAnyCorruptedRecords).setParanoidChecks(false);
         }
         WriteOptions writes = new WriteOptions();
@@ -263,15 +263,15 @@ final class RocksLog implements AutoCloseable {
      * Returns the first readable index after an entry in a corrupt block or file; empty if there is none. Tries every
      * index, because RocksDB does not report where the corruption ends.
      */
-    OptionalLong firstReadableAfter(long damaged) {
-        long last = damaged;
+    OptionalLong firstReadableAfter(long corrupt) {
+        long last = corrupt;
         for (LiveFileMetaData file : db.getLiveFilesMetaData()) {
             if (file.largestKey().length == Long.BYTES) {
                 last = Math.max(last, indexOf(file.largestKey()));
             }
         }
         // Entries after the last table file may exist only in the write-ahead log.
-        for (long index = damaged + 1; index <= last + 1; index++) {
+        for (long index = corrupt + 1; index <= last + 1; index++) {
             if (isReadable(index)) {
                 return OptionalLong.of(index);
             }

@@ -51,7 +51,7 @@ public final class RocksStoppedLog implements StoppedLog {
             reading.beginAt(firstIndex(log, reading));
             boolean more = true;
             while (more) {
-                more = readUntilDamaged(log, reading);
+                more = readUntilCorrupt(log, reading);
             }
         } catch (RocksDBException e) {
             reading.report(LoggedEntry.problem(
@@ -62,7 +62,7 @@ public final class RocksStoppedLog implements StoppedLog {
     }
 
     /** Reads to the end of the log, or to a corrupt range, which it reports and skips. Returns whether to continue. */
-    private static boolean readUntilDamaged(RocksLog log, LogReading reading) throws IOException, RocksDBException {
+    private static boolean readUntilCorrupt(RocksLog log, LogReading reading) throws IOException, RocksDBException {
         try {
             log.forEachFrom(reading.next(), reading::take);
             return false;
@@ -107,7 +107,7 @@ public final class RocksStoppedLog implements StoppedLog {
             return StorageInspection.readLogEnd(data).recorded();
         } catch (DamagedStorageException e) {
             reading.report(LoggedEntry.problem(
-                    null, "the recorded end of the log is unknown: " + e.file() + ": " + e.damage()));
+                    null, "the recorded end of the log is unknown: " + e.file() + ": " + e.corruption()));
             return LogEnd.Place.NONE;
         } catch (DirectoryFailedException e) {
             throw new IOException(e.getMessage(), e);

@@ -56,17 +56,17 @@ final class SnapshotMetaFile {
     /**
      * Reads and verifies a meta file.
      *
-     * @throws DamagedFileException if the file is corrupt
+     * @throws CorruptFileException if the file is corrupt
      */
     static Content read(Path path) throws IOException {
         LocalSnapshotPbMeta content = content(path);
         if (content.getFilesCount() != 1 || !content.getFiles(0).getName().equals(DataDirectory.OFFSETS_FILE)) {
-            throw new DamagedFileException(path, "it must list " + DataDirectory.OFFSETS_FILE + " and no other file");
+            throw new CorruptFileException(path, "it must list " + DataDirectory.OFFSETS_FILE + " and no other file");
         }
         LocalFileMeta table = content.getFiles(0).getMeta();
         String userMeta = table.getUserMeta().toStringUtf8();
         if (!userMeta.isEmpty() && !sealed(content.getMeta(), table).equals(table)) {
-            throw new DamagedFileException(path, "its checksum does not match its content");
+            throw new CorruptFileException(path, "its checksum does not match its content");
         }
         return new Content(content.getMeta(), table);
     }
@@ -81,23 +81,23 @@ final class SnapshotMetaFile {
     private static LocalSnapshotPbMeta content(Path path) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(path));
         if (!nextPart(path, bytes).toString(US_ASCII).equals(NAME)) {
-            throw new DamagedFileException(path, "it is not a " + NAME);
+            throw new CorruptFileException(path, "it is not a " + NAME);
         }
         ByteString message = nextPart(path, bytes);
         if (bytes.hasRemaining()) {
-            throw new DamagedFileException(path, "it has trailing bytes");
+            throw new CorruptFileException(path, "it has trailing bytes");
         }
         try {
             return LocalSnapshotPbMeta.parseFrom(message);
         } catch (InvalidProtocolBufferException e) {
-            throw new DamagedFileException(path, "its message cannot be read: " + e.getMessage());
+            throw new CorruptFileException(path, "its message cannot be read: " + e.getMessage());
         }
     }
 
-    private static ByteString nextPart(Path path, ByteBuffer bytes) throws DamagedFileException {
+    private static ByteString nextPart(Path path, ByteBuffer bytes) throws CorruptFileException {
         int length = bytes.remaining() < Integer.BYTES ? -1 : bytes.getInt();
         if (length < 0 || length > bytes.remaining()) {
-            throw new DamagedFileException(path, "it is truncated");
+            throw new CorruptFileException(path, "it is truncated");
         }
         ByteString part = ByteString.copyFrom(bytes.slice().limit(length));
         bytes.position(bytes.position() + length);

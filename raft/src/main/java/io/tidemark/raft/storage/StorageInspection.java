@@ -95,7 +95,7 @@ public final class StorageInspection {
         } catch (NoSuchFileException e) {
             throw missing(file);
         } catch (IOException e) {
-            throw damaged(file, e);
+            throw corruption(file, e);
         }
     }
 
@@ -106,7 +106,7 @@ public final class StorageInspection {
         } catch (NoSuchFileException e) {
             throw missing(file);
         } catch (IOException e) {
-            throw damaged(file, e);
+            throw corruption(file, e);
         }
     }
 
@@ -166,7 +166,7 @@ public final class StorageInspection {
         } catch (NoSuchFileException e) {
             throw missing(meta);
         } catch (IOException e) {
-            throw damaged(meta, e);
+            throw corruption(meta, e);
         }
         try {
             LoadedSnapshot loaded = tables.check(snapshot.offsets());
@@ -176,7 +176,7 @@ public final class StorageInspection {
             }
             return new SavedTable(content.meta(), loaded.table());
         } catch (IOException e) {
-            throw damaged(snapshot.offsets(), e);
+            throw corruption(snapshot.offsets(), e);
         }
     }
 
@@ -185,7 +185,7 @@ public final class StorageInspection {
         try {
             return NewestSnapshot.find(directory);
         } catch (IOException e) {
-            throw damaged(directory.snapshots(), e);
+            throw corruption(directory.snapshots(), e);
         }
     }
 
@@ -203,11 +203,12 @@ public final class StorageInspection {
      *
      * @throws DirectoryFailedException if permission was denied, which does not imply corruption
      */
-    public static DamagedStorageException damaged(Path file, IOException cause) throws DirectoryFailedException {
+    public static DamagedStorageException corruption(Path file, IOException cause) throws DirectoryFailedException {
         if (cause instanceof AccessDeniedException) {
             throw new DirectoryFailedException("read", file, cause);
         }
-        String damage = cause instanceof DamagedFileException damagedFile ? damagedFile.damage() : cause.toString();
-        return new DamagedStorageException(file, damage, REMEDY, cause);
+        String corruption =
+                cause instanceof CorruptFileException corruptFile ? corruptFile.corruption() : cause.toString();
+        return new DamagedStorageException(file, corruption, REMEDY, cause);
     }
 }

@@ -24,7 +24,7 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
     private final SnapshotBallast ballast;
     private final StartFault fault;
     private final LongConsumer logged;
-    private final Consumer<RuntimeException> onDamagedLog;
+    private final Consumer<RuntimeException> onCorruptLog;
     private final FollowerReads followerReads = new FollowerReads();
     private final ConfigurationHistory configurations = new ConfigurationHistory();
 
@@ -34,19 +34,19 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
      * Creates the factory.
      *
      * @param logged receives the duration of each log append, in nanoseconds
-     * @param onDamagedLog called when a log entry has become unreadable; the node must then stop
+     * @param onCorruptLog called when a log entry has become unreadable; the node must then stop
      */
     public TidemarkServiceFactory(
             DataDirectory directory,
             SnapshotBallast ballast,
             StartFault fault,
             LongConsumer logged,
-            Consumer<RuntimeException> onDamagedLog) {
+            Consumer<RuntimeException> onCorruptLog) {
         this.directory = directory;
         this.ballast = ballast;
         this.fault = fault;
         this.logged = logged;
-        this.onDamagedLog = onDamagedLog;
+        this.onCorruptLog = onCorruptLog;
     }
 
     /** The directory whose parts are {@code logUri}, {@code raftMetaUri} and {@code snapshotUri}. */
@@ -82,7 +82,7 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
     public LogStorage createLogStorage(String uri, RaftOptions raftOptions) {
         requireArgument(uri.equals(directory.log().toString()), "logUri=" + uri + ", expected " + directory.log());
         VerifiedLogStorage created =
-                new VerifiedLogStorage(directory, raftOptions.isSync(), fault, configurations, logged, onDamagedLog);
+                new VerifiedLogStorage(directory, raftOptions.isSync(), fault, configurations, logged, onCorruptLog);
         log = created;
         return created;
     }

@@ -90,12 +90,12 @@ final class TwoBlockFile {
      * Reads the newest fields, in the order in which they were written. Changes nothing; see {@link #settle}.
      *
      * @throws NoSuchFileException when there is no file
-     * @throws DamagedFileException when either block is not exactly what was written
+     * @throws CorruptFileException when either block is not exactly what was written
      */
     Map<String, String> read() throws IOException {
         byte[] content = Files.readAllBytes(path);
         if (content.length != BLOCKS * BLOCK_BYTES) {
-            throw new DamagedFileException(
+            throw new CorruptFileException(
                     path, "it has %d bytes, expected %d".formatted(content.length, BLOCKS * BLOCK_BYTES));
         }
         Map<String, String> first = parse(Arrays.copyOf(content, BLOCK_BYTES));
@@ -110,7 +110,7 @@ final class TwoBlockFile {
         sequence = Math.max(firstSequence, secondSequence);
         if (Math.abs(firstSequence - secondSequence) != 1 || firstSequence % BLOCKS == 0) {
             sequence = NOT_READ;
-            throw new DamagedFileException(
+            throw new CorruptFileException(
                     path,
                     "its blocks have sequence=%d and sequence=%d, which are not consecutive"
                             .formatted(firstSequence, secondSequence));
@@ -148,7 +148,7 @@ final class TwoBlockFile {
         return block;
     }
 
-    private Map<String, String> parse(byte[] block) throws DamagedFileException {
+    private Map<String, String> parse(byte[] block) throws CorruptFileException {
         int end = block.length;
         while (end > 1 && block[end - 2] == FILLING && block[end - 1] == FILLING) {
             end--; // strip the padding, but keep the text's final line feed
@@ -156,11 +156,11 @@ final class TwoBlockFile {
         return text.parse(path, Arrays.copyOf(block, end));
     }
 
-    private long takeSequence(Map<String, String> fields) throws DamagedFileException {
+    private long takeSequence(Map<String, String> fields) throws CorruptFileException {
         try {
             return Long.parseLong(String.valueOf(fields.remove(SEQUENCE)));
         } catch (NumberFormatException e) {
-            throw new DamagedFileException(path, "a block has no sequence");
+            throw new CorruptFileException(path, "a block has no sequence");
         }
     }
 

@@ -43,7 +43,7 @@ final class VerifiedLog {
         this.configurations = configurations;
         Long first = log.firstIndex();
         if (first == null || first < 1) {
-            throw damaged("its first index is not recorded");
+            throw corruption("its first index is not recorded");
         }
         this.firstIndex = first;
     }
@@ -72,17 +72,17 @@ final class VerifiedLog {
     private boolean take(byte[] key, byte[] value) throws DamagedStorageException {
         long expected = last.index() == 0 ? firstIndex : last.index() + 1;
         if (key.length != Long.BYTES || RocksLog.indexOf(key) != expected) {
-            throw damaged("the entry with index=" + expected + " is missing");
+            throw corruption("the entry with index=" + expected + " is missing");
         }
         StoredEntry stored = StoredEntry.decode(expected, value, last.term());
         LogEntry entry = stored.entry();
         if (entry == null || !stored.problem().isEmpty()) {
-            throw damaged("the entry with index=" + expected + " " + stored.problem());
+            throw corruption("the entry with index=" + expected + " " + stored.problem());
         }
         long term = entry.getId().getTerm();
         String contradiction = recorded.contradiction(expected, term);
         if (!contradiction.isEmpty()) {
-            throw damaged("the entry with index=" + expected + " " + contradiction);
+            throw corruption("the entry with index=" + expected + " " + contradiction);
         }
         last = new LogEnd.Place(expected, term);
         if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
@@ -93,7 +93,7 @@ final class VerifiedLog {
 
     private void requireReaches(Extent extent) throws DamagedStorageException {
         if (extent.end() < recorded.index()) {
-            throw damaged("the log ends at index=" + extent.end() + ", but entries up to index=" + recorded.index()
+            throw corruption("the log ends at index=" + extent.end() + ", but entries up to index=" + recorded.index()
                     + " were acknowledged");
         }
     }
@@ -108,7 +108,7 @@ final class VerifiedLog {
                 old);
     }
 
-    private DamagedStorageException damaged(String damage) {
-        return new DamagedStorageException(log.directory(), damage, StorageInspection.REMEDY);
+    private DamagedStorageException corruption(String corruption) {
+        return new DamagedStorageException(log.directory(), corruption, StorageInspection.REMEDY);
     }
 }

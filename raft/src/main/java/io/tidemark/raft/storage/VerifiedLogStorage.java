@@ -54,7 +54,7 @@ final class VerifiedLogStorage implements LogStorage {
     private final StartFault fault;
     private final ConfigurationHistory configurations;
     private final LongConsumer logged;
-    private final Consumer<RuntimeException> onDamage;
+    private final Consumer<RuntimeException> onCorruption;
 
     /** The read lock is held while the database is used, and the write lock while it is opened or closed. */
     private final ReadWriteLock open = new ReentrantReadWriteLock();
@@ -83,7 +83,7 @@ final class VerifiedLogStorage implements LogStorage {
      *
      * @param sync whether an append is fsynced before it returns
      * @param logged receives the duration of each append, in nanoseconds
-     * @param onDamage called when an entry has become unreadable; the node must then stop
+     * @param onCorruption called when an entry has become unreadable; the node must then stop
      */
     VerifiedLogStorage(
             DataDirectory directory,
@@ -91,13 +91,13 @@ final class VerifiedLogStorage implements LogStorage {
             StartFault fault,
             ConfigurationHistory configurations,
             LongConsumer logged,
-            Consumer<RuntimeException> onDamage) {
+            Consumer<RuntimeException> onCorruption) {
         this.directory = directory;
         this.sync = sync;
         this.fault = fault;
         this.configurations = configurations;
         this.logged = logged;
-        this.onDamage = onDamage;
+        this.onCorruption = onCorruption;
     }
 
     @Override
@@ -208,21 +208,21 @@ final class VerifiedLogStorage implements LogStorage {
             }
             StoredEntry stored = StoredEntry.decode(index, bytes, 0);
             if (!stored.problem().isEmpty()) {
-                throw damaged(index, stored.problem(), null);
+                throw corruption(index, stored.problem(), null);
             }
             return stored.entry();
         } catch (RocksDBException e) {
-            throw damaged(index, "cannot be read: " + e.getMessage(), e);
+            throw corruption(index, "cannot be read: " + e.getMessage(), e);
         } finally {
             open.readLock().unlock();
         }
     }
 
-    private LogEntryCorruptedException damaged(long index, String problem, @Nullable RocksDBException cause) {
-        LogEntryCorruptedException damage = new LogEntryCorruptedException(
+    private LogEntryCorruptedException corruption(long index, String problem, @Nullable RocksDBException cause) {
+        LogEntryCorruptedException corruption = new LogEntryCorruptedException(
                 "the entry with index=" + index + " " + problem + " directory=" + directory.log(), cause);
-        onDamage.accept(damage);
-        return damage;
+        onCorruption.accept(corruption);
+        return corruption;
     }
 
     @Override

@@ -170,11 +170,11 @@ class OffsetStateMachineTest {
     }
 
     @Test
-    void damagedEntryStopsThisNodeBeforeAnythingBehindItIsApplied() {
-        byte[] damaged = CommandCodec.encode(command("a", 7));
-        damaged[damaged.length / 2] ^= 1;
+    void corruptEntryStopsThisNodeBeforeAnythingBehindItIsApplied() {
+        byte[] corrupt = CommandCodec.encode(command("a", 7));
+        corrupt[corrupt.length / 2] ^= 1;
         Entries entries = new Entries()
-                .add(ByteBuffer.wrap(damaged), null)
+                .add(ByteBuffer.wrap(corrupt), null)
                 .add(ByteBuffer.wrap(CommandCodec.encode(command("b", 8))), null);
         machine.onApply(entries);
         machine.onError(new RaftException(ErrorType.ERROR_TYPE_STATE_MACHINE, requireNonNull(entries.error)));

@@ -39,7 +39,7 @@ class FoundingFileTest {
     }
 
     @Test
-    void aDamagedOneIsNotBelievedAndStaysForAPerson() throws IOException {
+    void aCorruptOneIsNotBelievedAndStaysForAPerson() throws IOException {
         DataDirectory directory = DataDirectory.at(root);
         Files.writeString(directory.foundingFile(), "damaged");
 

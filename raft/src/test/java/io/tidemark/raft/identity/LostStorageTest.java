@@ -159,15 +159,15 @@ class LostStorageTest {
     }
 
     @Test
-    void aVoterWithADamagedVoteIsRefusedByName() throws Exception {
+    void aVoterWithACorruptVoteIsRefusedByName() throws Exception {
         cluster.form();
         DataDirectory directory = cluster.directory("n2");
         flipBit(directory.raftMetaFile());
         TestNode leader = cluster.start("n1", false);
         leader.await();
         leader.lead(List.copyOf(cluster.members.values()), List.of());
-        TestNode damaged = cluster.start("n2", false);
-        assertThatThrownBy(damaged::await)
+        TestNode corrupt = cluster.start("n2", false);
+        assertThatThrownBy(corrupt::await)
                 .isInstanceOf(DamagedStorageException.class)
                 .hasMessageContaining(directory.raftMetaFile().toString())
                 .hasMessageContaining("member replace");
@@ -175,7 +175,7 @@ class LostStorageTest {
     }
 
     @Test
-    void aReplacedVoterWithADamagedIdentityBeginsAnew() throws Exception {
+    void aReplacedVoterWithACorruptIdentityBeginsAnew() throws Exception {
         cluster.form();
         DataDirectory directory = cluster.directory("n2");
         flipBit(directory.identityFile());

@@ -101,7 +101,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void aBackupTakesThePlaceOfADamagedIdentity() throws Exception {
+    void aBackupTakesThePlaceOfACorruptIdentity() throws Exception {
         String cluster = joinCluster();
         storeWithVoter(own);
         Files.writeString(directory.identityFile(), "damaged");

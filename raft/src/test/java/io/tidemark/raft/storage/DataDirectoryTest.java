@@ -58,7 +58,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aLogThatAnotherProcessHoldsIsNotDamaged() throws Exception {
+    void aLogThatAnotherProcessHoldsIsNotCorrupt() throws Exception {
         DataDirectory directory = DataDirectory.at(temporary.resolve("node"));
         NewStorage.create(directory);
         try (RocksLog held = RocksLog.open(directory.log(), true)) {
@@ -70,9 +70,9 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aFileThatThisUserMayNotReadIsNotDamaged() {
+    void aFileThatThisUserMayNotReadIsNotCorrupt() {
         Path file = temporary.resolve("raft-meta");
-        assertThatThrownBy(() -> StorageInspection.damaged(file, new AccessDeniedException(file.toString())))
+        assertThatThrownBy(() -> StorageInspection.corruption(file, new AccessDeniedException(file.toString())))
                 .isInstanceOf(DirectoryFailedException.class)
                 .hasMessageContainingAll(file.toString(), "permissions");
     }
@@ -183,7 +183,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDamagedSnapshotIsRefusedBeforeJRaftMeetsIt() throws Exception {
+    void aCorruptSnapshotIsRefusedBeforeJRaftMeetsIt() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         try (SnapshotFixture snapshots = new SnapshotFixture(fixture.directory)) {
             snapshots.apply("orders", 4711);

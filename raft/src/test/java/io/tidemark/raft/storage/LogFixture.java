@@ -32,7 +32,7 @@ final class LogFixture {
     final StartFault fault = new StartFault();
 
     /** What an open log told of entries that it could not read any more. */
-    final List<RuntimeException> damages = new ArrayList<>();
+    final List<RuntimeException> corruptions = new ArrayList<>();
 
     LogFixture(DataDirectory directory) {
         this.directory = directory;
@@ -46,16 +46,16 @@ final class LogFixture {
     }
 
     VerifiedLogStorage open() {
-        VerifiedLogStorage log =
-                new VerifiedLogStorage(directory, true, fault, new ConfigurationHistory(), nanos -> {}, damages::add);
+        VerifiedLogStorage log = new VerifiedLogStorage(
+                directory, true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);
         assertThat(log.init(options())).as("init, fault=%s", fault.reason()).isTrue();
         return log;
     }
 
     /** Opens a log that must be refused, and tells why it was. */
     DamagedStorageException openRefused() {
-        VerifiedLogStorage log =
-                new VerifiedLogStorage(directory, true, fault, new ConfigurationHistory(), nanos -> {}, damages::add);
+        VerifiedLogStorage log = new VerifiedLogStorage(
+                directory, true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);
         assertThat(log.init(options())).as("init of a damaged log").isFalse();
         assertThat(fault.reason()).containsInstanceOf(DamagedStorageException.class);
         return (DamagedStorageException) fault.reason().orElseThrow();
@@ -99,7 +99,7 @@ final class LogFixture {
     }
 
     /** Flips a bit in the data of an entry of a closed log, in a way that RocksDB does not notice. */
-    void damageEntry(long index) throws Exception {
+    void corruptEntry(long index) throws Exception {
         try (RocksLog log = RocksLog.open(directory.log(), true)) {
             byte[] stored = Objects.requireNonNull(log.entry(index));
             stored[stored.length - Integer.BYTES - 1] ^= 1; // before the checksum

@@ -140,14 +140,14 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void namesDamagedAndMissingEntriesAndGoesOn() throws Exception {
+    void namesCorruptAndMissingEntriesAndGoesOn() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("n1"));
         VerifiedLogStorage log = fixture.open();
         LogEntry senseless = entry(4, 1);
         assertThat(log.appendEntries(List.of(commit(1, 1), commit(2, 2), commit(3, 2), senseless, commit(5, 2))))
                 .isEqualTo(5);
         log.shutdown();
-        fixture.damageEntry(3);
+        fixture.corruptEntry(3);
         try (RocksLog rocks = RocksLog.open(fixture.directory.log(), true)) {
             rocks.append(8, List.of(new byte[] {9, 9}));
         }
@@ -250,7 +250,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsThatTheRecordOfTheEndIsDamaged() throws Exception {
+    void tellsThatTheRecordOfTheEndIsCorrupt() throws Exception {
         LogFixture fixture = written();
         cut(fixture.directory.logEndFile(), Files.size(fixture.directory.logEndFile()) - 3);
 
@@ -272,7 +272,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsADamagedBlockAndReadsOnBehindIt() throws Exception {
+    void tellsACorruptBlockAndReadsOnBehindIt() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("n1"));
         VerifiedLogStorage log = fixture.open();
         Random random = new Random(1);
@@ -295,9 +295,9 @@ class RocksStoppedLogTest {
                 .filter(entry -> entry.problem().startsWith("RocksDB cannot read it"))
                 .toList();
 
-        assertThat(unreadable).singleElement().satisfies(damaged -> {
-            assertThat(damaged.index()).isBetween(100L, 300L);
-            assertThat(damaged.problem()).contains("up to index=");
+        assertThat(unreadable).singleElement().satisfies(corrupt -> {
+            assertThat(corrupt.index()).isBetween(100L, 300L);
+            assertThat(corrupt.problem()).contains("up to index=");
         });
         assertThat(entries).hasSizeBetween(350, 399);
         assertThat(entries.get(entries.size() - 1).index()).isEqualTo(400);

@@ -62,7 +62,7 @@ class SnapshotMetaFileTest {
     }
 
     /** Returns 1 when the node does not start on it; harmless is what says the same. */
-    private int requireRefusedOrHarmless(byte[] bytes, String damage) throws Exception {
+    private int requireRefusedOrHarmless(byte[] bytes, String corruption) throws Exception {
         Files.write(file, bytes);
         try {
             StorageInspection.Finding unused = StorageInspection.inspect(directory, new SnapshotTables());
@@ -70,7 +70,7 @@ class SnapshotMetaFileTest {
             assertThat(e).hasMessageContaining(file.toString());
             return 1;
         }
-        assertThat(read()).as("what is believed after %s", damage).isEqualTo(written);
+        assertThat(read()).as("what is believed after %s", corruption).isEqualTo(written);
         return 0;
     }
 

@@ -101,7 +101,7 @@ class SnapshotPublisherTest {
     }
 
     @Test
-    void whatIsMissingOrDamagedComesBackAtTheNextStart() throws Exception {
+    void whatIsMissingOrCorruptComesBackAtTheNextStart() throws Exception {
         snapshot(1);
         publishOnce();
         Files.delete(backup());

@@ -10,7 +10,7 @@ class StoredEntryTest {
 
     /** JRaft's decoder throws for an address that is none. */
     @Test
-    void aFlippedBitInAMembersPortIsToldAsAnyOtherDamage() {
+    void aFlippedBitInAMembersPortIsToldAsAnyOtherCorruption() {
         byte[] stored = StoredEntry.encode(LogFixture.configuration(1, 1, new PeerId("127.0.0.1", 7)));
         int port = new String(stored, ISO_8859_1).indexOf(":7") + 1;
         stored[port] ^= 0x40;

@@ -199,7 +199,7 @@ class TidemarkServiceFactoryTest {
             this.directory = directory;
             this.rpc = new RaftRpc(peer.getEndpoint());
             SnapshotBallast ballast = new SnapshotBallast(directory);
-            this.factory = new TidemarkServiceFactory(directory, ballast, fault, nanos -> {}, damage -> {});
+            this.factory = new TidemarkServiceFactory(directory, ballast, fault, nanos -> {}, corruption -> {});
             this.store = new OffsetSnapshotStore(
                     SnapshotFixture.ORIGIN, new SnapshotTables(), ballast, factory::recordLogEnd);
             this.publisher = new SnapshotPublisher(directory, new FakeTable(), () -> {}, new Troubles());

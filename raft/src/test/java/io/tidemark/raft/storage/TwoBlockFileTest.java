@@ -151,7 +151,7 @@ class TwoBlockFileTest {
     private void assertRefused(byte[] content) throws IOException {
         Files.write(path, content);
         assertThatThrownBy(() -> reopened().read())
-                .isInstanceOf(DamagedFileException.class)
+                .isInstanceOf(CorruptFileException.class)
                 .hasMessageContaining(path.toString());
     }
 }

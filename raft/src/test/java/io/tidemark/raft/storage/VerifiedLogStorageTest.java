@@ -108,7 +108,7 @@ class VerifiedLogStorageTest {
 
     /** As an entry of term 0 it would have the node vote for one that has less. */
     @Test
-    void anEntryThatIsDamagedWhileTheLogIsOpenIsNeverTakenForAMissingOne() throws Exception {
+    void anEntryThatIsCorruptedWhileTheLogIsOpenIsNeverTakenForAMissingOne() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 2_000, 1));
@@ -125,7 +125,7 @@ class VerifiedLogStorageTest {
                 })
                 .isInstanceOf(LogEntryCorruptedException.class)
                 .hasMessageContaining("cannot be read");
-        assertThat(fixture.damages).hasSize(1);
+        assertThat(fixture.corruptions).hasSize(1);
         again.shutdown();
     }
 
@@ -189,7 +189,7 @@ class VerifiedLogStorageTest {
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 10, 1));
         log.shutdown();
-        fixture.damageEntry(10);
+        fixture.corruptEntry(10);
         assertThat(fixture.openRefused()).hasMessageContaining("the entry with index=10 fails its checksum");
     }
 

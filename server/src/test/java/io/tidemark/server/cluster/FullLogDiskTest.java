@@ -58,7 +58,7 @@ class FullLogDiskTest {
             commitLargeBatchesUntilEnded(cluster, full);
             assertThat(full.awaitExit()).isEqualTo(REPLICATION_FAULT);
 
-            requireNoDamageIsSeenOnAFullDisk(full);
+            requireNoCorruptionIsSeenOnAFullDisk(full);
             writer.awaitAcknowledged(50);
 
             SmallDisks.empty(disk);
@@ -74,7 +74,7 @@ class FullLogDiskTest {
     }
 
     /** It may start, since RocksDB tidies up, or refuse; but nobody should replace a member for want of space. */
-    private static void requireNoDamageIsSeenOnAFullDisk(ClusterNode full) {
+    private static void requireNoCorruptionIsSeenOnAFullDisk(ClusterNode full) {
         full.start();
         await(full + " starts or refuses")
                 .atMost(ClusterNode.PATIENCE)

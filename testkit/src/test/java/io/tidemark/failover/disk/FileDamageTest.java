@@ -26,17 +26,17 @@ class FileDamageTest {
 
     @ParameterizedTest
     @EnumSource(FileDamage.class)
-    void noFileIsAsItWas(FileDamage damage) throws IOException {
+    void noFileIsAsItWas(FileDamage corruption) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
-            Path file = Files.write(directory.resolve(damage + "-" + seed), CONTENT);
+            Path file = Files.write(directory.resolve(corruption + "-" + seed), CONTENT);
             Set<PosixFilePermission> before = Files.getPosixFilePermissions(file);
 
-            damage.corrupt(file, new Random(seed));
+            corruption.corrupt(file, new Random(seed));
 
             assertThat(!Files.exists(file)
                             || !Files.getPosixFilePermissions(file).equals(before)
                             || !Arrays.equals(Files.readAllBytes(file), CONTENT))
-                    .as("%s by seed %d changed something", damage, seed)
+                    .as("%s by seed %d changed something", corruption, seed)
                     .isTrue();
         }
     }

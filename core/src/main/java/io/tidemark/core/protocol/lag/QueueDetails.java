@@ -96,7 +96,7 @@ public record QueueDetails(
         reader.seek(first + 1);
         QueueDetails details = decode(bytes, reader);
         if (reader.in().position() > first + length) {
-            throw BodyReader.damaged("the details exceed their length=" + length);
+            throw BodyReader.corruption("the details exceed their length=" + length);
         }
         // Later versions may append more.
         reader.seek(first + length);
@@ -134,7 +134,7 @@ public record QueueDetails(
     private static String readShort(BodyReader in) {
         String text = in.text();
         if (text.length() > CLIENT_LENGTH_MAX) {
-            throw BodyReader.damaged("client length=" + text.length() + ", expected at most " + CLIENT_LENGTH_MAX);
+            throw BodyReader.corruption("client length=" + text.length() + ", expected at most " + CLIENT_LENGTH_MAX);
         }
         return text;
     }

@@ -120,7 +120,7 @@ public record QueueReportBody(
      */
     public static void requireSize(byte[] bytes) {
         if (bytes.length > BYTES_MAX) {
-            throw BodyReader.damaged("bytes=" + bytes.length + ", expected at most " + BYTES_MAX);
+            throw BodyReader.corruption("bytes=" + bytes.length + ", expected at most " + BYTES_MAX);
         }
     }
 
@@ -152,7 +152,7 @@ public record QueueReportBody(
         long start = reader.number("start");
         long end = reader.number("end");
         if (start > end) {
-            throw BodyReader.damaged("start=" + start + ", expected at most end=" + end);
+            throw BodyReader.corruption("start=" + start + ", expected at most end=" + end);
         }
         return new Queue(queueId, start, end);
     }

@@ -36,7 +36,7 @@ final class ReportReader {
         int count = in.count(what, ELEMENT_BYTES_MIN);
         elements += count;
         if (elements > QueueReportBody.ELEMENTS_MAX) {
-            throw BodyReader.damaged("elements=" + elements + ", expected at most " + QueueReportBody.ELEMENTS_MAX);
+            throw BodyReader.corruption("elements=" + elements + ", expected at most " + QueueReportBody.ELEMENTS_MAX);
         }
         return count;
     }
@@ -44,7 +44,7 @@ final class ReportReader {
     long number(String what) {
         long value = in.varint();
         if (value < 0) {
-            throw BodyReader.damaged(what + "=" + Long.toUnsignedString(value) + ", expected at most 63 bits");
+            throw BodyReader.corruption(what + "=" + Long.toUnsignedString(value) + ", expected at most 63 bits");
         }
         return value;
     }
@@ -58,7 +58,7 @@ final class ReportReader {
                 entries,
                 name -> {
                     if (name.indexOf(QueueDetails.MARK) == 0) {
-                        throw BodyReader.damaged("a name begins with '@', which marks the details");
+                        throw BodyReader.corruption("a name begins with '@', which marks the details");
                     }
                     V unused = value.apply(this);
                 },
@@ -73,7 +73,7 @@ final class ReportReader {
         for (int left = count; left > 0; left--) {
             int queueId = in.index("queueId", QUEUE_IDS);
             if (queueId <= previous) {
-                throw BodyReader.damaged("queueId=" + queueId + " follows " + previous + ", expected ascending ids");
+                throw BodyReader.corruption("queueId=" + queueId + " follows " + previous + ", expected ascending ids");
             }
             previous = queueId;
             read.add(element.apply(queueId));

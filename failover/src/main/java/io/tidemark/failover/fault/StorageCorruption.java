@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 /**
  * F16: a follower that was stopped or killed finds one file of its log, its vote or its snapshot damaged. It says so and
  * refuses to start, of which clients of the others see nothing, and it is replaced; or the damage is none, or is mended
- * from the leader, and it is made to lead. Never is there a hole. The first rounds are those of {@link FatalDamage}.
+ * from the leader, and it is made to lead. Never is there a hole. The first rounds are those of {@link FatalCorruption}.
  */
-final class StorageDamage implements Fault {
+final class StorageCorruption implements Fault {
 
     /** As scripts/server documents them: the data are damaged, or are gone. */
     private static final List<Integer> REFUSED = List.of(4, 5);
 
-    private static final List<FileDamage> DAMAGES = List.of(
+    private static final List<FileDamage> CORRUPTIONS = List.of(
             FileDamage.BIT_FLIPPED,
             FileDamage.BIT_FLIPPED,
             FileDamage.TAIL_LOST,
@@ -37,7 +37,7 @@ final class StorageDamage implements Fault {
             FileDamage.GARBAGE,
             FileDamage.MISSING);
 
-    private final FatalDamage fatal = new FatalDamage();
+    private final FatalCorruption fatal = new FatalCorruption();
 
     /** What a node keeps for Raft, by the names of its files. */
     private enum Part {
@@ -74,7 +74,7 @@ final class StorageDamage implements Fault {
 
     @Override
     public int quickRounds() {
-        return FatalDamage.ROUNDS + 1;
+        return FatalCorruption.ROUNDS + 1;
     }
 
     @Override
@@ -106,11 +106,11 @@ final class StorageDamage implements Fault {
             node.kill();
         }
         Path file = anyFile(round, node);
-        String damage = damage(round, file);
+        String corruption = corrupt(round, file);
         node.start();
         boolean refused = isRefused(node);
         if (refused) {
-            requireNamed(round, node, file, damage);
+            requireNamed(round, node, file, corruption);
             elections.requireNoErrors(0, node);
             new RefusingVoter(round, node).bringBack();
         } else {
@@ -121,7 +121,7 @@ final class StorageDamage implements Fault {
                         node,
                         inOrder ? "stopped" : "killed",
                         node.data().relativize(file),
-                        damage,
+                        corruption,
                         refused ? "refused and replaced" : "back, and made the leader"));
     }
 
@@ -147,15 +147,15 @@ final class StorageDamage implements Fault {
         return files.get(round.random().nextInt(files.size()));
     }
 
-    private static String damage(Round round, Path file) throws IOException {
+    private static String corrupt(Round round, Path file) throws IOException {
         byte[] before = Files.readAllBytes(file);
-        FileDamage damage = DAMAGES.get(round.random().nextInt(DAMAGES.size()));
-        damage.corrupt(file, round.random());
+        FileDamage corruption = CORRUPTIONS.get(round.random().nextInt(CORRUPTIONS.size()));
+        corruption.corrupt(file, round.random());
         if (Files.exists(file) && Arrays.equals(before, Files.readAllBytes(file))) {
-            damage = FileDamage.BIT_FLIPPED; // zeros were there already
-            damage.corrupt(file, round.random());
+            corruption = FileDamage.BIT_FLIPPED; // zeros were there already
+            corruption.corrupt(file, round.random());
         }
-        return damage.name();
+        return corruption.name();
     }
 
     private static boolean isRefused(ClusterNode node) {
@@ -168,13 +168,13 @@ final class StorageDamage implements Fault {
         return !node.isRunning();
     }
 
-    private static void requireNamed(Round round, ClusterNode node, Path file, String damage) throws IOException {
+    private static void requireNamed(Round round, ClusterNode node, Path file, String corruption) throws IOException {
         int code = node.awaitExit();
-        round.require(REFUSED.contains(code), "%s ended with code %d after %s".formatted(node, code, damage));
+        round.require(REFUSED.contains(code), "%s ended with code %d after %s".formatted(node, code, corruption));
         String said = node.output();
         round.require(
                 said.contains(file.toString()) || said.contains(String.valueOf(file.getParent())),
-                node + " did not name " + file + " after " + damage);
+                node + " did not name " + file + " after " + corruption);
         round.require(said.contains("member replace"), node + " did not say what to do about " + file);
     }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class DamagedSnapshotTest {
+class CorruptSnapshotTest {
 
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
 
@@ -141,9 +141,9 @@ class DamagedSnapshotTest {
         String before = old.replace("\\n", "\n");
         int last = golden.lastIndexOf(before);
         assertThat(last).isNotNegative();
-        String damaged =
+        String corrupt =
                 golden.substring(0, last) + changed.replace("\\n", "\n") + golden.substring(last + before.length());
-        Files.writeString(path, withChecksum(damaged));
+        Files.writeString(path, withChecksum(corrupt));
 
         assertThatThrownBy(() -> loader.load(path))
                 .isInstanceOf(SnapshotFormatException.class)
@@ -187,9 +187,9 @@ class DamagedSnapshotTest {
     }
 
     private byte[] flipped(int at, int bit) {
-        byte[] damaged = whole.clone();
-        damaged[at] = (byte) (damaged[at] ^ (1 << bit));
-        return damaged;
+        byte[] corrupt = whole.clone();
+        corrupt[at] = (byte) (corrupt[at] ^ (1 << bit));
+        return corrupt;
     }
 
     private String text() {

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The first rounds of F16: corruption that a node must detect in every case, so a successful start fails the round. */
-final class FatalDamage {
+final class FatalCorruption {
 
     private static final List<FileDamage> OF_SNAPSHOT =
             List.of(FileDamage.MISSING, FileDamage.TRUNCATED, FileDamage.ONE_DIGIT_CHANGED);
@@ -38,34 +38,34 @@ final class FatalDamage {
     }
 
     /** Clients of the other nodes must see no error, during the replacement either. */
-    private static void corruptLog(Round round, ClusterNode node, LogDamage damage) throws Exception {
+    private static void corruptLog(Round round, ClusterNode node, LogDamage corruption) throws Exception {
         ElectionWatch elections = ElectionWatch.begin(round);
         round.injuring();
         int code = node.stop();
         round.require(code == 0, node + " stopped with code " + code);
-        round.prove("log of %s, %s".formatted(node, damage.corrupt(node.raftLog(), round.random())));
+        round.prove("log of %s, %s".formatted(node, corruption.corrupt(node.raftLog(), round.random())));
 
         RefusingVoter voter = new RefusingVoter(round, node);
-        voter.requireDamaged(node.raftLog());
-        Pattern error = damage.error(node.raftLog());
+        voter.requireCorrupt(node.raftLog());
+        Pattern error = corruption.error(node.raftLog());
         round.require(error.matcher(node.output()).find(), node + " did not print: " + error);
         voter.bringBack();
         elections.requireNoErrors(0, node);
     }
 
     /** All nodes are killed first, so the other two have to elect a leader without this one. */
-    private static void corruptSnapshot(Round round, ClusterNode node, FileDamage damage) throws Exception {
+    private static void corruptSnapshot(Round round, ClusterNode node, FileDamage corruption) throws Exception {
         node.awaitSnapshotBeyond(0);
         round.injuring();
         LastWords.killAll(round);
         Path snapshot = node.raftSnapshot();
-        damage.corrupt(snapshot, round.random());
+        corruption.corrupt(snapshot, round.random());
         Optional<String> corrupt = content(snapshot);
-        round.prove("all nodes were killed; Raft snapshot of %s: %s".formatted(node, damage));
+        round.prove("all nodes were killed; Raft snapshot of %s: %s".formatted(node, corruption));
 
         round.cluster().others(node).forEach(ClusterNode::start);
         RefusingVoter voter = new RefusingVoter(round, node);
-        voter.requireDamaged(snapshot);
+        voter.requireCorrupt(snapshot);
         round.require(content(snapshot).equals(corrupt), node + " changed the corrupt " + snapshot);
         voter.bringBack();
     }

@@ -28,11 +28,11 @@ import java.util.zip.CRC32C;
  * future; and beside them what a replacement may have left. They are copies that nothing reads back, so the node is what
  * it was, and puts whole ones in their place.
  */
-final class PublishedDamage implements Fault {
+final class PublishedCorruption implements Fault {
 
     /** Who is root may read what is forbidden, so that it would be no damage. */
-    private static final List<FileDamage> DAMAGES = Arrays.stream(FileDamage.values())
-            .filter(damage -> damage != FileDamage.FORBIDDEN || !Requirement.isRoot())
+    private static final List<FileDamage> CORRUPTIONS = Arrays.stream(FileDamage.values())
+            .filter(corruption -> corruption != FileDamage.FORBIDDEN || !Requirement.isRoot())
             .toList();
 
     /** Whole files that are not the node's newest. */
@@ -83,9 +83,9 @@ final class PublishedDamage implements Fault {
         round.injuring();
         if (afterAllKilled.isEmpty()) {
             node.kill();
-            damageAtRandom(round, node, other);
+            corruptAtRandom(round, node, other);
         } else {
-            damageBoth(round, node, afterAllKilled.remove());
+            corruptBoth(round, node, afterAllKilled.remove());
         }
         round.cluster().start();
         await(node + " has put whole files in their place")
@@ -93,34 +93,34 @@ final class PublishedDamage implements Fault {
                 .until(() -> isWhole(node.consumerOffsets()) && isWhole(node.consumerOffsetsBackup()));
     }
 
-    private static void damageBoth(Round round, ClusterNode node, FileDamage damage) throws IOException {
+    private static void corruptBoth(Round round, ClusterNode node, FileDamage corruption) throws IOException {
         LastWords.killAll(round);
         for (Path file : List.of(node.consumerOffsets(), node.consumerOffsetsBackup())) {
-            damage.corrupt(file, round.random());
+            corruption.corrupt(file, round.random());
         }
-        round.prove("all nodes were killed; both published files of %s: %s".formatted(node, damage));
+        round.prove("all nodes were killed; both published files of %s: %s".formatted(node, corruption));
     }
 
-    private void damageAtRandom(Round round, ClusterNode node, ClusterNode other) throws IOException {
+    private void corruptAtRandom(Round round, ClusterNode node, ClusterNode other) throws IOException {
         int which = 1 + round.random().nextInt(3);
         if ((which & 1) != 0) {
-            damage(round, node, node.consumerOffsets(), other);
+            corrupt(round, node, node.consumerOffsets(), other);
         }
         if ((which & 2) != 0) {
-            damage(round, node, node.consumerOffsetsBackup(), other);
+            corrupt(round, node, node.consumerOffsetsBackup(), other);
         }
         leaveBehind(round, node);
     }
 
-    private void damage(Round round, ClusterNode node, Path file, ClusterNode other) throws IOException {
+    private void corrupt(Round round, ClusterNode node, Path file, ClusterNode other) throws IOException {
         byte[] before = Files.readAllBytes(file);
-        int kind = round.random().nextInt(DAMAGES.size() + STRANGERS.size());
+        int kind = round.random().nextInt(CORRUPTIONS.size() + STRANGERS.size());
         String what;
-        if (kind < DAMAGES.size()) {
-            DAMAGES.get(kind).corrupt(file, round.random());
-            what = DAMAGES.get(kind).name();
+        if (kind < CORRUPTIONS.size()) {
+            CORRUPTIONS.get(kind).corrupt(file, round.random());
+            what = CORRUPTIONS.get(kind).name();
         } else {
-            what = STRANGERS.get(kind - DAMAGES.size());
+            what = STRANGERS.get(kind - CORRUPTIONS.size());
             if (what.equals(STRANGERS.get(0))) {
                 Files.copy(other.consumerOffsets(), file, StandardCopyOption.REPLACE_EXISTING);
             } else if (what.equals(STRANGERS.get(1))) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class PublishedDamageTest {
+class PublishedCorruptionTest {
 
     private static final Path EXAMPLE =
             Path.of("..", "core", "src", "test", "resources", "golden", "consumerOffset-tidemark-1.json");
@@ -23,7 +23,8 @@ class PublishedDamageTest {
     @Test
     void aTableOfAnotherClusterIsWhole() throws IOException {
         Path file = Files.writeString(
-                directory.resolve("consumerOffset.json"), PublishedDamage.ofAnotherCluster(Files.readString(EXAMPLE)));
+                directory.resolve("consumerOffset.json"),
+                PublishedCorruption.ofAnotherCluster(Files.readString(EXAMPLE)));
 
         assertThat(loader.load(file).origin().clusterId())
                 .isNotEqualTo(loader.load(EXAMPLE).origin().clusterId());
@@ -34,7 +35,7 @@ class PublishedDamageTest {
         LoadedSnapshot present = loader.load(EXAMPLE);
 
         Path file = Files.writeString(
-                directory.resolve("consumerOffset.json"), PublishedDamage.ofTheFuture(Files.readString(EXAMPLE)));
+                directory.resolve("consumerOffset.json"), PublishedCorruption.ofTheFuture(Files.readString(EXAMPLE)));
 
         LoadedSnapshot future = loader.load(file);
         assertThat(future.summary().hash()).isEqualTo(present.summary().hash());
