@@ -116,9 +116,9 @@ class BackupCommandTest {
     void aFileThatIsThereStaysUnlessItIsToBeReplaced() throws IOException {
         Files.writeString(backup, "older");
 
-        CommandRun refused = backUp("");
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("--overwrite");
+        CommandRun rejected = backUp("");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).contains("--overwrite");
         assertThat(backup).hasContent("older");
 
         leader.endsBefore = 0;

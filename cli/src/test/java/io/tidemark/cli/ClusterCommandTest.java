@@ -128,7 +128,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void snapshotThatANodeRefusesIsTold() {
+    void snapshotThatANodeRejectsIsTold() {
         node.fail(RequestCode.WRITE_SNAPSHOT, 0, ErrorKind.REFUSED);
         CommandRun result = run("snapshot --server " + node.address());
 
@@ -146,7 +146,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void snapshotOfAStrangerIsRefused() {
+    void snapshotOfAStrangerIsRejected() {
         CommandRun result = run("snapshot n7 --server " + node.address());
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);

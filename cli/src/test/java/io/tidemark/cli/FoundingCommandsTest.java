@@ -43,9 +43,9 @@ class FoundingCommandsTest {
         assertThat(run("restore b.json --config used").err())
                 .contains("will be rejected")
                 .contains("--replace");
-        CommandRun refused = run("restore b.json --config used --execute");
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("Nothing was changed").contains("--replace");
+        CommandRun rejected = run("restore b.json --config used --execute");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).contains("Nothing was changed").contains("--replace");
         assertThat(run("restore b.json --config used --replace --execute").err())
                 .contains("Bootstrapped cluster");
     }
@@ -55,9 +55,9 @@ class FoundingCommandsTest {
         assertThat(run("recover --config used").err())
                 .contains("h2:1, h3:1", "index 4711 of term 3", "2023-11-14T22:13:20Z", "will be lost")
                 .contains("will be rejected", AGREED.strip());
-        CommandRun refused = run("recover --config used --execute");
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("Nothing was changed").contains(AGREED.strip());
+        CommandRun rejected = run("recover --config used --execute");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).contains("Nothing was changed").contains(AGREED.strip());
     }
 
     @ParameterizedTest
@@ -73,9 +73,9 @@ class FoundingCommandsTest {
     @ValueSource(strings = {"restore b.json --replace", "recover" + AGREED})
     void whatSpeaksAgainstItIsSaidAndIsTheEndOfIt(String command) {
         assertThat(run(command + " --config opposed").err()).contains("will be rejected: n2 runs.");
-        CommandRun refused = run(command + " --config opposed --execute");
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).endsWith("Nothing was changed: n2 runs.\n");
+        CommandRun rejected = run(command + " --config opposed --execute");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).endsWith("Nothing was changed: n2 runs.\n");
     }
 
     @Test
@@ -108,9 +108,9 @@ class FoundingCommandsTest {
     @ParameterizedTest
     @ValueSource(strings = {"learner@h4:1=3:4711", "misspelled@h1:1=3:4711"})
     void onlyAnotherVotersLogCountsTowardsTheMajority(String entry) {
-        CommandRun refused = run("recover --config used --execute --other-logs " + entry);
+        CommandRun rejected = run("recover --config used --execute --other-logs " + entry);
 
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains(entry + " does not count", "[h2:1, h3:1]", "Nothing was changed");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).contains(entry + " does not count", "[h2:1, h3:1]", "Nothing was changed");
     }
 }

@@ -149,7 +149,7 @@ class MemberCommandTest {
                 "member replace n4",
                 "leader transfer"
             })
-    void aRefusedChangeEndsAtOnce(String change) {
+    void aRejectedChangeEndsAtOnce(String change) {
         leader.steps.add(error(ErrorKind.REFUSED, "not as things stand"));
         CommandRun result = run(change + " --execute --server " + leader.address());
 
@@ -176,7 +176,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aChangeThatIsRefusedHalfWayDoesNotSayThatNothingWasChanged() {
+    void aChangeThatIsRejectedHalfWayDoesNotSayThatNothingWasChanged() {
         leader.steps.add(step(false, "n2 leads now"));
         leader.steps.add(error(ErrorKind.REFUSED, "the voters that remain would be no quorum"));
         CommandRun result = run("member remove n1 --execute --server " + leader.address());

@@ -154,10 +154,10 @@ class OffsetFilesTest {
     @Test
     void anExportReplacesNoFileUnlessItIsTold() throws IOException {
         Path file = Files.writeString(directory.resolve("offsets.csv"), "precious");
-        CommandRun refused = command("export " + file);
+        CommandRun rejected = command("export " + file);
 
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("--overwrite");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).contains("--overwrite");
         assertThat(file).hasContent("precious");
         assertThat(command("export " + file + " --overwrite").exitCode()).isZero();
         assertThat(Files.readString(file)).isEqualTo("broker,topic,group,queueId,offset\n");
@@ -193,10 +193,10 @@ class OffsetFilesTest {
         CommandRun plan = command("import " + file);
         assertThat(plan.exitCode()).isZero();
         assertThat(plan.err()).contains("With --execute it will be rejected").contains("--allow-backwards");
-        CommandRun refused = command("import " + file + " --execute");
+        CommandRun rejected = command("import " + file + " --execute");
 
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err()).contains("Nothing was changed").contains("--allow-backwards");
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err()).contains("Nothing was changed").contains("--allow-backwards");
         assertThat(node.table()).isEqualTo(before);
 
         assertThat(command("import " + file + " --execute --allow-backwards").exitCode())
@@ -303,7 +303,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportThatIsRefusedHalfWayDoesNotSayThatNothingWasChanged() throws IOException {
+    void anImportThatIsRejectedHalfWayDoesNotSayThatNothingWasChanged() throws IOException {
         String[] lines = new String[1_500];
         for (int queue = 0; queue < lines.length; queue++) {
             lines[queue] = ",orders,billing," + queue + "," + queue;
@@ -355,10 +355,10 @@ class OffsetFilesTest {
     void entriesThatNoTableCanHoldAreNamedAndSkippedOnRequestOnly() throws IOException {
         Path file =
                 csv(",orders,billing,0,90", ",or@ders,billing,0,1", ",orders,billing,70000,1", ",orders,billing,0,4");
-        CommandRun refused = command("import " + file + " --execute");
+        CommandRun rejected = command("import " + file + " --execute");
 
-        assertThat(refused.exitCode()).isEqualTo(ExitCode.FAILED);
-        assertThat(refused.err())
+        assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(rejected.err())
                 .contains("line 3: ")
                 .contains("line 4: queueId=70000")
                 .contains("line 5: duplicate of a position on an earlier line")

@@ -179,7 +179,7 @@ public final class TableNode implements AutoCloseable {
     private synchronized void answer(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
         ErrorKind kind = failure;
         if (kind != null && request.code() == failingCode && successesBefore-- <= 0) {
-            refuse(peer, request, kind, "as the test wants");
+            reject(peer, request, kind, "as the test wants");
             return;
         }
         Function<RemotingCommand, byte[]> body = scripted.get(request.code());
@@ -220,14 +220,14 @@ public final class TableNode implements AutoCloseable {
             case RequestCode.LIST_BROKERS, RequestCode.FORGET_BROKER -> answerAboutBrokers(peer, request);
             case RequestCode.WRITE_SNAPSHOT ->
                 send(peer, request, AnswerHeader.success(revision).toFields());
-            default -> refuse(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
+            default -> reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
         }
     }
 
     private void answerAboutBrokers(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
         BrokerListBody list = brokers;
         if (list == null) {
-            refuse(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
+            reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
         } else if (request.code() == RequestCode.LIST_BROKERS) {
             send(peer, request, AnswerHeader.success(revision).toFields(), list.encode());
         } else {
@@ -243,7 +243,7 @@ public final class TableNode implements AutoCloseable {
     private void commit(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
         List<Position> positions = positions(request);
         if (positions.stream().anyMatch(position -> held.contains(position.key()))) {
-            refuse(peer, request, ErrorKind.HELD, "the position was reset");
+            reject(peer, request, ErrorKind.HELD, "the position was reset");
             return;
         }
         positions.forEach(position -> offsets.put(position.key(), position.offset()));
@@ -264,7 +264,7 @@ public final class TableNode implements AutoCloseable {
         return keys.size();
     }
 
-    private static void refuse(ScriptedNode.Peer peer, RemotingCommand request, ErrorKind kind, String remark)
+    private static void reject(ScriptedNode.Peer peer, RemotingCommand request, ErrorKind kind, String remark)
             throws IOException {
         peer.send(RemotingCommand.response(
                 request, kind.code(), remark, AnswerHeader.error(kind).toFields()));

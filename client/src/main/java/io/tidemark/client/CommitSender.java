@@ -120,8 +120,8 @@ final class CommitSender {
         CommitWaiter waiter = new CommitWaiter(submission.positions(), submission.answer());
         ScheduledFuture<?> deadline = loop.schedule(
                 () -> {
-                    if (!waiter.wasRefused()) {
-                        route.whyUnreachable().ifPresent(waiter::refused);
+                    if (!waiter.wasRejected()) {
+                        route.whyUnreachable().ifPresent(waiter::rejected);
                     }
                     queue.expired(waiter);
                     // Commits that were queued behind the expired one may be ready now.
@@ -178,11 +178,11 @@ final class CommitSender {
         if (failure instanceof OutcomeUnknownException unknown) {
             outcomeUnknown(frame, connection, unknown);
         } else if (failure instanceof BusyException || failure instanceof UnavailableException) {
-            TidemarkException refusal = (TidemarkException) failure;
+            TidemarkException rejection = (TidemarkException) failure;
             if (failure instanceof UnavailableException unavailable) {
                 route.unavailable(connection, unavailable);
             }
-            notifyWaiters(frame, waiter -> waiter.refused(refusal));
+            notifyWaiters(frame, waiter -> waiter.rejected(rejection));
             queue.returned(frame);
             pause();
         } else if (frame.commits().size() > 1) {
@@ -190,10 +190,10 @@ final class CommitSender {
             queue.split(frame);
         } else {
             queue.failed(frame);
-            TidemarkException refusal = failure instanceof TidemarkException known
+            TidemarkException rejection = failure instanceof TidemarkException known
                     ? known
                     : new OutcomeUnknownException("cannot process the response: " + failure, failure);
-            notifyWaiters(frame, waiter -> waiter.fail(refusal));
+            notifyWaiters(frame, waiter -> waiter.fail(rejection));
         }
     }
 

@@ -24,7 +24,7 @@ final class CommitWaiter {
     private @Nullable OutcomeUnknownException unknown;
 
     /** The latest rejection, reported if the deadline passes. */
-    private @Nullable TidemarkException refusal;
+    private @Nullable TidemarkException rejection;
 
     CommitWaiter(List<Position> positions, CompletableFuture<Long> answer) {
         this.offsets = new LinkedHashMap<>(2 * positions.size());
@@ -64,18 +64,18 @@ final class CommitWaiter {
     }
 
     /** Records that an attempt was rejected and will be retried. */
-    void refused(TidemarkException why) {
-        refusal = why;
+    void rejected(TidemarkException why) {
+        rejection = why;
     }
 
     /** Returns whether an attempt to commit it has been rejected. */
-    boolean wasRefused() {
-        return refusal != null;
+    boolean wasRejected() {
+        return rejection != null;
     }
 
     /** Fails the caller at its deadline. The outcome is unknown if its offsets are in flight or may still be sent. */
     void expire() {
-        TidemarkException last = refusal;
+        TidemarkException last = rejection;
         if (commit().isInFlight() || commit().isSentForOthers(this)) {
             fail(new OutcomeUnknownException("no response within the deadline; it may still be committed"));
         } else if (last != null) {

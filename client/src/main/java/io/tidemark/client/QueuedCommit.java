@@ -106,8 +106,8 @@ final class QueuedCommit {
         return conditional == null ? frameCommitsMax : 1;
     }
 
-    void halveFrameCommits(int refused) {
-        frameCommitsMax = Math.max(1, refused / 2);
+    void halveFrameCommits(int rejected) {
+        frameCommitsMax = Math.max(1, rejected / 2);
     }
 
     void block() {

@@ -22,7 +22,7 @@ final class RetriedRequest<T> implements Runnable {
     private final CompletableFuture<T> result;
 
     private boolean inFlight;
-    private @Nullable TidemarkException refusal;
+    private @Nullable TidemarkException rejection;
 
     RetriedRequest(
             Request request,
@@ -78,7 +78,7 @@ final class RetriedRequest<T> implements Runnable {
                             route.leave(connection);
                         }
                         again(unknown);
-                    } else if (refusal instanceof OutcomeUnknownException earlier) {
+                    } else if (rejection instanceof OutcomeUnknownException earlier) {
                         result.completeExceptionally(new OutcomeUnknownException(
                                 "an attempt may have been applied before the retry was rejected: "
                                         + failure.getMessage(),
@@ -91,8 +91,8 @@ final class RetriedRequest<T> implements Runnable {
 
     private void again(TidemarkException why) {
         // Keep an unknown outcome: a later rejection does not prove that the earlier attempt was not applied.
-        if (!(refusal instanceof OutcomeUnknownException)) {
-            refusal = why;
+        if (!(rejection instanceof OutcomeUnknownException)) {
+            rejection = why;
         }
         if (!result.isDone()) {
             ScheduledFuture<?> unused = loop.schedule(this, backoff.nextNanos(), TimeUnit.NANOSECONDS);
@@ -102,8 +102,9 @@ final class RetriedRequest<T> implements Runnable {
     /** Fails the request because its deadline has passed or the client is closed. */
     void end(String why) {
         route.forget(this);
-        TidemarkException last =
-                refusal != null || inFlight ? refusal : route.whyUnreachable().orElse(null);
+        TidemarkException last = rejection != null || inFlight
+                ? rejection
+                : route.whyUnreachable().orElse(null);
         if (inFlight && request.changes()) {
             result.completeExceptionally(new OutcomeUnknownException(why + " before the response"));
         } else if (last instanceof OutcomeUnknownException) {

@@ -94,7 +94,7 @@ class ClientAdministrationTest {
     @Test
     void aReadThatTakesOverIsAskedAgainWhenNobodyKnowsWhetherItDid() throws Exception {
         node.does((request, peer) -> {
-            ScriptedMember.refuse(request, peer, ErrorKind.OUTCOME_UNKNOWN);
+            ScriptedMember.reject(request, peer, ErrorKind.OUTCOME_UNKNOWN);
             answerOffsets(7);
         });
         assertThat(client.fetch(key(0), ReadOptions.linearizable().takingOver()).offset())
@@ -104,7 +104,7 @@ class ClientAdministrationTest {
 
     @Test
     void aReadThatTakesOverIsUnknownWhenNobodyKnowsUntilTheDeadline() {
-        node.refuses(ErrorKind.OUTCOME_UNKNOWN);
+        node.rejects(ErrorKind.OUTCOME_UNKNOWN);
         ReadOptions how = ReadOptions.linearizable().takingOver().within(Duration.ofSeconds(1));
         assertThatThrownBy(() -> client.fetch(key(0), how)).isInstanceOf(OutcomeUnknownException.class);
     }
@@ -364,7 +364,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void whatCannotBeIsRefusedWhereItIsMade() {
+    void whatCannotBeIsRejectedWhereItIsMade() {
         assertThatThrownBy(() -> TidemarkClient.builder().build()).hasMessageContaining("servers");
         assertThatThrownBy(() -> TidemarkClient.builder()
                         .servers("h:1")

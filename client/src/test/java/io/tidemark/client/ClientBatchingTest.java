@@ -62,7 +62,7 @@ class ClientBatchingTest {
     }
 
     @Test
-    void innocentsAreCommittedThoughOneOfTheirFrameIsRefused() throws Exception {
+    void innocentsAreCommittedThoughOneOfTheirFrameIsRejected() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().batchesUnderWayMax(1).build()) {
             CompletableFuture<Long> first = client.commitAsync(at(0, 1));
@@ -73,7 +73,7 @@ class ClientBatchingTest {
             client.clusterStatus();
             n1.does((request, peer) -> {
                 if (ScriptedMember.commitsIn(request).contains("orders/1=1")) {
-                    ScriptedMember.refuse(request, peer, ErrorKind.HELD);
+                    ScriptedMember.reject(request, peer, ErrorKind.HELD);
                 } else {
                     n1.commit(request, peer);
                 }

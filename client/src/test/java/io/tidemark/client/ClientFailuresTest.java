@@ -43,7 +43,7 @@ class ClientFailuresTest {
             value = ErrorKind.class,
             names = {"BUSY", "UNAVAILABLE"})
     void whatPassesIsTriedAgain(ErrorKind passing) throws Exception {
-        n1.does(firstThen((request, peer) -> ScriptedMember.refuse(request, peer, passing), n1::commit));
+        n1.does(firstThen((request, peer) -> ScriptedMember.reject(request, peer, passing), n1::commit));
         try (TidemarkClient client =
                 TidemarkClient.builder().servers(n1.address()).deadline(LONG).build()) {
             assertThat(client.commit(at(0, 1))).isEqualTo(1);
@@ -54,8 +54,8 @@ class ClientFailuresTest {
     @ParameterizedTest
     @CsvSource({"BUSY, BusyException", "UNAVAILABLE, UnavailableException"})
     void whatDoesNotPassIsToldAtTheDeadline(ErrorKind kind, String exception) throws Exception {
-        n1.refuses(kind);
-        n2.refuses(kind);
+        n1.rejects(kind);
+        n2.rejects(kind);
         try (TidemarkClient client = cluster.client().deadline(SHORT).build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
                     .hasMessageContaining("told so")
@@ -77,7 +77,7 @@ class ClientFailuresTest {
         "INTERNAL, RefusedException"
     })
     void whatWillNotPassIsToldAtOnce(ErrorKind kind, String exception) throws Exception {
-        n1.refuses(kind);
+        n1.rejects(kind);
         try (TidemarkClient client = cluster.client().build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
                     .extracting(failure -> failure.getClass().getSimpleName())
@@ -88,7 +88,7 @@ class ClientFailuresTest {
 
     @Test
     void anExceptionShowsWhoAsked() throws Exception {
-        n1.refuses(ErrorKind.HELD);
+        n1.rejects(ErrorKind.HELD);
         try (TidemarkClient client = cluster.client().build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
                     .extracting(Throwable::getStackTrace, array(StackTraceElement[].class))
@@ -140,7 +140,7 @@ class ClientFailuresTest {
     @Test
     void theNextValueGoesAtOnceOverTheConnectionOfTheUnknownOne() throws Exception {
         n1.does(firstThen(
-                (request, peer) -> ScriptedMember.refuse(request, peer, ErrorKind.OUTCOME_UNKNOWN), n1::commit));
+                (request, peer) -> ScriptedMember.reject(request, peer, ErrorKind.OUTCOME_UNKNOWN), n1::commit));
         try (TidemarkClient client = cluster.client().settleTime(LONG).build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1))).isInstanceOf(OutcomeUnknownException.class);
             assertThat(client.commit(at(0, 2))).isEqualTo(1);
@@ -161,7 +161,7 @@ class ClientFailuresTest {
     @Test
     void aLostAnswerThatCannotBeAskedForAgainInTimeStaysUnknown() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
-        n2.refuses(ErrorKind.UNAVAILABLE);
+        n2.rejects(ErrorKind.UNAVAILABLE);
         try (TidemarkClient client =
                 cluster.client().resendUnknown(true).deadline(SHORT).build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1))).isInstanceOf(OutcomeUnknownException.class);

@@ -150,7 +150,7 @@ class ClientRoutingTest {
 
     @Test
     void aNodeThatCanDoNothingIsLeftForAnother() throws Exception {
-        n1.refuses(ErrorKind.UNAVAILABLE);
+        n1.rejects(ErrorKind.UNAVAILABLE);
         n2.leads();
         try (TidemarkClient client = cluster.client().build()) {
             assertThat(client.commit(at(0, 1))).isEqualTo(1);
@@ -185,10 +185,10 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aStaleReadLeavesANodeThatRefusesIt() throws Exception {
+    void aStaleReadLeavesANodeThatRejectsIt() throws Exception {
         byte[] found = QueryOffsetsResponseBody.of(new long[] {7}).encode();
         n1.knowsNoLeader();
-        n1.refuses(ErrorKind.UNAVAILABLE);
+        n1.rejects(ErrorKind.UNAVAILABLE);
         n2.knowsNoLeader();
         n2.does((request, peer) -> peer.send(RemotingCommand.response(
                 request, 0, null, AnswerHeader.read(9, true).toFields(), found)));

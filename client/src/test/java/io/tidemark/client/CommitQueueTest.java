@@ -158,7 +158,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aRefusedFrameIsHalvedUntilTheCulpritIsAlone() {
+    void aRejectedFrameIsHalvedUntilTheCulpritIsAlone() {
         List<String> all = List.of("a=1", "b=1", "c=1", "d=1");
         all.forEach(position -> add(position));
         CommitFrame four = taken(first, 0);

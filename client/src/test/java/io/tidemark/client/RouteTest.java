@@ -45,7 +45,7 @@ class RouteTest {
     }
 
     @Test
-    void everyCommitAfterTheEndIsRefused() throws Exception {
+    void everyCommitAfterTheEndIsRejected() throws Exception {
         ClientOptions options =
                 new ClientOptions(List.of(n1.address()), "", LONG, LONG, LONG, LONG, LONG, false, 1, 1, null, null);
         CommitSender commits = new CommitSender(options, thread.loop(), route, new SplittableRandom(17));

@@ -37,7 +37,7 @@ final class ScriptedCluster implements AfterEachCallback {
                         .build()) {
             node.leads();
             assertThat(client.commit(at(0, 1))).isEqualTo(1);
-            node.refuses(ErrorKind.HELD);
+            node.rejects(ErrorKind.HELD);
             assertThatThrownBy(() -> client.fetch(key(0))).isInstanceOf(HeldException.class);
         }
     }

@@ -74,11 +74,11 @@ final class ScriptedMember implements AutoCloseable {
         }
     }
 
-    void refuses(ErrorKind kind) {
-        does((request, peer) -> refuse(request, peer, kind));
+    void rejects(ErrorKind kind) {
+        does((request, peer) -> reject(request, peer, kind));
     }
 
-    static void refuse(RemotingCommand request, Peer peer, ErrorKind kind) throws IOException {
+    static void reject(RemotingCommand request, Peer peer, ErrorKind kind) throws IOException {
         peer.send(RemotingCommand.response(
                 request, kind.code(), "told so", AnswerHeader.error(kind).toFields()));
     }

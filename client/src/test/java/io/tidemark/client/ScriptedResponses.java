@@ -43,7 +43,7 @@ final class ScriptedResponses implements AfterEachCallback {
     }
 
     void fail(ErrorKind kind) {
-        responses.add((request, peer) -> ScriptedMember.refuse(request, peer, kind));
+        responses.add((request, peer) -> ScriptedMember.reject(request, peer, kind));
     }
 
     void respond(ScriptedNode.Behaviour response) {

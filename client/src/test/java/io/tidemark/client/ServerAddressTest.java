@@ -19,7 +19,7 @@ class ServerAddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "host", ":1", "host:", "host:0", "host:65536", "host:-1", "host:1x", "host:999999"})
-    void whatIsNoAddressIsRefused(String text) {
+    void whatIsNoAddressIsRejected(String text) {
         assertThatThrownBy(() -> ServerAddress.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("expected");

@@ -43,7 +43,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void aNameThatBreaksTheRulesIsRefusedBeforeItIsSent() throws Exception {
+    void aNameThatBreaksTheRulesIsRejectedBeforeItIsSent() throws Exception {
         try (TidemarkClient client = cluster.client().build()) {
             Position bad = new Position(new PositionKey("no row", 0), 1);
             assertThatThrownBy(() -> client.commit(bad)).isInstanceOf(InvalidRequestException.class);

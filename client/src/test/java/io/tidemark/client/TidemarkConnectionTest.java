@@ -83,7 +83,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void emptyBatchIsRefusedBeforeItIsSent() throws Exception {
+    void emptyBatchIsRejectedBeforeItIsSent() throws Exception {
         try (ScriptedNode node = new ScriptedNode(answering(ResponseCode.SUCCESS, AnswerHeader.success(1)));
                 TidemarkConnection connection = connect(node)) {
             assertThatThrownBy(() -> connection.commit(List.of()))
@@ -229,7 +229,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void unknownCodeToAReadIsARefusal() throws Exception {
+    void unknownCodeToAReadIsARejection() throws Exception {
         try (ScriptedNode node = new ScriptedNode((request, peer) ->
                         peer.send(RemotingCommand.response(request, 777, "what?", ExtFields.EMPTY)));
                 TidemarkConnection connection = connect(node)) {

@@ -4,7 +4,7 @@ import static io.tidemark.rocketmq.BillingConsumer.Q0;
 import static io.tidemark.rocketmq.BillingConsumer.Q1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import java.util.Map;
 import java.util.Set;
 import org.apache.rocketmq.common.message.MessageQueue;
@@ -31,7 +31,7 @@ class BrokerCopyTest {
 
     @Test
     void handoverAndShutdownAreCopiedEvenIfTidemarkIsUnreachable() {
-        cluster.refuse(Refusals.unavailable(), Refusals.unavailable());
+        cluster.reject(Rejections.unavailable(), Rejections.unavailable());
         store.updateOffset(Q0, 10, true);
         store.persist(Q0);
         TidemarkOffsetStore shuttingDown = brokers.store(cluster, true);

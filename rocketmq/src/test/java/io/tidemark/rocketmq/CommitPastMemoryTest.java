@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.client.HeldException;
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import io.tidemark.client.UnavailableException;
 import java.util.concurrent.CompletableFuture;
 import org.apache.rocketmq.client.exception.MQClientException;
@@ -48,7 +48,7 @@ class CommitPastMemoryTest {
 
     @Test
     void theSyncFormTellsWhyNot() {
-        cluster.refuse(Refusals.unavailable(), Refusals.held());
+        cluster.reject(Rejections.unavailable(), Rejections.held());
         assertThatThrownBy(() -> store.updateConsumeOffsetToBroker(Q0, 10, false))
                 .isInstanceOf(MQClientException.class)
                 .hasCauseInstanceOf(UnavailableException.class);
@@ -65,7 +65,7 @@ class CommitPastMemoryTest {
     void theOnewayFormDoesNotWait() throws Exception {
         cluster.keepWaiting();
         store.updateConsumeOffsetToBroker(Q0, 10, true);
-        cluster.answer(Refusals.busy());
+        cluster.answer(Rejections.busy());
         assertThat(log.warnings("offset=10", "was not committed")).hasSize(1);
     }
 
@@ -97,7 +97,7 @@ class CommitPastMemoryTest {
         store.updateConsumeOffsetToBroker(Q0, 25, true);
         store.persist(Q0);
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 25);
-        cluster.answer(Refusals.unavailable());
+        cluster.answer(Rejections.unavailable());
         store.persist(Q0);
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 10);
     }

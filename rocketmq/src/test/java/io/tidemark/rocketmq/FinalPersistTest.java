@@ -6,7 +6,7 @@ import static io.tidemark.rocketmq.BillingConsumer.Q1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import io.tidemark.core.offset.PositionKey;
 import java.time.Duration;
 import java.util.Set;
@@ -58,7 +58,7 @@ class FinalPersistTest {
     @Test
     void whatMayGoBetterIsTriedAgain() throws Exception {
         TidemarkOffsetStore store = store(LONG);
-        cluster.refuse(Refusals.busy(), Refusals.outcomeUnknown(), Refusals.busy());
+        cluster.reject(Rejections.busy(), Rejections.outcomeUnknown(), Rejections.busy());
         store.updateOffset(Q0, 10, false);
         store.updateOffset(Q1, 20, false);
         shutDown(store, Set.of(Q0, Q1)).join();
@@ -72,7 +72,7 @@ class FinalPersistTest {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
-        cluster.refuse(Refusals.busy());
+        cluster.reject(Rejections.busy());
         store.updateOffset(Q0, 11, false);
         Thread application = shutDown(store, Set.of(Q0));
         await().until(() -> application.getState() == Thread.State.TIMED_WAITING);
@@ -84,7 +84,7 @@ class FinalPersistTest {
     @Test
     void whatTheClientHasTriedForLongEnoughIsTold() throws Exception {
         TidemarkOffsetStore store = store(LONG);
-        cluster.refuse(Refusals.unavailable());
+        cluster.reject(Rejections.unavailable());
         store.updateOffset(Q0, 10, false);
         shutDown(store, Set.of(Q0)).join();
         assertThat(cluster.asked()).hasSize(1);

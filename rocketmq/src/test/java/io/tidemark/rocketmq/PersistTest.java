@@ -9,7 +9,7 @@ import static io.tidemark.rocketmq.BillingConsumer.onThread;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import io.tidemark.client.TidemarkException;
 import java.util.Objects;
 import java.util.Set;
@@ -48,7 +48,7 @@ class PersistTest {
     /** A lite pull consumer commits some of its queues, and later others. */
     @Test
     void whatOtherQueuesHaveIsSentTooAndNotForgottenBefore() {
-        cluster.refuse(Refusals.unavailable());
+        cluster.reject(Rejections.unavailable());
         store.updateOffset(Q1, 20, false);
         store.persistAll(Set.of(Q0));
         assertThat(cluster.takeAsked()).containsExactly(COMMIT1 + 20);
@@ -115,7 +115,7 @@ class PersistTest {
     @ParameterizedTest
     @MethodSource("passing")
     void whatFailedIsSentAgainWithTheNewestOffset(TidemarkException failure) {
-        cluster.refuse(failure);
+        cluster.reject(failure);
         store.updateOffset(Q0, 10, false);
         store.persistAll(Set.of(Q0));
         assertThat(log.warnings("1 queues", "tried again at the next persist")).hasSize(1);
@@ -127,12 +127,13 @@ class PersistTest {
     }
 
     static Stream<TidemarkException> passing() {
-        return Stream.of(Refusals.busy(), Refusals.unavailable(), Refusals.outcomeUnknown(), Refusals.refused());
+        return Stream.of(
+                Rejections.busy(), Rejections.unavailable(), Rejections.outcomeUnknown(), Rejections.rejected());
     }
 
     @Test
     void aClientThatThrowsStopsNoOtherQueueAndLosesNothing() {
-        cluster.refuse(new IllegalStateException("closed"));
+        cluster.reject(new IllegalStateException("closed"));
         store.updateOffset(Q0, 10, false);
         store.updateOffset(Q1, 20, false);
         store.persistAll(Set.of(Q0, Q1));
@@ -145,7 +146,7 @@ class PersistTest {
 
     @Test
     void anUnchangedOffsetThatFailedIsSentAgain() {
-        cluster.refuse(Refusals.unavailable(), Refusals.busy());
+        cluster.reject(Rejections.unavailable(), Rejections.busy());
         store.updateOffset(Q0, 10, false);
         store.persistAll(Set.of(Q0));
         store.persist(Q0);
@@ -160,7 +161,7 @@ class PersistTest {
         store.persist(Q0);
         store.updateOffset(Q0, 11, false);
         store.persist(Q0);
-        cluster.answer(Refusals.outcomeUnknown());
+        cluster.answer(Rejections.outcomeUnknown());
         store.persist(Q0);
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT0 + 11, COMMIT0 + 11);
     }
@@ -172,7 +173,7 @@ class PersistTest {
         cluster.keepWaiting();
         store.updateOffset(Q0, 11, false);
         store.persist(Q0);
-        cluster.refuse(Refusals.busy());
+        cluster.reject(Rejections.busy());
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         cluster.answer();
@@ -185,7 +186,7 @@ class PersistTest {
     void anOffsetThatComesBackIsSentAgainWhenAnotherHasFailedSince() {
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
-        cluster.refuse(Refusals.outcomeUnknown());
+        cluster.reject(Rejections.outcomeUnknown());
         store.updateOffset(Q0, 12, false);
         store.persist(Q0);
         store.updateOffset(Q0, 10, false);

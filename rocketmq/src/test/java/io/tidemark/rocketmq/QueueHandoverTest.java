@@ -12,7 +12,7 @@ import static org.apache.rocketmq.client.consumer.store.ReadOffsetType.READ_FROM
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +55,7 @@ class QueueHandoverTest {
         TidemarkOffsetStore young = consumer.store("billing", LONG);
         young.updateOffset(Q0, 10, false);
         young.persistAll(Set.of(Q0));
-        cluster.refuse(Refusals.unavailable());
+        cluster.reject(Rejections.unavailable());
         young.persistAll(Set.of(Q0));
         young.persist(Q0);
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 10, COMMIT0 + 10);
@@ -71,7 +71,7 @@ class QueueHandoverTest {
         young.updateOffset(Q0, 10, false);
         young.persistAll(Set.of(Q0));
         young.persistAll(Set.of(Q0));
-        cluster.answerFirst(Refusals.outcomeUnknown());
+        cluster.answerFirst(Rejections.outcomeUnknown());
         cluster.answer();
         young.persist(Q0);
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT0 + 10);
@@ -155,11 +155,11 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aRefusalInTheClientHidesNoCommitThatIsUnderWay() throws Exception {
+    void aRejectionInTheClientHidesNoCommitThatIsUnderWay() throws Exception {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
-        cluster.refuse(Refusals.busy());
+        cluster.reject(Rejections.busy());
         store.updateOffset(Q0, 11, false);
         store.persist(Q0);
         Thread rebalance = onThread(() -> store.removeOffset(Q0));
@@ -204,7 +204,7 @@ class QueueHandoverTest {
     /** The next owner of a queue goes on from there, and a commit may fail for what passes at once. */
     @Test
     void aCommitThatFailedKeepsNoOtherQueueFromWaitingForItsLastOne() throws Exception {
-        cluster.refuse(Refusals.unavailable());
+        cluster.reject(Rejections.unavailable());
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         cluster.keepWaiting();
@@ -224,11 +224,11 @@ class QueueHandoverTest {
         Thread rebalance = onThread(() -> store.removeOffset(Q0));
         await().until(() -> rebalance.getState() == Thread.State.TIMED_WAITING);
         assertThat(log.warnings("queueId=0")).isEmpty();
-        cluster.answer(Refusals.outcomeUnknown());
+        cluster.answer(Rejections.outcomeUnknown());
         rebalance.join();
         assertThat(log.warnings("queueId=0", "last offset=10")).hasSize(1);
 
-        cluster.refuse(Refusals.busy());
+        cluster.reject(Rejections.busy());
         store.updateOffset(Q1, 20, false);
         store.persist(Q1);
         store.removeOffset(Q1);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import java.security.SecureRandom;
@@ -60,12 +60,12 @@ class RandomOffsetsTest {
             CompletableFuture<Long> answer = new CompletableFuture<>();
             network.execute(() -> {
                 switch (steady ? 9 : random.nextInt(10)) {
-                    case 0 -> answer.completeExceptionally(Refusals.busy());
-                    case 1 -> answer.completeExceptionally(Refusals.unavailable());
-                    case 2 -> answer.completeExceptionally(Refusals.outcomeUnknown());
+                    case 0 -> answer.completeExceptionally(Rejections.busy());
+                    case 1 -> answer.completeExceptionally(Rejections.unavailable());
+                    case 2 -> answer.completeExceptionally(Rejections.outcomeUnknown());
                     case 3 -> {
                         apply(position);
-                        answer.completeExceptionally(Refusals.outcomeUnknown());
+                        answer.completeExceptionally(Rejections.outcomeUnknown());
                     }
                     default -> {
                         apply(position);

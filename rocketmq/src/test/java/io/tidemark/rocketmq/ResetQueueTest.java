@@ -9,7 +9,7 @@ import static io.tidemark.rocketmq.BillingConsumer.READ0;
 import static org.apache.rocketmq.client.consumer.store.ReadOffsetType.READ_FROM_STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +25,7 @@ class ResetQueueTest {
 
     @Test
     void aResetIsToldOnceAndTheOffsetKept() {
-        cluster.refuse(Refusals.held());
+        cluster.reject(Rejections.held());
         store.updateOffset(Q0, 10, false);
         store.persistAll(Set.of(Q0));
         store.updateOffset(Q0, 11, false);
@@ -40,7 +40,7 @@ class ResetQueueTest {
 
     @Test
     void aResetIsTakenByTheNextOwner() {
-        cluster.refuse(Refusals.held());
+        cluster.reject(Rejections.held());
         cluster.table.put(KEY0, 2L);
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
@@ -50,7 +50,7 @@ class ResetQueueTest {
         store.persistAll(Set.of(Q0));
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 10, READ0, COMMIT0 + 3);
 
-        cluster.refuse(Refusals.held());
+        cluster.reject(Rejections.held());
         store.updateOffset(Q0, 4, true);
         store.persistAll(Set.of(Q0));
         assertThat(log.warnings("an operator has reset this queue")).hasSize(2);
@@ -62,7 +62,7 @@ class ResetQueueTest {
 
     @Test
     void aResetOfOneQueueStopsNoOther() {
-        cluster.refuse(Refusals.held());
+        cluster.reject(Rejections.held());
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         store.updateOffset(Q1, 20, false);

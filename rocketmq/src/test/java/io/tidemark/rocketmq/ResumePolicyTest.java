@@ -8,7 +8,7 @@ import static io.tidemark.rocketmq.BillingConsumer.READ0;
 import static org.apache.rocketmq.client.consumer.store.ReadOffsetType.READ_FROM_STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -105,7 +105,7 @@ class ResumePolicyTest {
     @Test
     void brokersOffsetStandsInForUnreachableTidemarkAndIsNotCommitted() {
         given(40L, 30L);
-        cluster.readsFail(Refusals.unavailable());
+        cluster.readsFail(Rejections.unavailable());
         assertThat(read()).isEqualTo(30);
         store.persistAll(Set.of(Q0));
         assertThat(cluster.table).containsEntry(KEY0, 40L);
@@ -114,14 +114,14 @@ class ResumePolicyTest {
 
     @Test
     void unreachableTidemarkIsAnErrorIfTheBrokerHasNoOffset() {
-        cluster.readsFail(Refusals.unavailable());
+        cluster.readsFail(Rejections.unavailable());
         assertThat(read()).isEqualTo(-2);
     }
 
     @Test
     void rejectedReadIsAnError() {
         given(40L, 30L);
-        cluster.readsFail(Refusals.refused());
+        cluster.readsFail(Rejections.rejected());
         assertThat(read()).isEqualTo(-2);
     }
 
@@ -132,7 +132,7 @@ class ResumePolicyTest {
         brokers.startsAtEnd = startsAtEnd;
         brokers.end = 100;
         cluster.duringRead(() -> brokers.end += 10);
-        cluster.readsFail(Refusals.unavailable());
+        cluster.readsFail(Rejections.unavailable());
         assertThat(read()).isEqualTo(-2);
         assertThat(read()).isEqualTo(-2);
 
@@ -146,7 +146,7 @@ class ResumePolicyTest {
     void newGroupSkipsNothingIfItsConsumerRestartsDuringAnOutage() {
         brokers.startsAtEnd = true;
         brokers.end = 100;
-        cluster.readsFail(Refusals.unavailable());
+        cluster.readsFail(Rejections.unavailable());
         assertThat(read()).isEqualTo(-2);
         brokers.end = 150;
         cluster.readsFail(null);
@@ -160,7 +160,7 @@ class ResumePolicyTest {
         brokers.startsAtEnd = true;
         brokers.end = 100;
         cluster.duringRead(() -> brokers.end += 10);
-        cluster.readsFail(Refusals.unavailable());
+        cluster.readsFail(Rejections.unavailable());
         read();
         assertThat(store.readOffset(Q1, READ_FROM_STORE)).isEqualTo(-2);
         assertThat(brokers.end).as("end after one slow read").isEqualTo(110);
@@ -172,7 +172,7 @@ class ResumePolicyTest {
     @Test
     void resetSurvivesATakeOverWithUnknownOutcome() {
         given(0L, 1_000L);
-        cluster.takeOversFail(Refusals.outcomeUnknown());
+        cluster.takeOversFail(Rejections.outcomeUnknown());
         assertThat(read()).isEqualTo(-2);
         cluster.takeOversFail(null);
         assertThat(read()).isZero();
@@ -181,9 +181,9 @@ class ResumePolicyTest {
     @Test
     void resetSurvivesAnOutageThatBeginsDuringTheTakeOver() {
         given(0L, 1_000L);
-        cluster.takeOversFail(Refusals.outcomeUnknown());
+        cluster.takeOversFail(Rejections.outcomeUnknown());
         read();
-        cluster.readsFail(Refusals.unavailable());
+        cluster.readsFail(Rejections.unavailable());
         assertThat(read()).isZero();
     }
 

@@ -32,7 +32,7 @@ final class ScriptedOffsets implements ClusterOffsets {
     private final List<String> asked = new CopyOnWriteArrayList<>();
 
     private final List<Waiting> waiting = new ArrayList<>();
-    private final List<Exception> refusals = new ArrayList<>();
+    private final List<Exception> rejections = new ArrayList<>();
     private boolean keepWaiting;
     private @Nullable TidemarkException unreadable;
     private @Nullable TidemarkException takeOverFailure;
@@ -47,12 +47,12 @@ final class ScriptedOffsets implements ClusterOffsets {
 
     private synchronized CompletableFuture<Long> answerTo(Position position) {
         asked.add("commit " + position.key().row() + " " + position.key().queueId() + " = " + position.offset());
-        if (!refusals.isEmpty()) {
-            Exception refusal = refusals.remove(0);
-            if (refusal instanceof RuntimeException thrown) {
+        if (!rejections.isEmpty()) {
+            Exception rejection = rejections.remove(0);
+            if (rejection instanceof RuntimeException thrown) {
                 throw thrown;
             }
-            return CompletableFuture.failedFuture(refusal);
+            return CompletableFuture.failedFuture(rejection);
         }
         if (keepWaiting) {
             CompletableFuture<Long> answer = new CompletableFuture<>();
@@ -93,8 +93,8 @@ final class ScriptedOffsets implements ClusterOffsets {
     }
 
     /** Refuses the next commits at once, one each; what no cluster answers is thrown. */
-    synchronized void refuse(Exception... why) {
-        refusals.addAll(List.of(why));
+    synchronized void reject(Exception... why) {
+        rejections.addAll(List.of(why));
     }
 
     /** Answers no commit until it is told. */
@@ -111,13 +111,13 @@ final class ScriptedOffsets implements ClusterOffsets {
     }
 
     /** Refuses the commits that wait, and takes those to come. */
-    void answer(TidemarkException refusal) {
-        release().forEach(each -> each.answer().completeExceptionally(refusal));
+    void answer(TidemarkException rejection) {
+        release().forEach(each -> each.answer().completeExceptionally(rejection));
     }
 
     /** Refuses the commit that has waited for longest; the others wait on. */
-    void answerFirst(TidemarkException refusal) {
-        takeFirst().answer().completeExceptionally(refusal);
+    void answerFirst(TidemarkException rejection) {
+        takeFirst().answer().completeExceptionally(rejection);
     }
 
     private synchronized Waiting takeFirst() {

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.client.Refusals;
+import io.tidemark.client.Rejections;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.PositionKey;
@@ -124,11 +124,11 @@ class TidemarkOffsetStoreTest {
 
     static Stream<TidemarkException> failures() {
         return Stream.of(
-                Refusals.busy(),
-                Refusals.held(),
-                Refusals.unavailable(),
-                Refusals.outcomeUnknown(),
-                Refusals.refused());
+                Rejections.busy(),
+                Rejections.held(),
+                Rejections.unavailable(),
+                Rejections.outcomeUnknown(),
+                Rejections.rejected());
     }
 
     @ParameterizedTest

@@ -73,7 +73,7 @@ final class StartingStore implements OffsetStore {
         this.delayed = delayed;
         this.nodeId = nodeId;
         this.troubles = troubles;
-        current = new Refusing(nodeId, troubles, delayed, () -> STARTING);
+        current = new Rejecting(nodeId, troubles, delayed, () -> STARTING);
         trusted = current;
     }
 
@@ -83,7 +83,7 @@ final class StartingStore implements OffsetStore {
      * @param whyNotChecked the failure that those requests get
      */
     void opened(OffsetStore opened, Supplier<StoreFailure> whyNotChecked) {
-        trusted = new Refusing(nodeId, troubles, delayed, whyNotChecked);
+        trusted = new Rejecting(nodeId, troubles, delayed, whyNotChecked);
         current = opened;
     }
 
@@ -213,7 +213,7 @@ final class StartingStore implements OffsetStore {
 
     @Override
     public void administer(AdminRequest request, AdminListener listener) {
-        if (request instanceof AdminRequest.FormCluster && current instanceof Refusing) {
+        if (request instanceof AdminRequest.FormCluster && current instanceof Rejecting) {
             bootstrap.request(listener);
         } else {
             current.administer(request, listener);
@@ -221,7 +221,7 @@ final class StartingStore implements OffsetStore {
     }
 
     /** Rejects all requests; used until the store is open and checked. */
-    private record Refusing(String nodeId, Troubles troubles, Executor delayed, Supplier<StoreFailure> why)
+    private record Rejecting(String nodeId, Troubles troubles, Executor delayed, Supplier<StoreFailure> why)
             implements OffsetStore {
 
         @Override

@@ -136,12 +136,12 @@ class NodeProcessTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DATA_REFUSED", "WIPED", "RESOURCE_MISSING"})
-    void aStoreThatRefusesToOpenSaysWithWhichCodeItEnds(NodeExitCode code) {
-        StoreFactory refusing = (settings, host) -> {
+    void aStoreThatDoesNotOpenSaysWithWhichCodeItEnds(NodeExitCode code) {
+        StoreFactory rejecting = (settings, host) -> {
             throw new NodeStartException(code, "run: member replace n1", new IOException("no data"));
         };
 
-        assertThat(run(node(refusing))).isEqualTo(code);
+        assertThat(run(node(rejecting))).isEqualTo(code);
     }
 
     @Test

@@ -164,7 +164,7 @@ class LoadCommandTest {
     }
 
     @Test
-    void aNonsensicalPlanIsRefusedWithItsField() {
+    void aNonsensicalPlanIsRejectedWithItsField() {
         assertThat(load("--groups", "1")).isEqualTo(2);
         assertThat(err.toString()).contains("groups=1, expected 2 to");
         assertThat(load("--queries", "60", "--batches", "60")).isEqualTo(2);

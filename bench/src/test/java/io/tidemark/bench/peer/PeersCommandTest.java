@@ -69,7 +69,7 @@ class PeersCommandTest {
     }
 
     @Test
-    void namesThatMeanNothingAreRefusedBeforeAnythingIsWritten() {
+    void namesThatMeanNothingAreRejectedBeforeAnythingIsWritten() {
         assertThat(execute("--work", "1x64,2x2")).isEqualTo(2);
         assertThat(execute("--only", "kafka")).isEqualTo(2);
         assertThat(execute("--rounds", "0")).isEqualTo(2);

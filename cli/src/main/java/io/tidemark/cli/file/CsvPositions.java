@@ -41,7 +41,7 @@ final class CsvPositions {
     private final boolean selecting;
     private final HeapBudget budget;
     private final PositionsByRow positions = new PositionsByRow();
-    private final RefusedEntries refused = new RefusedEntries();
+    private final RefusedEntries rejected = new RefusedEntries();
 
     /** The last valid broker, topic and group, and their row. Consecutive lines mostly share them. */
     private List<String> lastNames = List.of();
@@ -71,13 +71,13 @@ final class CsvPositions {
             if (titles.stream().anyMatch(title -> !title.isBlank())) {
                 notes.add("the header is on line " + (titles.size() + 1) + "; the lines above it are ignored");
             }
-            refusePositionsAmong(titles, layout);
+            rejectPositionsAmong(titles, layout);
             try (CsvLines lines = new CsvLines(text, layout.separator(), titles.size() + 2L)) {
                 for (List<String> cells = lines.next(); cells != null; cells = lines.next()) {
                     take(lines.line(), header, cells);
                 }
             }
-            return new PositionFile(FileFormat.csv, header.namesBrokers(), positions.sorted(), refused, notes);
+            return new PositionFile(FileFormat.csv, header.namesBrokers(), positions.sorted(), rejected, notes);
         }
     }
 
@@ -137,14 +137,14 @@ final class CsvPositions {
     }
 
     /** Sorting a file moves its header below some positions, which must not be mistaken for titles. */
-    private void refusePositionsAmong(List<String> titles, Layout layout) throws IOException {
+    private void rejectPositionsAmong(List<String> titles, Layout layout) throws IOException {
         CsvHeader header = layout.header();
         for (int i = 0; i < titles.size(); i++) {
             List<String> cells = split(titles.get(i), layout.separator());
             if (header.misalignment(cells).isEmpty()
                     && startsWithDigit(header.cell(cells, CsvColumn.queueId))
                     && startsWithDigit(header.cell(cells, CsvColumn.offset))) {
-                refused.refuse("line " + (i + 1), "a position above the header; move the header to the top");
+                rejected.reject("line " + (i + 1), "a position above the header; move the header to the top");
             }
         }
     }
@@ -159,7 +159,7 @@ final class CsvPositions {
         }
         Optional<String> misalignment = header.misalignment(cells);
         if (misalignment.isPresent()) {
-            refused.refuse("line " + line, misalignment.get());
+            rejected.reject("line " + line, misalignment.get());
             return;
         }
         try {
@@ -171,10 +171,10 @@ final class CsvPositions {
             if (positions.add(new Position(key, offset))) {
                 budget.addPosition(key.row());
             } else {
-                refused.refuse("line " + line, "duplicate of a position on an earlier line");
+                rejected.reject("line " + line, "duplicate of a position on an earlier line");
             }
         } catch (InvalidPositionException | NumberFormatException e) {
-            refused.refuse("line " + line, String.valueOf(e.getMessage()));
+            rejected.reject("line " + line, String.valueOf(e.getMessage()));
         }
     }
 

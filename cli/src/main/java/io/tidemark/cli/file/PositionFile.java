@@ -12,11 +12,15 @@ import java.util.stream.Stream;
  * @param format how it was written
  * @param namesBrokers whether the file itself names the broker of each position
  * @param positions each position once, ordered by broker, topic, group and queue
- * @param refused the invalid entries
+ * @param rejected the invalid entries
  * @param notes how the file was interpreted, and which valid parts were left out
  */
 public record PositionFile(
-        FileFormat format, boolean namesBrokers, List<Position> positions, RefusedEntries refused, List<String> notes) {
+        FileFormat format,
+        boolean namesBrokers,
+        List<Position> positions,
+        RefusedEntries rejected,
+        List<String> notes) {
 
     public PositionFile {
         positions = List.copyOf(positions);
@@ -26,7 +30,7 @@ public record PositionFile(
     /** Returns the notes and the invalid entries as lines for the user, each starting with the file's name. */
     public List<String> messages(Path path) {
         Path name = InputFile.name(path);
-        return Stream.concat(notes.stream().map(note -> name + ": " + note), refused.lines(name).stream())
+        return Stream.concat(notes.stream().map(note -> name + ": " + note), rejected.lines(name).stream())
                 .toList();
     }
 }

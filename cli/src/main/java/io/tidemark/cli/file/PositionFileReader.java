@@ -66,7 +66,7 @@ public final class PositionFileReader {
             if (file instanceof OffsetFile.RocketMq rocketMq) {
                 RocketMqOffsets offsets = rocketMq.offsets();
                 List<Position> positions = positions(name, offsets.table(), broker);
-                return new PositionFile(FileFormat.rocketmq, false, positions, offsets.refused(), offsets.notes());
+                return new PositionFile(FileFormat.rocketmq, false, positions, offsets.rejected(), offsets.notes());
             }
             if (!broker.isEmpty() && !selecting) {
                 throw new CommandFailedException(

@@ -111,8 +111,8 @@ record VerifiedFile(
         List<String> notes = new ArrayList<>();
         notes.add(path + " has no checksum, like every RocketMQ file: a changed digit cannot be detected.");
         offsets.notes().forEach(note -> notes.add(path + ": " + note));
-        notes.addAll(offsets.refused().lines(path));
-        long refused = offsets.refused().count();
+        notes.addAll(offsets.rejected().lines(path));
+        long rejected = offsets.rejected().count();
         TableSummary summary = offsets.table().summary();
         return new VerifiedFile(
                 path.toString(),
@@ -124,7 +124,7 @@ record VerifiedFile(
                 null,
                 summary.positions(),
                 HexFormat.of().toHexDigits(summary.hash()),
-                refused == 0 ? null : refused + " invalid entries",
+                rejected == 0 ? null : rejected + " invalid entries",
                 notes);
     }
 }

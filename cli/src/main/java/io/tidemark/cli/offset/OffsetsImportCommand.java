@@ -106,9 +106,9 @@ final class OffsetsImportCommand implements Callable<Integer> {
         servers.checkBroker(broker);
         PositionFile file = new PositionFileReader(servers.defaultBroker()).read(path, broker.orElse(""));
         file.messages(path).forEach(terminal::say);
-        if (file.refused().count() > 0) {
+        if (file.rejected().count() > 0) {
             terminal.say(
-                    "Invalid entries, left out of the plan: " + file.refused().count() + ".");
+                    "Invalid entries, left out of the plan: " + file.rejected().count() + ".");
         }
         List<Position> selected = selected(file);
         try (TidemarkClient client = servers.client()) {
@@ -179,7 +179,7 @@ final class OffsetsImportCommand implements Callable<Integer> {
 
     /** Returns why the given options do not permit the import, or "". */
     private String objection(PositionFile file, ChangePlan plan) {
-        if (file.refused().count() > 0 && !skipInvalid) {
+        if (file.rejected().count() > 0 && !skipInvalid) {
             return "the file has invalid entries. Correct it, or add --skip-invalid.";
         }
         if (!plan.backwards().isEmpty() && !allowBackwards) {

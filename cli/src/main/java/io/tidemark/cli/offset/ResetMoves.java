@@ -195,7 +195,7 @@ final class ResetMoves {
         PositionFile file = new PositionFileReader(servers.defaultBroker())
                 .readForSelection(path, names.broker().orElse(""));
         file.messages(path).forEach(terminal::say);
-        if (file.refused().count() > 0) {
+        if (file.rejected().count() > 0) {
             throw new CommandFailedException(ExitCode.FAILED, path + " has invalid entries. Nothing was changed.");
         }
         return file;

@@ -50,7 +50,7 @@ class ForeignFilesTest {
     void readsTheSamePositionsAsFromACleanFile(String text) throws Exception {
         PositionFile file = read(text);
 
-        assertThat(file.refused().lines(NAME)).isEmpty();
+        assertThat(file.rejected().lines(NAME)).isEmpty();
         assertThat(file.positions()).isEqualTo(POSITIONS);
     }
 
@@ -99,7 +99,7 @@ class ForeignFilesTest {
         PositionFile file = read(header + "\n" + line + "\n");
 
         assertThat(file.positions()).isEmpty();
-        assertThat(file.refused().lines(NAME)).singleElement().asString().contains("line 2: ", cause);
+        assertThat(file.rejected().lines(NAME)).singleElement().asString().contains("line 2: ", cause);
     }
 
     @Test
@@ -115,7 +115,7 @@ class ForeignFilesTest {
         PositionFile file =
                 read("t,g,0,1,\r\ntopic,group,queueId,offset,note\r\nt,g,1,1,\"a\r\nb\"\r\n  \r\nt,g,2,x,\r\n");
 
-        assertThat(file.refused().lines(NAME))
+        assertThat(file.rejected().lines(NAME))
                 .containsExactly(
                         "f: line 1: a position above the header; move the header to the top",
                         "f: line 6: offset=x, expected a whole number");

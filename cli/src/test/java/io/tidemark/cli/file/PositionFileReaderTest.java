@@ -29,7 +29,7 @@ class PositionFileReaderTest {
 
         assertThat(file.format()).isEqualTo(FileFormat.csv);
         assertThat(file.positions()).containsExactly(position("b", "t", "g", 0, 6), position("b", "t", "g", 1, 5));
-        assertThat(file.refused().count()).isZero();
+        assertThat(file.rejected().count()).isZero();
     }
 
     @Test
@@ -40,7 +40,7 @@ class PositionFileReaderTest {
 
         assertThat(file.positions())
                 .containsExactly(position("", "t", "g", 65_535, Long.MAX_VALUE), position("b", "t", "g", 0, 5));
-        assertThat(file.refused().count()).isZero();
+        assertThat(file.rejected().count()).isZero();
     }
 
     @ParameterizedTest
@@ -62,7 +62,7 @@ class PositionFileReaderTest {
         PositionFile file = read("broker,topic,group,queueId,offset\n,t,g,0,7\n\n" + line + "\n,t,g,9,9\n", "");
 
         assertThat(file.positions()).hasSize(2);
-        assertThat(file.refused().lines(Path.of("f")))
+        assertThat(file.rejected().lines(Path.of("f")))
                 .singleElement()
                 .asString()
                 .startsWith("f: line 4: ");
@@ -70,7 +70,7 @@ class PositionFileReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"topic,group,queueId\n", "t,g,0,1\n", "topic,group,queueId,Broker Offset\n"})
-    void aFileWithoutTheColumnsIsRefused(String text) {
+    void aFileWithoutTheColumnsIsRejected(String text) {
         assertThatThrownBy(() -> read(text, ""))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("no column")
@@ -78,7 +78,7 @@ class PositionFileReaderTest {
     }
 
     @Test
-    void aQuoteThatIsNotClosedRefusesTheFile() {
+    void aQuoteThatIsNotClosedRejectsTheFile() {
         assertThatThrownBy(() -> read("broker,topic,group,queueId,offset\n,\"t,g,0,1\n", ""))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("line 2")
@@ -99,7 +99,7 @@ class PositionFileReaderTest {
     }
 
     @Test
-    void aTableOfTwoNamesForOneBrokerIsRefused() throws Exception {
+    void aTableOfTwoNamesForOneBrokerIsRejected() throws Exception {
         Path file = directory.resolve("ours.json");
         OffsetTable.Builder table = new OffsetTable.Builder();
         table.put("t@g", 0, 1);

@@ -25,7 +25,7 @@ public final class OffsetTable {
     private volatile TableContent content;
 
     /** Why the table is unusable, or null if it is usable. Guarded by {@link #lock}. */
-    private @Nullable String refusal;
+    private @Nullable String rejection;
 
     /** Number of held positions. Updated together with {@link #summary}. */
     private volatile long held;
@@ -80,7 +80,7 @@ public final class OffsetTable {
                 throw new IllegalArgumentException("index=%d term=%d, expected to follow index=%d term=%d"
                         .formatted(index, term, before.index(), before.term()));
             }
-            refusal = "a command failed while it was being applied";
+            rejection = "a command failed while it was being applied";
             long time = Math.max(before.timeMillis(), timeMillis);
             TableEditor editor = new TableEditor(table, index, time);
             table.rows().beginChange(time, observer);
@@ -88,7 +88,7 @@ public final class OffsetTable {
             change.accept(editor);
             table.claims().endChange();
             table.rows().endChange();
-            refusal = null;
+            rejection = null;
             updateTotals();
             changes = changesBefore + editor.changed();
             table.summarize(index, term, time, before.commands() + 1);
@@ -179,7 +179,7 @@ public final class OffsetTable {
         try {
             content = next;
             updateTotals();
-            refusal = null;
+            rejection = null;
         } finally {
             lock.unlockWrite(stamp);
         }
@@ -193,7 +193,7 @@ public final class OffsetTable {
             TableContent former = content;
             content = new TableContent();
             updateTotals();
-            refusal = "its content was moved to another table";
+            rejection = "its content was moved to another table";
             return former;
         } finally {
             lock.unlockWrite(stamp);
@@ -201,9 +201,9 @@ public final class OffsetTable {
     }
 
     private void requireUsable() {
-        if (refusal != null) {
+        if (rejection != null) {
             throw new IllegalStateException(
-                    "the table is unusable after index=" + summary().index() + ": " + refusal);
+                    "the table is unusable after index=" + summary().index() + ": " + rejection);
         }
     }
 

@@ -54,7 +54,7 @@ final class BookmarksText {
         int count = 0;
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
             if (++count > Bookmark.COUNT_MAX) {
-                throw json.refused("tidemark.bookmarks has more than " + Bookmark.COUNT_MAX + " bookmarks");
+                throw json.rejected("tidemark.bookmarks has more than " + Bookmark.COUNT_MAX + " bookmarks");
             }
             json.startObject("a bookmark");
             OrderedMembers members = new OrderedMembers(json, "the bookmark", name);
@@ -69,12 +69,12 @@ final class BookmarksText {
                         members.number("positions"));
                 table.bookmark(bookmark, readRows(json, members, bookmark.group()));
             } catch (IllegalArgumentException e) {
-                throw members.refused(e.getMessage());
+                throw members.rejected(e.getMessage());
             }
             members.end();
         }
         if (count == 0) {
-            throw json.refused("tidemark.bookmarks is empty");
+            throw json.rejected("tidemark.bookmarks is empty");
         }
     }
 
@@ -85,7 +85,7 @@ final class BookmarksText {
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
             String row = RowKey.requireValid(name);
             if (!group.isEmpty() && !RowKey.isOfGroup(row, group)) {
-                throw members.refused("the row " + OffsetJsonReader.abbreviate(row) + " is of another group");
+                throw members.rejected("the row " + OffsetJsonReader.abbreviate(row) + " is of another group");
             }
             SnapshotText.readRow(json, row, (queueId, offset) -> rows.put(row, queueId, offset));
         }

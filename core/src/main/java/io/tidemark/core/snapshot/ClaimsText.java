@@ -102,12 +102,12 @@ final class ClaimsText {
             try {
                 claim.readInto(table);
             } catch (IllegalArgumentException e) {
-                throw claim.members.refused(e.getMessage());
+                throw claim.members.rejected(e.getMessage());
             }
             count++;
         }
         if (count == 0 || count > Claim.COUNT_MAX) {
-            throw json.refused("tidemark.claims has " + count + " claims, expected 1 to " + Claim.COUNT_MAX);
+            throw json.rejected("tidemark.claims has " + count + " claims, expected 1 to " + Claim.COUNT_MAX);
         }
     }
 
@@ -121,7 +121,7 @@ final class ClaimsText {
         long session = members.number("session");
         long acting = members.number("acting");
         if (acting > 1) {
-            throw members.refused("acting=" + acting + ", expected 0 or 1");
+            throw members.rejected("acting=" + acting + ", expected 0 or 1");
         }
         Claimant claimant = new Claimant(epoch, owner, session, acting == 1);
         long sequence = members.number("sequence");
@@ -139,7 +139,7 @@ final class ClaimsText {
                 : null;
         boolean observing = members.has("observing");
         if (observing && members.number("observing") != 1) {
-            throw members.refused("observing is not 1, expected 1 or no such member");
+            throw members.rejected("observing is not 1, expected 1 or no such member");
         }
         List<UnseenChange> unseen = readUnseen();
         members.end();
@@ -170,7 +170,7 @@ final class ClaimsText {
                 Claim.requireAtLeast("revision", revision, 1);
                 changes.add(new UnseenChange(row, queueId(queue), revision));
                 if (changes.size() > Claim.UNSEEN_CHANGES_MAX) {
-                    throw members.refused("more than " + Claim.UNSEEN_CHANGES_MAX + " unseen changes");
+                    throw members.rejected("more than " + Claim.UNSEEN_CHANGES_MAX + " unseen changes");
                 }
             }
         }
@@ -183,7 +183,7 @@ final class ClaimsText {
         }
         int queueId = QueueId.parse(name);
         if (queueId == QueueId.NONE) {
-            throw members.refused("an unseen change has the queue id '" + OffsetJsonReader.abbreviate(name)
+            throw members.rejected("an unseen change has the queue id '" + OffsetJsonReader.abbreviate(name)
                     + "', expected 'row' or 0 to " + PositionKey.QUEUE_ID_MAX);
         }
         return queueId;

@@ -39,13 +39,13 @@ final class GroupClaimsText {
         int count = 0;
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
             if (++count > GroupClaim.COUNT_MAX) {
-                throw json.refused("tidemark.groupClaims has more than " + GroupClaim.COUNT_MAX + " claims");
+                throw json.rejected("tidemark.groupClaims has more than " + GroupClaim.COUNT_MAX + " claims");
             }
             json.startObject("a group claim");
             OrderedMembers members = new OrderedMembers(json, "the group claim", name);
             int afterGroup = name.indexOf('@');
             if (afterGroup < 0) {
-                throw members.refused("expected group@scope");
+                throw members.rejected("expected group@scope");
             }
             try {
                 table.groupClaim(new GroupClaim(
@@ -56,12 +56,12 @@ final class GroupClaimsText {
                         members.number("session"),
                         members.number("sequence")));
             } catch (IllegalArgumentException e) {
-                throw members.refused(e.getMessage());
+                throw members.rejected(e.getMessage());
             }
             members.end();
         }
         if (count == 0) {
-            throw json.refused("tidemark.groupClaims is empty");
+            throw json.rejected("tidemark.groupClaims is empty");
         }
     }
 }

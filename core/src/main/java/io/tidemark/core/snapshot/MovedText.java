@@ -104,16 +104,16 @@ final class MovedText {
         int done = lines == null ? 0 : lines.readAges(rows, timeMillis, table);
         for (String row : rows.subList(done, rows.size())) {
             if (!json.nextElement()) {
-                throw json.refused("tidemark.moved has no element for the row " + OffsetJsonReader.abbreviate(row));
+                throw json.rejected("tidemark.moved has no element for the row " + OffsetJsonReader.abbreviate(row));
             }
             try {
                 table.moved(row, readRow(json, timeMillis));
             } catch (IllegalArgumentException e) {
-                throw json.refused("tidemark.moved: " + e.getMessage());
+                throw json.rejected("tidemark.moved: " + e.getMessage());
             }
         }
         if (json.nextElement()) {
-            throw json.refused("tidemark.moved has more elements than the file's " + rows.size() + " rows");
+            throw json.rejected("tidemark.moved has more elements than the file's " + rows.size() + " rows");
         }
     }
 
@@ -125,7 +125,7 @@ final class MovedText {
         int count = 0;
         while (json.nextElement()) {
             if (count > PositionKey.QUEUE_ID_MAX) {
-                throw json.refused("tidemark.moved has more than " + count + " ages for one row");
+                throw json.rejected("tidemark.moved has more than " + count + " ages for one row");
             }
             if (count == seconds.length) {
                 seconds = Arrays.copyOf(seconds, 2 * count);
@@ -138,7 +138,7 @@ final class MovedText {
     private static long readSeconds(OffsetJsonReader json, long timeMillis) throws IOException {
         long age = json.number("an age in tidemark.moved");
         if (age > timeMillis / 1_000) {
-            throw json.refused("tidemark.moved has the age " + age + ", expected at most " + timeMillis / 1_000);
+            throw json.rejected("tidemark.moved has the age " + age + ", expected at most " + timeMillis / 1_000);
         }
         return seconds(age, timeMillis);
     }

@@ -89,14 +89,14 @@ final class OffsetJsonReader implements Closeable {
             startObject("the file");
             body.read();
             if (json.nextToken() != null) {
-                throw refused("more text follows the end of the object");
+                throw rejected("more text follows the end of the object");
             }
         } catch (JsonProcessingException e) {
-            throw refused(syntaxProblem(e), e.getLocation(), e);
+            throw rejected(syntaxProblem(e), e.getLocation(), e);
         } catch (NotTextException e) {
             throw new SnapshotFormatException(file, CorruptFile.problem(file, e), advice, e);
         } catch (CharConversionException e) {
-            throw refused("the file is not valid UTF-8", json.currentLocation(), e);
+            throw rejected("the file is not valid UTF-8", json.currentLocation(), e);
         }
     }
 
@@ -128,7 +128,7 @@ final class OffsetJsonReader implements Closeable {
     /** Checks that the current token starts an object. */
     void startObject(String name) throws SnapshotFormatException {
         if (json.currentToken() != JsonToken.START_OBJECT) {
-            throw refused(name + " is " + describe() + ", expected an object");
+            throw rejected(name + " is " + describe() + ", expected an object");
         }
     }
 
@@ -142,7 +142,7 @@ final class OffsetJsonReader implements Closeable {
     /** Checks that the current token starts an array. */
     void startArray(String name) throws SnapshotFormatException {
         if (!isArray()) {
-            throw refused(name + " is " + describe() + ", expected an array");
+            throw rejected(name + " is " + describe() + ", expected an array");
         }
     }
 
@@ -159,7 +159,7 @@ final class OffsetJsonReader implements Closeable {
     /** Returns the current value, which must be an integer from 0 to 2^63 - 1. */
     long number(String name) throws IOException {
         if (!isLong() || json.getLongValue() < 0) {
-            throw refused(name + " is " + describe() + ", expected a number from 0 to " + Long.MAX_VALUE);
+            throw rejected(name + " is " + describe() + ", expected a number from 0 to " + Long.MAX_VALUE);
         }
         return json.getLongValue();
     }
@@ -177,7 +177,7 @@ final class OffsetJsonReader implements Closeable {
 
     String text(String name) throws IOException {
         if (json.currentToken() != JsonToken.VALUE_STRING) {
-            throw refused(name + " is " + describe() + ", expected a string");
+            throw rejected(name + " is " + describe() + ", expected a string");
         }
         return json.getText();
     }
@@ -209,16 +209,16 @@ final class OffsetJsonReader implements Closeable {
                     ? abbreviate(json.getText())
                     : token == JsonToken.START_ARRAY ? "an array" : "an object";
         } catch (IOException e) {
-            throw refused("a value cannot be read", json.currentLocation(), e);
+            throw rejected("a value cannot be read", json.currentLocation(), e);
         }
     }
 
     /** @param problem the problem at the current token */
-    SnapshotFormatException refused(String problem) {
-        return refused(problem, json.currentTokenLocation(), null);
+    SnapshotFormatException rejected(String problem) {
+        return rejected(problem, json.currentTokenLocation(), null);
     }
 
-    private SnapshotFormatException refused(String problem, @Nullable JsonLocation place, @Nullable Throwable cause) {
+    private SnapshotFormatException rejected(String problem, @Nullable JsonLocation place, @Nullable Throwable cause) {
         String where = place == null ? "" : "line=" + place.getLineNr() + " column=" + place.getColumnNr() + ": ";
         return new SnapshotFormatException(file, where + problem, advice, cause);
     }

@@ -32,7 +32,7 @@ final class OrderedMembers {
     boolean has(String member) throws IOException {
         pending = nextName();
         if (pending == null) {
-            throw refused("its last members are missing");
+            throw rejected("its last members are missing");
         }
         return member.equals(pending);
     }
@@ -46,7 +46,7 @@ final class OrderedMembers {
     /** Advances to the value of the next member, which must have this name, and returns the name. */
     String next(String member) throws IOException {
         if (!member.equals(nextName())) {
-            throw refused("expected the member " + member);
+            throw rejected("expected the member " + member);
         }
         return member;
     }
@@ -55,11 +55,11 @@ final class OrderedMembers {
     void end() throws IOException {
         String extra = nextName();
         if (extra != null) {
-            throw refused("unknown member " + OffsetJsonReader.abbreviate(extra));
+            throw rejected("unknown member " + OffsetJsonReader.abbreviate(extra));
         }
     }
 
-    SnapshotFormatException refused(@Nullable String problem) {
-        return json.refused(kind + " '" + OffsetJsonReader.abbreviate(name) + "': " + problem);
+    SnapshotFormatException rejected(@Nullable String problem) {
+        return json.rejected(kind + " '" + OffsetJsonReader.abbreviate(name) + "': " + problem);
     }
 }

@@ -24,7 +24,7 @@ public final class RefusedEntries {
      * @param entry the entry's location: usually a row name ({@code topic@group}), or a line
      * @param reason why the entry, or one of its queues, is invalid
      */
-    public void refuse(String entry, String reason) {
+    public void reject(String entry, String reason) {
         count++;
         if (told.size() < TOLD_MAX) {
             told.add(entry + ": " + reason);

@@ -22,7 +22,7 @@ final class RocketMqText {
     private final OffsetJsonReader json;
     private final BrokerOnlyRows broadcast = new BrokerOnlyRows("broadcast");
     private final BrokerOnlyRows lmq = new BrokerOnlyRows("LMQ");
-    private final RefusedEntries refused = new RefusedEntries();
+    private final RefusedEntries rejected = new RefusedEntries();
     private boolean tableFound;
 
     /** Rows by topic@group. A repeated row replaces the earlier one, as in RocketMQ. */
@@ -35,7 +35,7 @@ final class RocketMqText {
     RocketMqOffsets read() throws IOException {
         json.readRoot(this::readMembers);
         if (!tableFound) {
-            throw json.refused("it has no member offsetTable");
+            throw json.rejected("it has no member offsetTable");
         }
         OffsetTable.Builder table = new OffsetTable.Builder();
         rows.forEach((key, row) -> {
@@ -45,7 +45,7 @@ final class RocketMqText {
         });
         List<String> notes =
                 Stream.of(broadcast, lmq).flatMap(kind -> kind.note().stream()).toList();
-        return new RocketMqOffsets(table.build(0, 0, 0, 0), refused, notes);
+        return new RocketMqOffsets(table.build(0, 0, 0, 0), rejected, notes);
     }
 
     private void readMembers() throws IOException {
@@ -53,7 +53,7 @@ final class RocketMqText {
             switch (name) {
                 case "offsetTable" -> readTable();
                 case "lmqOffsetTable" -> readLmqTable();
-                case "tidemark" -> throw json.refused("it was written by Tidemark, not by RocketMQ");
+                case "tidemark" -> throw json.rejected("it was written by Tidemark, not by RocketMQ");
                 default -> json.skip();
             }
         }
@@ -73,7 +73,7 @@ final class RocketMqText {
             if (problem == null) {
                 rows.put(name, readRow(name));
             } else {
-                refuse(name, problem);
+                reject(name, problem);
                 json.skip();
             }
         }
@@ -109,16 +109,16 @@ final class RocketMqText {
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
             int queueId = QueueId.parse(name);
             if (queueId == QueueId.NONE) {
-                refuse(
+                reject(
                         row,
                         "queueId=" + OffsetJsonReader.abbreviate(name) + ", expected 0 to " + PositionKey.QUEUE_ID_MAX);
             } else if (!json.isLong()) {
-                refuse(
+                reject(
                         row,
                         "queueId=" + queueId + " offset=" + json.describe() + ", expected a whole number up to "
                                 + Long.MAX_VALUE + ", without quotes or a decimal point");
             } else if (json.longValue() < 0) {
-                refuse(row, "queueId=" + queueId + " offset=" + json.describe() + ", expected 0 to " + Long.MAX_VALUE);
+                reject(row, "queueId=" + queueId + " offset=" + json.describe() + ", expected 0 to " + Long.MAX_VALUE);
             } else {
                 offsets.put(queueId, json.longValue());
                 continue;
@@ -128,7 +128,7 @@ final class RocketMqText {
         return ImportedRow.of(row, offsets);
     }
 
-    private void refuse(String row, String reason) {
-        refused.refuse(OffsetJsonReader.abbreviate(row), reason);
+    private void reject(String row, String reason) {
+        rejected.reject(OffsetJsonReader.abbreviate(row), reason);
     }
 }

@@ -78,13 +78,13 @@ final class SnapshotText {
         requireEqual("dataVersion.timestamp", number("dataVersion.timestamp"), number("tidemark.time"));
         requireEqual("dataVersion.stateVersion", number("dataVersion.stateVersion"), 0);
         if (hasHeld && table.held() == 0) {
-            throw json.refused("tidemark.held is empty");
+            throw json.rejected("tidemark.held is empty");
         }
         TableSummary summary = table.summary();
         requireEqual("tidemark.positions", number("tidemark.positions"), summary.positions());
         String hash = HexFormat.of().toHexDigits(summary.hash());
         if (!text("tidemark.tableHash").equals(hash)) {
-            throw json.refused("tidemark.tableHash=" + text("tidemark.tableHash")
+            throw json.rejected("tidemark.tableHash=" + text("tidemark.tableHash")
                     + ", but the positions in the file have " + hash);
         }
         return new LoadedSnapshot(
@@ -98,7 +98,7 @@ final class SnapshotText {
                 case "offsetTable" -> readTable("");
                 case "tidemark" -> readTidemark();
                 case "crc32c" -> json.text(name);
-                default -> throw json.refused("unknown member " + OffsetJsonReader.abbreviate(name));
+                default -> throw json.rejected("unknown member " + OffsetJsonReader.abbreviate(name));
             }
         }
     }
@@ -108,7 +108,7 @@ final class SnapshotText {
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
             switch (name) {
                 case "counter", "stateVersion", "timestamp" -> readNumber("dataVersion." + name);
-                default -> throw json.refused("unknown member dataVersion." + OffsetJsonReader.abbreviate(name));
+                default -> throw json.rejected("unknown member dataVersion." + OffsetJsonReader.abbreviate(name));
             }
         }
     }
@@ -126,7 +126,7 @@ final class SnapshotText {
                 case "moved" -> MovedText.read(json, rows, number("tidemark.time"), positions);
                 case "bookmarks" -> BookmarksText.read(json, positions);
                 case "groupClaims" -> GroupClaimsText.read(json, positions);
-                default -> throw json.refused("unknown member " + OffsetJsonReader.abbreviate(path));
+                default -> throw json.rejected("unknown member " + OffsetJsonReader.abbreviate(path));
             }
         }
     }
@@ -135,7 +135,7 @@ final class SnapshotText {
         json.startObject("tidemark.brokers");
         for (String broker = json.nextMember(); broker != null; broker = json.nextMember()) {
             if (broker.isEmpty()) {
-                throw json.refused("a broker's name is empty");
+                throw json.rejected("a broker's name is empty");
             }
             readTable(broker);
         }
@@ -144,7 +144,7 @@ final class SnapshotText {
     /** Reads the held positions, each of which must repeat a position from an earlier table. */
     private void readHeld() throws IOException {
         if (hasHeld) {
-            throw json.refused("tidemark.held appears twice");
+            throw json.rejected("tidemark.held appears twice");
         }
         hasHeld = true;
         json.startObject("tidemark.held");
@@ -152,7 +152,7 @@ final class SnapshotText {
             String key = row;
             readRow(json, key, (queueId, offset) -> {
                 if (!positions.hold(key, queueId, offset)) {
-                    throw json.refused("tidemark.held has queue " + queueId + " of " + OffsetJsonReader.abbreviate(key)
+                    throw json.rejected("tidemark.held has queue " + queueId + " of " + OffsetJsonReader.abbreviate(key)
                             + " at " + offset + ", which matches no position or is listed twice");
                 }
             });
@@ -179,8 +179,8 @@ final class SnapshotText {
         for (String name = json.nextMember(); name != null; name = json.nextMember()) {
             int queueId = QueueId.parse(name);
             if (queueId == QueueId.NONE) {
-                throw json.refused(row + " has the queue id '" + OffsetJsonReader.abbreviate(name) + "', expected 0 to "
-                        + PositionKey.QUEUE_ID_MAX);
+                throw json.rejected(row + " has the queue id '" + OffsetJsonReader.abbreviate(name)
+                        + "', expected 0 to " + PositionKey.QUEUE_ID_MAX);
             }
             reader.position(queueId, json.number("the offset"));
         }
@@ -199,7 +199,7 @@ final class SnapshotText {
     }
 
     private SnapshotFormatException badRow(String topicAtGroup, String broker, @Nullable String problem) {
-        return json.refused("a row of " + tableName(broker) + " has the name '"
+        return json.rejected("a row of " + tableName(broker) + " has the name '"
                 + OffsetJsonReader.abbreviate(topicAtGroup) + "': " + problem);
     }
 
@@ -213,20 +213,20 @@ final class SnapshotText {
 
     private void requireNew(String path, @Nullable Object before) throws SnapshotFormatException {
         if (before != null) {
-            throw json.refused(path + " appears twice");
+            throw json.rejected(path + " appears twice");
         }
     }
 
     private void requireEqual(String path, long value, long expected) throws SnapshotFormatException {
         if (value != expected) {
-            throw json.refused(path + '=' + value + ", expected " + expected);
+            throw json.rejected(path + '=' + value + ", expected " + expected);
         }
     }
 
     private long number(String path) throws SnapshotFormatException {
         Long value = numbers.get(path);
         if (value == null) {
-            throw json.refused(path + " is missing");
+            throw json.rejected(path + " is missing");
         }
         return value;
     }
@@ -234,7 +234,7 @@ final class SnapshotText {
     private String text(String path) throws SnapshotFormatException {
         String value = texts.get(path);
         if (value == null) {
-            throw json.refused(path + " is missing");
+            throw json.rejected(path + " is missing");
         }
         return value;
     }

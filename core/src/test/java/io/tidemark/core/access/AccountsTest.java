@@ -168,12 +168,12 @@ class AccountsTest {
 
     @Test
     void namesACommentAfterAValueAndNulBytesAsTheCause() {
-        assertThat(refused("a.secretKey=" + SECRET + " # rotated").problems())
+        assertThat(rejected("a.secretKey=" + SECRET + " # rotated").problems())
                 .singleElement()
                 .asString()
                 .contains(":1: a comment follows the value")
                 .doesNotContain(SECRET);
-        assertThat(refused("\0".repeat(64))).hasMessageContaining("NUL bytes");
+        assertThat(rejected("\0".repeat(64))).hasMessageContaining("NUL bytes");
     }
 
     private static RemotingCommand signed(String secret) {
@@ -210,7 +210,7 @@ class AccountsTest {
                 "good.positionsMax=20,000 | 2: good.positionsMax, expected a number"
             })
     void whatIsWrongIsToldWithItsLineAndWithoutASecret(String line, String problem) {
-        AccountsException wrong = refused("good.secretKey=" + SECRET + '\n' + line);
+        AccountsException wrong = rejected("good.secretKey=" + SECRET + '\n' + line);
 
         assertThat(wrong.problems())
                 .singleElement()
@@ -221,7 +221,7 @@ class AccountsTest {
 
     @Test
     void allProblemsAreToldInTheOrderOfTheFile() {
-        assertThat(refused("# accounts\n\na.*@*=GET\nb.secretKey=short\nb.*@*=ALL")
+        assertThat(rejected("# accounts\n\na.*@*=GET\nb.secretKey=short\nb.*@*=ALL")
                         .problems())
                 .satisfiesExactly(
                         first -> assertThat(first).contains(":3: "),
@@ -231,8 +231,8 @@ class AccountsTest {
 
     @Test
     void aFileWithoutAnAccountIsNone() {
-        assertThat(refused("").problems()).singleElement().asString().contains("the file defines no account");
-        assertThat(refused("# a.secretKey=" + SECRET).problems()).hasSize(1);
+        assertThat(rejected("").problems()).singleElement().asString().contains("the file defines no account");
+        assertThat(rejected("# a.secretKey=" + SECRET).problems()).hasSize(1);
         assertThat(catchThrowableOfType(AccountsException.class, () -> Accounts.read(directory.resolve("none"))))
                 .hasMessageEndingWith("none: no such file");
     }
@@ -245,7 +245,7 @@ class AccountsTest {
         return read(file.toString()).find("a").orElseThrow();
     }
 
-    private AccountsException refused(String text) {
+    private AccountsException rejected(String text) {
         return catchThrowableOfType(AccountsException.class, () -> read(text));
     }
 

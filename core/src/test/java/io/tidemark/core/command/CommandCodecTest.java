@@ -194,7 +194,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void greatestEntryIsWrittenAndOneByteMoreIsRefused() throws Exception {
+    void greatestEntryIsWrittenAndOneByteMoreIsRejected() throws Exception {
         CommitOffsets.Builder builder = new CommitOffsets.Builder();
         fill(builder, "TopicA@GroupA", 65_000);
         fill(builder, "TopicB@GroupA", spare(builder) / 10 - 10);

@@ -54,12 +54,12 @@ class CommitOffsetsTest {
     }
 
     @Test
-    void commandOfNothingIsRefused() {
+    void commandOfNothingIsRejected() {
         assertThatThrownBy(() -> builder.build(5)).isInstanceOf(IllegalStateException.class);
     }
 
     @Test
-    void valueOutOfItsRangeIsRefused() {
+    void valueOutOfItsRangeIsRejected() {
         assertThatThrownBy(() -> builder.put("T@G", -1, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> builder.put("T@G", 65_536, 0)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> builder.put("T@G", 0, -1)).isInstanceOf(IllegalArgumentException.class);

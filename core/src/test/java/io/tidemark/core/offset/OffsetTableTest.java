@@ -88,7 +88,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void entryThatDoesNotFollowIsRefusedAndChangesNothing() {
+    void entryThatDoesNotFollowIsRejectedAndChangesNothing() {
         put(5, ROW, 0, 10);
 
         assertThatThrownBy(() -> put(5, ROW, 0, 11)).isInstanceOf(IllegalArgumentException.class);
@@ -201,7 +201,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void builderRefusesWhatNoClientCouldHaveCommitted() {
+    void builderRejectsWhatNoClientCouldHaveCommitted() {
         OffsetTable.Builder builder = new OffsetTable.Builder();
 
         assertThatThrownBy(() -> builder.put("no key", 0, 1)).isInstanceOf(InvalidPositionException.class);

@@ -64,8 +64,8 @@ class RowKeyTest {
         String longest = prefix + "t".repeat(lengthMax - prefix.length());
 
         assertThat(RowKey.requireValid(RowKey.of("", longest, "G"))).startsWith(longest);
-        assertRefused(Field.TOPIC, () -> RowKey.of("", longest + "t", "G"));
-        assertRefused(Field.TOPIC, () -> RowKey.requireValid(longest + "t@G"));
+        assertRejected(Field.TOPIC, () -> RowKey.of("", longest + "t", "G"));
+        assertRejected(Field.TOPIC, () -> RowKey.requireValid(longest + "t@G"));
     }
 
     @Test
@@ -75,8 +75,8 @@ class RowKeyTest {
         String topic = "%RETRY%" + "t".repeat(383);
 
         assertThat(RowKey.of(broker, topic, group)).hasSize(RowKey.LENGTH_MAX);
-        assertRefused(Field.GROUP, () -> RowKey.of("", "T", group + "g"));
-        assertRefused(Field.BROKER, () -> RowKey.of(broker + "b", "T", "G"));
+        assertRejected(Field.GROUP, () -> RowKey.of("", "T", group + "g"));
+        assertRejected(Field.BROKER, () -> RowKey.of(broker + "b", "T", "G"));
     }
 
     @ParameterizedTest
@@ -87,8 +87,8 @@ class RowKeyTest {
 
     @Test
     void plusIsAcceptedOnlyInRetryTopics() {
-        assertRefused(Field.TOPIC, () -> RowKey.of("", "%DLQ%billing+orders", "billing"));
-        assertRefused(Field.GROUP, () -> RowKey.of("", "%RETRY%billing+orders", "billing+orders"));
+        assertRejected(Field.TOPIC, () -> RowKey.of("", "%DLQ%billing+orders", "billing"));
+        assertRejected(Field.GROUP, () -> RowKey.of("", "%RETRY%billing+orders", "billing+orders"));
     }
 
     @Test
@@ -98,19 +98,19 @@ class RowKeyTest {
     }
 
     @Test
-    void emptyTopicOrGroupIsRefused() {
-        assertRefused(Field.TOPIC, () -> RowKey.of("", "", "G"));
-        assertRefused(Field.GROUP, () -> RowKey.of("", "T", ""));
+    void emptyTopicOrGroupIsRejected() {
+        assertRejected(Field.TOPIC, () -> RowKey.of("", "", "G"));
+        assertRejected(Field.GROUP, () -> RowKey.of("", "T", ""));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "T", "@", "T@", "@G", "T@G@", "T@@b", "T@G@b@c", "T @G", "T@G@b\n"})
-    void whatIsNoKeyIsRefused(String row) {
+    void whatIsNoKeyIsRejected(String row) {
         assertThatThrownBy(() -> RowKey.requireValid(row)).isInstanceOf(InvalidPositionException.class);
     }
 
     @Test
-    void refusalOfAHugeNameIsShort() {
+    void rejectionOfAHugeNameIsShort() {
         String huge = "\n".repeat(1 << 16);
 
         assertThatThrownBy(() -> RowKey.of("", huge, "G")).hasMessage("topic length=65536, expected 1 to 127");
@@ -119,7 +119,7 @@ class RowKeyTest {
     }
 
     @Test
-    void refusalNamesTheCharacterAndItsPlace() {
+    void rejectionNamesTheCharacterAndItsPlace() {
         assertThatThrownBy(() -> RowKey.of("", "T", "Gr@up"))
                 .hasMessage("group has character U+0040 at 2, expected only [%|a-zA-Z0-9_-]");
         assertThatThrownBy(() -> RowKey.requireValid("T@G@br oker"))
@@ -127,18 +127,18 @@ class RowKeyTest {
     }
 
     @Test
-    void queueIdBeyondSixteenBitsIsRefused() {
+    void queueIdBeyondSixteenBitsIsRejected() {
         assertThat(PositionKey.of("", "T", "G", 65_535).queueId()).isEqualTo(65_535);
-        assertRefused(Field.QUEUE_ID, () -> PositionKey.of("", "T", "G", 65_536));
-        assertRefused(Field.QUEUE_ID, () -> PositionKey.of("", "T", "G", -1));
+        assertRejected(Field.QUEUE_ID, () -> PositionKey.of("", "T", "G", 65_536));
+        assertRejected(Field.QUEUE_ID, () -> PositionKey.of("", "T", "G", -1));
     }
 
     @Test
-    void negativeOffsetIsRefused() {
+    void negativeOffsetIsRejected() {
         PositionKey key = PositionKey.of("", "T", "G", 0);
 
         assertThat(new Position(key, 0).offset()).isZero();
-        assertRefused(Field.OFFSET, () -> new Position(key, -1));
+        assertRejected(Field.OFFSET, () -> new Position(key, -1));
     }
 
     private static boolean isAccepted(Runnable call) {
@@ -150,7 +150,7 @@ class RowKeyTest {
         }
     }
 
-    private static void assertRefused(Field field, ThrowingCallable call) {
+    private static void assertRejected(Field field, ThrowingCallable call) {
         assertThatThrownBy(call)
                 .isInstanceOfSatisfying(
                         InvalidPositionException.class,

@@ -64,7 +64,7 @@ class AdministrationHeadersTest {
     }
 
     @Test
-    void aDeleteOfEverythingIsRefused() {
+    void aDeleteOfEverythingIsRejected() {
         assertThatThrownBy(() -> DeleteOffsetsRequestHeader.from(ExtFields.of("allBrokers", "true")))
                 .isInstanceOf(InvalidFieldException.class)
                 .hasMessage("consumerGroup and topic are missing, expected one of them");
@@ -91,7 +91,7 @@ class AdministrationHeadersTest {
     }
 
     @Test
-    void aBrokerBesideAllOfThemIsRefused() {
+    void aBrokerBesideAllOfThemIsRejected() {
         ExtFields all = ExtFields.builder()
                 .add("consumerGroup", "G")
                 .add("srcGroup", "G")

@@ -113,7 +113,7 @@ class BatchBodiesTest {
     }
 
     @Test
-    void everyMutationIsReadOrRefusedWithAFieldsName() {
+    void everyMutationIsReadOrRejectedWithAFieldsName() {
         mutate(COMMIT.encode(), CommitOffsetsBody::decode);
         mutate(QUERY.encode(), QueryOffsetsBody::decode);
         mutate(bytes(RESPONSE_HEX), QueryOffsetsResponseBody::decode);
@@ -124,28 +124,29 @@ class BatchBodiesTest {
             byte original = body[at];
             for (int value = 0; value < 256; value++) {
                 body[at] = (byte) value;
-                readOrRefuse(body, decode);
+                readOrReject(body, decode);
             }
             body[at] = original;
             byte[] cut = Arrays.copyOf(body, at);
-            assertThat(readOrRefuse(cut, decode)).as("cut at %d", at).isFalse();
+            assertThat(readOrReject(cut, decode)).as("cut at %d", at).isFalse();
         }
-        assertThat(readOrRefuse(Arrays.copyOf(body, body.length + 1), decode)).isFalse();
+        assertThat(readOrReject(Arrays.copyOf(body, body.length + 1), decode)).isFalse();
         Random random = new Random(SEED);
         for (int round = 0; round < 5_000; round++) {
             byte[] noise = new byte[1 + random.nextInt(40)];
             random.nextBytes(noise);
             noise[0] = 1;
-            readOrRefuse(noise, decode);
+            readOrReject(noise, decode);
         }
     }
 
-    private static boolean readOrRefuse(byte[] body, Function<byte[], ?> decode) {
+    private static boolean readOrReject(byte[] body, Function<byte[], ?> decode) {
         try {
             return decode.apply(body) != null;
-        } catch (InvalidFieldException refused) {
-            if (!FIELDS.matcher(refused.field()).matches()) {
-                throw new AssertionError("seed=" + SEED + " body=" + hex(body) + " field=" + refused.field(), refused);
+        } catch (InvalidFieldException rejected) {
+            if (!FIELDS.matcher(rejected.field()).matches()) {
+                throw new AssertionError(
+                        "seed=" + SEED + " body=" + hex(body) + " field=" + rejected.field(), rejected);
             }
             return false;
         } catch (RuntimeException escaped) {
@@ -162,7 +163,7 @@ class BatchBodiesTest {
     }
 
     @Test
-    void tooManyPositionsAreRefused() {
+    void tooManyPositionsAreRejected() {
         int tooMany = CommitOffsetsBody.POSITIONS_MAX + 1;
         QueryOffsetsBody.Builder query = QueryOffsetsBody.builder();
         for (int i = 0; i < tooMany; i++) {
@@ -177,7 +178,7 @@ class BatchBodiesTest {
     }
 
     @Test
-    void anEmptyBatchIsRefused() {
+    void anEmptyBatchIsRejected() {
         assertInvalid(() -> CommitOffsetsBody.builder().build(), "positions", "0 of them");
         assertInvalid(() -> CommitOffsetsBody.decode(bytes("01000000")), "positions", "0 of them");
         assertInvalid(() -> CommitOffsetsBody.decode(new byte[0]), "body", "version=-1");
@@ -185,14 +186,14 @@ class BatchBodiesTest {
     }
 
     @Test
-    void aCountBeyondTheBodyIsRefusedBeforeItIsAllocated() {
+    void aCountBeyondTheBodyIsRejectedBeforeItIsAllocated() {
         assertInvalid(() -> CommitOffsetsBody.decode(bytes("01ffffffff07")), "body", "strings=2147483647");
         assertInvalid(() -> QueryOffsetsResponseBody.decode(bytes("01ffffffffffffffffff01")), "body", "positions=");
         assertInvalid(() -> CommitOffsetsBody.decode(bytes("01ffffffffffffffffffff01")), "body", "64 bits");
     }
 
     @Test
-    void anOffsetBelowNoneIsRefused() {
+    void anOffsetBelowNoneIsRejected() {
         assertInvalid(
                 () -> QueryOffsetsResponseBody.decode(bytes("0101ffffffffffffffffff01")),
                 "positions[0].offset",

@@ -81,7 +81,7 @@ class GroupBodiesTest {
     }
 
     @Test
-    void everyCutAndEveryMutationIsReadOrRefusedWithAName() {
+    void everyCutAndEveryMutationIsReadOrRejectedWithAName() {
         byte[] body = bytes(PAGE_HEX);
         for (int at = 0; at < body.length; at++) {
             byte[] cut = Arrays.copyOf(body, at);
@@ -91,18 +91,18 @@ class GroupBodiesTest {
             byte original = body[at];
             for (int value = 0; value < 256; value++) {
                 body[at] = (byte) value;
-                readOrRefuse(body);
+                readOrReject(body);
             }
             body[at] = original;
         }
         assertInvalid(() -> GroupOffsetsBody.decode(Arrays.copyOf(body, body.length + 1)), "body", "expected the end");
     }
 
-    private static void readOrRefuse(byte[] body) {
+    private static void readOrReject(byte[] body) {
         try {
             assertThat(GroupOffsetsBody.decode(body).positions().size()).isNotNegative();
-        } catch (InvalidFieldException refused) {
-            assertThat(refused.field()).matches("body|positions(\\[\\d+]\\.(queueId|offset))?");
+        } catch (InvalidFieldException rejected) {
+            assertThat(rejected.field()).matches("body|positions(\\[\\d+]\\.(queueId|offset))?");
         }
     }
 
@@ -160,7 +160,7 @@ class GroupBodiesTest {
                 "{\"groups\":7}",
                 "_\0\0\0\r"
             })
-    void whatIsNoListOfGroupsIsRefused(String text) {
+    void whatIsNoListOfGroupsIsRejected(String text) {
         assertInvalid(() -> GroupListBody.decode(text.getBytes(UTF_8)), "body", "not a list of groups");
     }
 

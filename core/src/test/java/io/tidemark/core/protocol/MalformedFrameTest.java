@@ -34,7 +34,7 @@ class MalformedFrameTest {
 
     @ParameterizedTest
     @ValueSource(ints = {Integer.MIN_VALUE, -1, 0, 3, RemotingFrameCodec.FRAME_BYTES_MAX - 3, Integer.MAX_VALUE})
-    void aLengthOutOfBoundsIsRefusedBeforeAnythingIsRead(int length) {
+    void aLengthOutOfBoundsIsRejectedBeforeAnythingIsRead(int length) {
         assertThatExceptionOfType(MalformedFrameException.class)
                 .isThrownBy(() -> RemotingFrameCodec.checkLength(length))
                 .withMessageContaining("length=" + length);
@@ -48,7 +48,7 @@ class MalformedFrameTest {
 
     /** Whoever is let in to send a header could otherwise fill the memory with names that nobody knows. */
     @Test
-    void longNamesAreRefusedAndNotKept() {
+    void longNamesAreRejectedAndNotKept() {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
         memory.gc();
         long before = memory.getHeapMemoryUsage().getUsed();
@@ -75,17 +75,17 @@ class MalformedFrameTest {
 
     @ParameterizedTest
     @MethodSource("goldenFrames")
-    void everyByteChangedIsReadOrRefused(Golden golden) {
+    void everyByteChangedIsReadOrRejected(Golden golden) {
         byte[] frame = golden.frame();
         for (int at = 4; at < frame.length; at++) {
             byte original = frame[at];
             for (int bit = 0; bit < 8; bit++) {
                 frame[at] = (byte) (original ^ (1 << bit));
-                readOrRefuse(frame, 4, frame.length - 4);
+                readOrReject(frame, 4, frame.length - 4);
             }
             for (byte telling : TELLING_BYTES) {
                 frame[at] = telling;
-                readOrRefuse(frame, 4, frame.length - 4);
+                readOrReject(frame, 4, frame.length - 4);
             }
             frame[at] = original;
         }
@@ -93,15 +93,15 @@ class MalformedFrameTest {
 
     @ParameterizedTest
     @MethodSource("goldenFrames")
-    void everyCutOfTheHeaderIsRefused(Golden golden) {
+    void everyCutOfTheHeaderIsRejected(Golden golden) {
         byte[] frame = golden.frame();
         for (int length = 0; length < frame.length - 4; length++) {
-            assertThat(readOrRefuse(frame, 4, length)).as("length %d", length).isFalse();
+            assertThat(readOrReject(frame, 4, length)).as("length %d", length).isFalse();
         }
     }
 
     @Test
-    void randomChangesAreReadOrRefused() {
+    void randomChangesAreReadOrRejected() {
         Random random = new Random(SEED);
         List<Golden> all = GoldenFrames.all();
         for (int round = 0; round < 20_000; round++) {
@@ -114,12 +114,12 @@ class MalformedFrameTest {
                     default -> Arrays.fill(frame, at, Math.min(frame.length, at + 4), (byte) random.nextInt(256));
                 }
             }
-            readOrRefuse(frame, 4, frame.length - 4);
+            readOrReject(frame, 4, frame.length - 4);
         }
     }
 
     @Test
-    void randomBytesAreReadOrRefused() {
+    void randomBytesAreReadOrRejected() {
         Random random = new Random(SEED);
         for (int round = 0; round < 20_000; round++) {
             byte[] payload = new byte[4 + random.nextInt(100)];
@@ -129,12 +129,12 @@ class MalformedFrameTest {
             payload[1] = 0;
             payload[2] = 0;
             payload[3] = (byte) random.nextInt(payload.length - 3);
-            readOrRefuse(payload, 0, payload.length);
+            readOrReject(payload, 0, payload.length);
         }
     }
 
     /** Whether it was read; then it can also be written, and read again with the same meaning. */
-    private static boolean readOrRefuse(byte[] bytes, int from, int length) {
+    private static boolean readOrReject(byte[] bytes, int from, int length) {
         try {
             RemotingCommand command = RemotingFrameCodec.decode(ByteBuffer.wrap(bytes, from, length));
             byte[] again = RemotingFrameCodec.encode(command);
@@ -144,7 +144,7 @@ class MalformedFrameTest {
                 throw new IllegalStateException(command + " was written and read as " + second);
             }
             return true;
-        } catch (MalformedFrameException refused) {
+        } catch (MalformedFrameException rejected) {
             return false;
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError escaped) {
             throw new AssertionError(
@@ -153,58 +153,58 @@ class MalformedFrameTest {
     }
 
     @Test
-    void aHeaderLongerThanTheFrameIsRefused() {
-        assertRefused(payload(1, 22, new byte[21]), "headerLength=22");
-        assertRefused(payload(0, 0xFF_FFFF, new byte[2]), "headerLength=16777215");
+    void aHeaderLongerThanTheFrameIsRejected() {
+        assertRejected(payload(1, 22, new byte[21]), "headerLength=22");
+        assertRejected(payload(0, 0xFF_FFFF, new byte[2]), "headerLength=16777215");
     }
 
     @Test
-    void aHeaderBeyondItsBoundIsRefused() {
+    void aHeaderBeyondItsBoundIsRejected() {
         int length = RemotingFrameCodec.HEADER_BYTES_MAX + 1;
-        assertRefused(payload(1, length, new byte[length]), "headerLength=1048577");
+        assertRejected(payload(1, length, new byte[length]), "headerLength=1048577");
     }
 
     @Test
-    void anUnknownSerializationIsRefused() {
-        assertRefused(payload(2, 0, new byte[0]), "serializeType=2");
-        assertRefused(payload(255, 0, new byte[0]), "serializeType=255");
+    void anUnknownSerializationIsRejected() {
+        assertRejected(payload(2, 0, new byte[0]), "serializeType=2");
+        assertRejected(payload(255, 0, new byte[0]), "serializeType=255");
     }
 
     @Test
     void lengthsInTheBinaryHeaderAreChecked() {
         byte[] header = new byte[21];
         ByteBuffer.wrap(header).putInt(13, Integer.MAX_VALUE);
-        assertRefused(payload(1, 21, header), "remarkLength=2147483647");
+        assertRejected(payload(1, 21, header), "remarkLength=2147483647");
         ByteBuffer.wrap(header).putInt(13, -1);
-        assertRefused(payload(1, 21, header), "remarkLength=-1");
+        assertRejected(payload(1, 21, header), "remarkLength=-1");
         ByteBuffer.wrap(header).putInt(13, 0).putInt(17, Integer.MIN_VALUE);
-        assertRefused(payload(1, 21, header), "extFieldsLength=-2147483648");
-        assertRefused(payload(1, 20, header), "headerLength=20");
+        assertRejected(payload(1, 21, header), "extFieldsLength=-2147483648");
+        assertRejected(payload(1, 20, header), "headerLength=20");
     }
 
     @Test
-    void aNameThatReachesBeyondTheHeaderIsRefused() {
+    void aNameThatReachesBeyondTheHeaderIsRejected() {
         byte[] header = new byte[28];
         ByteBuffer.wrap(header).putInt(17, 7).putShort(21, (short) 2);
-        assertRefused(payload(1, 28, header), "nameLength=2");
+        assertRejected(payload(1, 28, header), "nameLength=2");
         ByteBuffer.wrap(header).putShort(21, (short) -1);
-        assertRefused(payload(1, 28, header), "nameLength=-1");
+        assertRejected(payload(1, 28, header), "nameLength=-1");
         ByteBuffer.wrap(header).putShort(21, (short) 0).putInt(23, 2);
-        assertRefused(payload(1, 28, header), "valueLength=2");
+        assertRejected(payload(1, 28, header), "valueLength=2");
     }
 
     @Test
-    void tooManyFieldsAreRefused() {
+    void tooManyFieldsAreRejected() {
         int fields = BinaryHeader.EXT_FIELDS_MAX + 1;
         byte[] header = new byte[21 + 6 * fields];
         ByteBuffer.wrap(header).putInt(17, 6 * fields);
-        assertRefused(payload(1, header.length, header), "extFields>1024");
+        assertRejected(payload(1, header.length, header), "extFields>1024");
 
         StringBuilder json = new StringBuilder("{\"extFields\":{\"f\":1");
         for (int i = 1; i < fields; i++) {
             json.append(",\"f").append(i).append("\":1");
         }
-        assertRefused(json(json.append("}}").toString()), "extFields>1024");
+        assertRejected(json(json.append("}}").toString()), "extFields>1024");
     }
 
     @ParameterizedTest
@@ -235,38 +235,38 @@ class MalformedFrameTest {
                 "{\"extFields\":{\"topic\":\"T\"}",
                 "{code:15}",
             })
-    void jsonThatIsNoHeaderIsRefused(String header) {
-        assertRefused(json(header), "=");
+    void jsonThatIsNoHeaderIsRejected(String header) {
+        assertRejected(json(header), "=");
     }
 
     @Test
-    void jsonThatIsDeepIsRefused() {
-        assertRefused(json("{\"x\":" + "[".repeat(100_000) + "]".repeat(100_000) + "}"), "StreamConstraintsException");
+    void jsonThatIsDeepIsRejected() {
+        assertRejected(json("{\"x\":" + "[".repeat(100_000) + "]".repeat(100_000) + "}"), "StreamConstraintsException");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"FF", "80", "C080", "C3", "E08080", "EDA080", "F4908080", "F0808080"})
-    void jsonThatIsNotUtf8IsRefused(String hex) {
+    void jsonThatIsNotUtf8IsRejected(String hex) {
         for (String member : List.of("remark", "unknown")) {
             String bad = new String(HexFormat.of().parseHex(hex), StandardCharsets.ISO_8859_1);
             byte[] header = ("{\"" + member + "\":\"" + bad + "\"}").getBytes(StandardCharsets.ISO_8859_1);
-            assertRefused(payload(0, header.length, header), "is not a valid JSON header");
+            assertRejected(payload(0, header.length, header), "is not a valid JSON header");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-16BE", "UTF-16LE", "UTF-16", "UTF-32BE", "UTF-32LE"})
-    void jsonInAnotherEncodingIsRefused(String encoding) {
+    void jsonInAnotherEncodingIsRejected(String encoding) {
         byte[] header = "{\"code\":15}".getBytes(Charset.forName(encoding));
-        assertRefused(payload(0, header.length, header), "=");
+        assertRejected(payload(0, header.length, header), "=");
     }
 
     @Test
-    void jsonThatBeginsWithAByteOrderMarkIsRefused() {
-        assertRefused(json("\uFEFF{\"code\":15}"), "is not a valid JSON header");
+    void jsonThatBeginsWithAByteOrderMarkIsRejected() {
+        assertRejected(json("\uFEFF{\"code\":15}"), "is not a valid JSON header");
     }
 
-    private static void assertRefused(ByteBuffer payload, String message) {
+    private static void assertRejected(ByteBuffer payload, String message) {
         assertThatThrownBy(() -> RemotingFrameCodec.decode(payload))
                 .isInstanceOf(MalformedFrameException.class)
                 .hasMessageContaining(message);

@@ -39,7 +39,7 @@ class RequestSignerTest {
     }
 
     @Test
-    void whatWasChangedOrSignedWithAnotherSecretIsRefused() {
+    void whatWasChangedOrSignedWithAnotherSecretIsRejected() {
         assertThat(new RequestSigner("another secret").hasSigned(signed)).isFalse();
         assertThat(signer.hasSigned(signed.withExtFields(ExtFields.EMPTY))).isFalse();
         assertThat(signer.hasSigned(signed.withExtFields(signed.extFields().with("Signature", "?"))))

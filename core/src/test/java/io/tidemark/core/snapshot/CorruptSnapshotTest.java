@@ -38,41 +38,41 @@ class CorruptSnapshotTest {
     }
 
     @Test
-    void aFlippedBitInAnyByteIsRefused() throws IOException {
+    void aFlippedBitInAnyByteIsRejected() throws IOException {
         long seed = System.nanoTime();
         SplittableRandom random = new SplittableRandom(seed);
         for (int at = 0; at < whole.length - SnapshotTrailer.BYTES; at++) {
-            assertRefused(flipped(at, random.nextInt(8)), "byte=" + at + " seed=" + seed);
+            assertRejected(flipped(at, random.nextInt(8)), "byte=" + at + " seed=" + seed);
         }
     }
 
     /** No checksum covers the trailer. */
     @Test
-    void anyFlippedBitInTheTrailerIsRefused() throws IOException {
+    void anyFlippedBitInTheTrailerIsRejected() throws IOException {
         for (int at = whole.length - SnapshotTrailer.BYTES; at < whole.length; at++) {
             for (int bit = 0; bit < 8; bit++) {
-                assertRefused(flipped(at, bit), "byte=" + at + " bit=" + bit);
+                assertRejected(flipped(at, bit), "byte=" + at + " bit=" + bit);
             }
         }
     }
 
     @Test
-    void aFileCutOffAnywhereIsRefused() throws IOException {
+    void aFileCutOffAnywhereIsRejected() throws IOException {
         for (int length = 0; length < whole.length; length++) {
-            assertRefused(Arrays.copyOf(whole, length), "length=" + length);
+            assertRejected(Arrays.copyOf(whole, length), "length=" + length);
         }
     }
 
     @Test
-    void aFileThatGrewIsRefused() throws IOException {
-        assertRefused(Arrays.copyOf(whole, whole.length + 1), "one zero more");
-        assertRefused((text() + "\n").getBytes(UTF_8), "one line more");
-        assertRefused((text() + text()).getBytes(UTF_8), "twice");
-        assertRefused(new byte[whole.length], "all zero");
+    void aFileThatGrewIsRejected() throws IOException {
+        assertRejected(Arrays.copyOf(whole, whole.length + 1), "one zero more");
+        assertRejected((text() + "\n").getBytes(UTF_8), "one line more");
+        assertRejected((text() + text()).getBytes(UTF_8), "twice");
+        assertRejected(new byte[whole.length], "all zero");
     }
 
     @Test
-    void oneChangedDigitIsRefusedWithBothChecksums() throws IOException {
+    void oneChangedDigitIsRejectedWithBothChecksums() throws IOException {
         Files.writeString(path, text().replace("251", "252"));
         assertThatThrownBy(() -> loader.load(path))
                 .isInstanceOf(SnapshotFormatException.class)
@@ -178,7 +178,7 @@ class CorruptSnapshotTest {
                 .hasMessageContaining("not written by Tidemark");
     }
 
-    private void assertRefused(byte[] bytes, String described) throws IOException {
+    private void assertRejected(byte[] bytes, String described) throws IOException {
         Files.write(path, bytes);
         assertThat(catchThrowable(() -> loader.load(path)))
                 .as(described)

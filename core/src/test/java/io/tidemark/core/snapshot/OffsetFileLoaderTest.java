@@ -53,7 +53,7 @@ class OffsetFileLoaderTest {
     void aFileOfTidemarkThatIsCutOffAnywhereBehindItsBeginIsToldAsOurs() throws IOException {
         String whole = Files.readString(OURS);
         for (int length = 30; length < whole.length(); length += 7) {
-            assertThat(refusal(write(whole.substring(0, length))).problem())
+            assertThat(rejection(write(whole.substring(0, length))).problem())
                     .as("length=" + length)
                     .contains("no crc32c trailer");
         }
@@ -63,26 +63,26 @@ class OffsetFileLoaderTest {
     void aChangedDigitOfAFileOfTidemarkIsToldByItsChecksum() throws IOException {
         String changed = Files.readString(OURS).replaceFirst(":250", ":251");
 
-        assertThat(refusal(write(changed)).problem()).contains("the file is corrupt or was modified");
+        assertThat(rejection(write(changed)).problem()).contains("the file is corrupt or was modified");
     }
 
     @Test
     void aFileOfTidemarkThatWasLaidOutAnewIsToldAsOurs() throws IOException {
         String changed = Files.readString(OURS).replace("\n", " ");
 
-        assertThat(refusal(write(changed)).problem()).contains("no crc32c trailer");
+        assertThat(rejection(write(changed)).problem()).contains("no crc32c trailer");
     }
 
     @Test
     void whatIsWrongWithAFileOfABrokerIsToldByLineAndColumn() throws IOException {
         String whole = Files.readString(golden("rocketmq-5.5.0"));
 
-        assertThat(refusal(write(whole.substring(0, whole.length() / 2))).problem())
+        assertThat(rejection(write(whole.substring(0, whole.length() / 2))).problem())
                 .startsWith("line=")
                 .contains("column=");
-        assertThat(refusal(write("{\"a\":1}")).problem()).contains("no member offsetTable");
-        assertThat(refusal(write("")).problem()).contains("empty");
-        assertThat(refusal(write("tea")).problem()).contains("Unrecognized token");
+        assertThat(rejection(write("{\"a\":1}")).problem()).contains("no member offsetTable");
+        assertThat(rejection(write("")).problem()).contains("empty");
+        assertThat(rejection(write("tea")).problem()).contains("Unrecognized token");
     }
 
     @Test
@@ -91,10 +91,11 @@ class OffsetFileLoaderTest {
                 .isNotNull();
     }
 
-    private SnapshotFormatException refusal(Path file) {
-        SnapshotFormatException refusal = catchThrowableOfType(SnapshotFormatException.class, () -> loader.load(file));
-        assertThat(refusal).as("refusal of " + file).isNotNull();
-        return refusal;
+    private SnapshotFormatException rejection(Path file) {
+        SnapshotFormatException rejection =
+                catchThrowableOfType(SnapshotFormatException.class, () -> loader.load(file));
+        assertThat(rejection).as("refusal of " + file).isNotNull();
+        return rejection;
     }
 
     private Path write(String text) throws IOException {

@@ -38,12 +38,12 @@ class RocketMqOffsetLoaderTest {
                         Map.of(0, 3L),
                         "SCHEDULE_TOPIC_XXXX@CG-audit_1",
                         Map.of(17, 123_456_789_012L)));
-        assertThat(loaded.refused().lines(FILE)).isEmpty();
-        assertThat(loaded.refused().count()).isZero();
+        assertThat(loaded.rejected().lines(FILE)).isEmpty();
+        assertThat(loaded.rejected().count()).isZero();
     }
 
     @Test
-    void aGoldenFileCutOffAnywhereIsRefused() throws IOException {
+    void aGoldenFileCutOffAnywhereIsRejected() throws IOException {
         String golden = Files.readString(Path.of("src/test/resources/golden/consumerOffset-rocketmq-5.5.0.json"))
                 .stripTrailing();
         for (int length = 0; length < golden.length(); length++) {
@@ -94,27 +94,27 @@ class RocketMqOffsetLoaderTest {
 
         assertThat(Tables.content(loaded.table().freeze()))
                 .isEqualTo(Map.of("T@G", Map.of(0, 1L, 65_535, 4L), "T3@G", Map.of(0, 8L)));
-        List<String> told = loaded.refused().lines(FILE);
+        List<String> told = loaded.rejected().lines(FILE);
         assertThat(told)
                 .extracting(line -> line.replaceFirst("^f: (.+?): .+$", "$1"))
                 .containsExactly(
                         "T@G", "T@G", "T@G", "T@G", "T@G", "T@G", "T@G", "T@G", "T@G", "T@G", "T", "@G", "T@", "T@G@B",
                         "T T@G", "T2@G");
         assertThat(told).contains("f: T@G: queueId=1 offset=-5, expected 0 to 9223372036854775807");
-        assertThat(loaded.refused().count()).isEqualTo(16);
+        assertThat(loaded.rejected().count()).isEqualTo(16);
     }
 
     @Test
-    void ofManyRefusedEntriesTheFirstAreToldAndAllAreCounted() throws IOException {
+    void ofManyRejectedEntriesTheFirstAreToldAndAllAreCounted() throws IOException {
         StringBuilder text = new StringBuilder("{\"offsetTable\":{\"T@G\":{\"0\":1}");
         for (int i = 0; i < 1_500; i++) {
             text.append(",\"bad").append(i).append("\":{\"0\":1}");
         }
         RocketMqOffsets loaded = loader.load(write(text.append("}}").toString()));
-        assertThat(loaded.refused().lines(FILE))
+        assertThat(loaded.rejected().lines(FILE))
                 .hasSize(RefusedEntries.TOLD_MAX + 1)
                 .endsWith("f: and 500 more");
-        assertThat(loaded.refused().count()).isEqualTo(1_500);
+        assertThat(loaded.rejected().count()).isEqualTo(1_500);
         assertThat(loaded.table().positions()).isEqualTo(1);
     }
 
@@ -141,7 +141,7 @@ class RocketMqOffsetLoaderTest {
 
         assertThat(Tables.content(loaded.table().freeze()))
                 .isEqualTo(Map.of("T@G", Map.of(0, 1L), "T@broadcast", Map.of(0, 3L)));
-        assertThat(loaded.refused().count()).isZero();
+        assertThat(loaded.rejected().count()).isZero();
         assertThat(loaded.notes())
                 .containsExactly(
                         "1 broadcast row is left to the broker and not imported: T@cache@broadcast",
@@ -182,7 +182,7 @@ class RocketMqOffsetLoaderTest {
     void escapesControlCharactersInTheNamesOfInvalidRows() throws IOException {
         RocketMqOffsets loaded = loader.load(write("{\"offsetTable\":{\"T\\n\\u001b@G\":{0:1}}}"));
 
-        assertThat(loaded.refused().lines(FILE)).singleElement().asString().startsWith("f: T\\u000a\\u001b@G: ");
+        assertThat(loaded.rejected().lines(FILE)).singleElement().asString().startsWith("f: T\\u000a\\u001b@G: ");
     }
 
     private Path write(String text) throws IOException {

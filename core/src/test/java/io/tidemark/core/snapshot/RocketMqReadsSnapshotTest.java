@@ -97,7 +97,7 @@ class RocketMqReadsSnapshotTest {
 
         RocketMqOffsets loaded = new RocketMqOffsetLoader().load(directory.resolve("consumerOffset.json"));
         assertThat(Tables.content(loaded.table().freeze())).isEqualTo(Tables.defaultContent(table.freeze()));
-        assertThat(loaded.refused().count()).isZero();
+        assertThat(loaded.rejected().count()).isZero();
     }
 
     @Test

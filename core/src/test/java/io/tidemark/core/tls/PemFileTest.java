@@ -61,7 +61,7 @@ class PemFileTest {
     }
 
     @Test
-    void aKeyInAnOldFormatIsRefusedWithTheCommandThatConvertsIt() throws Exception {
+    void aKeyInAnOldFormatIsRejectedWithTheCommandThatConvertsIt() throws Exception {
         certify("node", "rsa:2048");
         openssl("rsa -traditional -in node.key -out old.key");
 
@@ -72,7 +72,7 @@ class PemFileTest {
     }
 
     @Test
-    void aKeyOfAnotherCertificateIsRefused() throws Exception {
+    void aKeyOfAnotherCertificateIsRejected() throws Exception {
         certify("node", "ed25519");
         certify("other", "ed25519");
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 final class AdminStranger implements Fault {
 
     /** How JRaft says that its administration is switched off. */
-    private static final String REFUSAL = "Cli service is not allowed";
+    private static final String REJECTION = "Cli service is not allowed";
 
     @Override
     public String id() {
@@ -42,7 +42,7 @@ final class AdminStranger implements Fault {
                     RaftPortClient.Answer answer =
                             stranger.call(request.className(), RaftPortClient.HESSIAN, request.content());
                     round.require(
-                            answer.says(REFUSAL),
+                            answer.says(REJECTION),
                             "%s was asked to %s and answered status=%d %s"
                                     .formatted(node, request.what(), answer.status(), answer.className()));
                     asked++;
@@ -50,7 +50,7 @@ final class AdminStranger implements Fault {
             }
         }
         round.prove("%d requests of raft administration came to a processor, and each was answered: %s"
-                .formatted(asked, REFUSAL));
+                .formatted(asked, REJECTION));
         round.healed();
         bystanders.requireUndisturbed();
         for (ClusterNode node : round.cluster().nodes()) {

@@ -54,14 +54,14 @@ final class ConnectionFlood implements Fault {
             round.goOn(round.hold().dividedBy(3));
             // Clients that roam find no place at the leader now; those who have one, and the other nodes, go on.
             bystanders.requireLeaderStayed();
-            int refused = flood.closedByNode();
+            int rejected = flood.closedByNode();
             round.prove(
                     "%,d connections were opened and closed; of %,d at once %s closed %,d, and %d commits were acknowledged"
                             .formatted(
                                     looped,
                                     AT_ONCE,
                                     leader,
-                                    refused,
+                                    rejected,
                                     round.observations().acknowledged() - before));
         }
         long closed = System.nanoTime();

@@ -45,7 +45,7 @@ final class FatalCorruption {
         round.require(code == 0, node + " stopped with code " + code);
         round.prove("log of %s, %s".formatted(node, corruption.corrupt(node.raftLog(), round.random())));
 
-        RefusingVoter voter = new RefusingVoter(round, node);
+        UnstartableVoter voter = new UnstartableVoter(round, node);
         voter.requireCorrupt(node.raftLog());
         Pattern error = corruption.error(node.raftLog());
         round.require(error.matcher(node.output()).find(), node + " did not print: " + error);
@@ -64,7 +64,7 @@ final class FatalCorruption {
         round.prove("all nodes were killed; Raft snapshot of %s: %s".formatted(node, corruption));
 
         round.cluster().others(node).forEach(ClusterNode::start);
-        RefusingVoter voter = new RefusingVoter(round, node);
+        UnstartableVoter voter = new UnstartableVoter(round, node);
         voter.requireCorrupt(snapshot);
         round.require(content(snapshot).equals(corrupt), node + " changed the corrupt " + snapshot);
         voter.bringBack();

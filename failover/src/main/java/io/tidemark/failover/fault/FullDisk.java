@@ -106,7 +106,7 @@ final class FullDisk implements Fault {
                 fill(round, node, log, reserve ? LOG_BYTES_LEFT : 0, data);
             }
             if (log && full.contains(leader)) {
-                awaitRefusedOrMoved(round, leader);
+                awaitRejectedOrMoved(round, leader);
             } else {
                 round.load().awaitAcknowledged(1);
             }
@@ -147,18 +147,18 @@ final class FullDisk implements Fault {
         round.prove("%,d bytes are left on the disk of %s".formatted(SmallDisks.freeBytes(disk), name));
     }
 
-    private static void awaitRefusedOrMoved(Round round, ClusterNode leader) {
+    private static void awaitRejectedOrMoved(Round round, ClusterNode leader) {
         await("commits are refused for want of space, or leadership has moved")
                 .atMost(ClusterNode.PATIENCE)
-                .until(() -> refused(round) > 0
+                .until(() -> rejected(round) > 0
                         || round.cluster()
                                 .leader()
                                 .filter(now -> !now.equals(leader))
                                 .isPresent());
-        round.prove("%d commits were refused with NO_SPACE".formatted(refused(round)));
+        round.prove("%d commits were refused with NO_SPACE".formatted(rejected(round)));
     }
 
-    static long refused(Round round) {
+    static long rejected(Round round) {
         return round.observations().errors().stream()
                 .filter(error -> error.failure() instanceof NoSpaceException)
                 .count();

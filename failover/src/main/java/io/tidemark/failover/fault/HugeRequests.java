@@ -52,13 +52,13 @@ final class HugeRequests implements Fault {
         round.cluster().awaitAllFollow();
         Bystanders bystanders = new Bystanders(round);
         round.injuring();
-        int refused = 0;
+        int rejected = 0;
         for (ClusterNode node : round.cluster().nodes()) {
             try (RawClient client = WireRequests.connect(node)) {
                 for (SerializeType type : SerializeType.values()) {
                     for (BadRequest bad : BadRequest.all(requests)) {
-                        requireRefused(round, node, client, bad, type);
-                        refused++;
+                        requireRejected(round, node, client, bad, type);
+                        rejected++;
                     }
                 }
                 commitManyQueues(round, node, client);
@@ -66,13 +66,13 @@ final class HugeRequests implements Fault {
             sendBeyondTheFrame(round, node);
         }
         round.prove("%d requests beyond a bound were sent, a frame beyond 16 MiB and a batch of %,d queues to each node"
-                .formatted(refused, QUEUES));
+                .formatted(rejected, QUEUES));
         round.healed();
         bystanders.requireUndisturbed();
         requireOnlyGoodTopics(round);
     }
 
-    private static void requireRefused(
+    private static void requireRejected(
             Round round, ClusterNode node, RawClient client, BadRequest bad, SerializeType type) throws Exception {
         RemotingCommand answer = client.call(bad.request().withSerializeType(type));
         String remark = String.valueOf(answer.remark());

@@ -31,7 +31,7 @@ final class LogReserve {
             }
             await("commits are rejected as NO_SPACE, and every node reports its disk")
                     .atMost(ClusterNode.PATIENCE)
-                    .until(() -> FullDisk.refused(round) > 0 && nodes.stream().allMatch(LogReserve::reportsReserve));
+                    .until(() -> FullDisk.rejected(round) > 0 && nodes.stream().allMatch(LogReserve::reportsReserve));
             for (ClusterNode node : nodes) {
                 requireNoSpace(round, node);
             }

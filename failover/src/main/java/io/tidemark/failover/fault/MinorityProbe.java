@@ -56,7 +56,7 @@ final class MinorityProbe implements AutoCloseable {
     }
 
     /** Requires that the node rejects commits and linearizable reads in time and serves stale reads; returns a summary. */
-    String requireRefusals() throws IOException, MalformedFrameException {
+    String requireRejections() throws IOException, MalformedFrameException {
         // During the first burst the node may not have noticed yet that it is alone.
         Duration first = requireRejected(true);
         requireStaleReads();

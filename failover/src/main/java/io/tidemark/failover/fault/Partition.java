@@ -79,7 +79,7 @@ final class Partition implements Fault {
                     probe.advanceOn(majority);
                 }
                 long probed = System.nanoTime();
-                round.prove(alone.get(0) + " " + probe.requireRefusals());
+                round.prove(alone.get(0) + " " + probe.requireRejections());
                 round.goOnUntil(probed, round.holdAtLeast(HOLD_MIN));
                 clients.forEach(ofNode -> ofNode.awaitTold(from));
                 to = round.observations().elapsedNanos();

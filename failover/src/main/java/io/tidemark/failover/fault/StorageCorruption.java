@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 final class StorageCorruption implements Fault {
 
     /** As scripts/server documents them: the data are damaged, or are gone. */
-    private static final List<Integer> REFUSED = List.of(4, 5);
+    private static final List<Integer> REJECTION_CODES = List.of(4, 5);
 
     private static final List<FileDamage> CORRUPTIONS = List.of(
             FileDamage.BIT_FLIPPED,
@@ -108,11 +108,11 @@ final class StorageCorruption implements Fault {
         Path file = anyFile(round, node);
         String corruption = corrupt(round, file);
         node.start();
-        boolean refused = isRefused(node);
-        if (refused) {
+        boolean rejected = isRejected(node);
+        if (rejected) {
             requireNamed(round, node, file, corruption);
             elections.requireNoErrors(0, node);
-            new RefusingVoter(round, node).bringBack();
+            new UnstartableVoter(round, node).bringBack();
         } else {
             round.cluster().makeLeader(node); // if it has a hole, clients read it
         }
@@ -122,7 +122,7 @@ final class StorageCorruption implements Fault {
                         inOrder ? "stopped" : "killed",
                         node.data().relativize(file),
                         corruption,
-                        refused ? "refused and replaced" : "back, and made the leader"));
+                        rejected ? "refused and replaced" : "back, and made the leader"));
     }
 
     /** One of the parts, each as likely as another, and one of its files. */
@@ -158,7 +158,7 @@ final class StorageCorruption implements Fault {
         return corruption.name();
     }
 
-    private static boolean isRefused(ClusterNode node) {
+    private static boolean isRejected(ClusterNode node) {
         await(node + " refuses, or is back")
                 .atMost(ClusterNode.PATIENCE)
                 .until(() -> !node.isRunning()
@@ -170,7 +170,8 @@ final class StorageCorruption implements Fault {
 
     private static void requireNamed(Round round, ClusterNode node, Path file, String corruption) throws IOException {
         int code = node.awaitExit();
-        round.require(REFUSED.contains(code), "%s ended with code %d after %s".formatted(node, code, corruption));
+        round.require(
+                REJECTION_CODES.contains(code), "%s ended with code %d after %s".formatted(node, code, corruption));
         String said = node.output();
         round.require(
                 said.contains(file.toString()) || said.contains(String.valueOf(file.getParent())),

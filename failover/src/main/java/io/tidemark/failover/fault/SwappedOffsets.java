@@ -63,9 +63,9 @@ final class SwappedOffsets implements Fault {
         if (swap.isPublished()) {
             node.start();
             round.cluster().awaitAllFollow();
-            RefusingVoter.requireNothingForged(round, node);
+            UnstartableVoter.requireNothingForged(round, node);
         } else {
-            RefusingVoter voter = new RefusingVoter(round, node);
+            UnstartableVoter voter = new UnstartableVoter(round, node);
             voter.requireCorrupt(file);
             voter.bringBack();
         }

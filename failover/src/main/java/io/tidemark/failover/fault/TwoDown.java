@@ -44,7 +44,7 @@ final class TwoDown implements Fault {
             long began = System.nanoTime();
             takeDown(down, dead);
             try {
-                String told = probe.requireRefusals();
+                String told = probe.requireRejections();
                 round.prove("%s %s; %s, %s, %s"
                         .formatted(
                                 down,

@@ -52,7 +52,7 @@ final class WipedNode implements Fault {
         String cause = lose(lost, loss);
         round.prove("%s lost: %s".formatted(lost, loss));
 
-        RefusingVoter voter = new RefusingVoter(round, lost);
+        UnstartableVoter voter = new UnstartableVoter(round, lost);
         voter.requireWiped();
         round.require(lost.output().contains(cause), lost + " did not print: " + cause);
         if (loss == Loss.EVERYTHING_THEN_RESTART) {

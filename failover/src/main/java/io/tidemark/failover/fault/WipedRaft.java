@@ -35,7 +35,7 @@ final class WipedRaft implements Fault {
         ForgedOffsets.forge(lost.consumerOffsets(), ForgedOffsets.index(lost.consumerOffsets()) + AHEAD);
         round.prove("%s has lost its raft directory, and its published table stands at index %d"
                 .formatted(lost, ForgedOffsets.index(lost.consumerOffsets())));
-        RefusingVoter voter = new RefusingVoter(round, lost);
+        UnstartableVoter voter = new UnstartableVoter(round, lost);
         voter.requireWiped();
         round.require(
                 Files.exists(lost.consumerOffsets()), "the published table is gone, expected it to be left alone");

@@ -52,7 +52,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void aDrillWithoutRoundsIsRefused() {
+    void aDrillWithoutRoundsIsRejected() {
         assertThat(execute("bugs", "--rounds", "0", "--dir", directory.toString()))
                 .isEqualTo(2);
 
@@ -60,7 +60,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void nonsensicalNumbersAreRefused() {
+    void nonsensicalNumbersAreRejected() {
         assertThat(execute("run", "F2", "--rounds", "0", "--dir", directory.toString()))
                 .isEqualTo(2);
         assertThat(err.toString()).contains("rounds=0");

@@ -39,7 +39,7 @@ class ReportPageTest {
     }
 
     @Test
-    void resultsOfSomethingElseAreRefused() throws Exception {
+    void resultsOfSomethingElseAreRejected() throws Exception {
         Files.writeString(directory.resolve("results.json"), "[]");
 
         assertThatThrownBy(() -> RunResults.read(directory)).isInstanceOf(IOException.class);

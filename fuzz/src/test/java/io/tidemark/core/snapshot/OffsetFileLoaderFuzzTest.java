@@ -56,7 +56,7 @@ class OffsetFileLoaderFuzzTest {
             ByteArrayOutputStream written = new ByteArrayOutputStream();
             new OffsetSnapshotWriter().writeOffsetTable(offsets, written, Long.MAX_VALUE);
             RocketMqOffsets again = new RocketMqOffsetLoader().load(input.holding(written.toByteArray()));
-            assertEquals(0, again.refused().count());
+            assertEquals(0, again.rejected().count());
             assertEquals(offsets.summary().positions(), again.table().summary().positions());
             assertEquals(offsets.summary().hash(), again.table().summary().hash());
         }

@@ -53,7 +53,7 @@ class OffsetSnapshotLoaderFuzzTest {
 
     @MethodSource("snapshots")
     @FuzzTest
-    void aSnapshotIsLoadedOrRefused(byte[] text) throws IOException {
+    void aSnapshotIsLoadedOrRejected(byte[] text) throws IOException {
         Path file = input.holding(text, SnapshotTrailer.encode(Checksums.crc32c(text)));
         LoadedSnapshot snapshot = AllocationBound.hold(text, () -> load(file));
         if (snapshot != null) {

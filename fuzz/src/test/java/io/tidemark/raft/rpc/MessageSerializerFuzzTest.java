@@ -37,8 +37,8 @@ class MessageSerializerFuzzTest {
                         .leading("127.0.0.1:10922", "127.0.0.1:10932"),
                 new ForwardRequest("tidemark-7f0d", "n2", 5, 0, 3, GoldenFiles.hex("commit-offsets-v1.hex")),
                 ForwardReply.applied(17, 3),
-                ForwardReply.refused("BUSY", "too much"),
-                ForwardReply.refusedInPart("HELD", "some"),
+                ForwardReply.rejected("BUSY", "too much"),
+                ForwardReply.rejectedInPart("HELD", "some"),
                 new PeerStateRequest("tidemark-7f0d"),
                 new PeerStateReply(
                         "g", "n1", "127.0.0.1:10922", "127.0.0.1:10921", 17, false, "LEADER", 3, "", 2, 2))) {

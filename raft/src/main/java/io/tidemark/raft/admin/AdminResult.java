@@ -18,7 +18,7 @@ record AdminResult(Ending ending, String remark) {
         /** The request is incomplete or must wait. Repeating it continues it. */
         ASK_AGAIN,
         /** The request was rejected; nothing was changed. */
-        REFUSED,
+        REJECTED,
         /** The step may or may not have taken effect. */
         UNKNOWN
     }
@@ -31,8 +31,8 @@ record AdminResult(Ending ending, String remark) {
         return new AdminResult(Ending.ASK_AGAIN, remark);
     }
 
-    static AdminResult refused(String remark) {
-        return new AdminResult(Ending.REFUSED, remark);
+    static AdminResult rejected(String remark) {
+        return new AdminResult(Ending.REJECTED, remark);
     }
 
     static AdminResult unknown(String remark) {
@@ -43,7 +43,7 @@ record AdminResult(Ending ending, String remark) {
         switch (ending) {
             case DONE -> listener.completed(true, remark);
             case ASK_AGAIN -> listener.completed(false, remark);
-            case REFUSED -> listener.failed(new StoreFailure(FailureKind.REFUSED, remark));
+            case REJECTED -> listener.failed(new StoreFailure(FailureKind.REFUSED, remark));
             case UNKNOWN -> listener.failed(new StoreFailure(FailureKind.OUTCOME_UNKNOWN, remark));
         }
     }

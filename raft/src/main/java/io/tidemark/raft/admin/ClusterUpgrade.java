@@ -52,7 +52,7 @@ final class ClusterUpgrade {
                 .flatMap(peer -> obstacle(peer).stream())
                 .toList();
         if (!obstacles.isEmpty()) {
-            return AdminResult.refused("every member must support format level " + FormatLevel.NEWEST + ", but "
+            return AdminResult.rejected("every member must support format level " + FormatLevel.NEWEST + ", but "
                     + String.join(" and ", obstacles) + "; start each on the new release, or remove it");
         }
         BlockingQueue<AdminResult> result = new ArrayBlockingQueue<>(1);
@@ -72,7 +72,7 @@ final class ClusterUpgrade {
                                         AdminResult.Ending.UNKNOWN,
                                         "the format level may or may not have been raised; repeat the request");
                             case BUSY, UNAVAILABLE -> AdminResult.askAgain(failure.remark());
-                            default -> AdminResult.refused(failure.remark());
+                            default -> AdminResult.rejected(failure.remark());
                         });
             }
         });

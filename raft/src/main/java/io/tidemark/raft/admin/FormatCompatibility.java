@@ -16,14 +16,14 @@ public record FormatCompatibility(int initialLevel, IntSupplier currentLevel) {
     Optional<AdminResult> rejection(String nodeId, PeerStateReply state) {
         if (state.formatLevelMax() < currentLevel.getAsInt()) {
             return Optional.of(
-                    AdminResult.refused(
+                    AdminResult.rejected(
                             "node=" + nodeId + " supports format levels up to " + state.formatLevelMax()
                                     + ", but the cluster is at level " + currentLevel.getAsInt()
                                     + "; install the release that the other nodes run, and start it with an empty data directory"));
         }
         // No log entry holds the initial level, so a node that did not record it when it joined would never reach it.
         if (state.formatLevel() < initialLevel) {
-            return Optional.of(AdminResult.refused("the data directory of node=" + nodeId
+            return Optional.of(AdminResult.rejected("the data directory of node=" + nodeId
                     + " was created by a build that does not support format level " + initialLevel
                     + "; start the node with an empty data directory"));
         }

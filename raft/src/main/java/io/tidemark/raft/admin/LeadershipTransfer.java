@@ -59,13 +59,13 @@ final class LeadershipTransfer {
     AdminResult transfer(String nodeId) throws InterruptedException {
         Optional<PeerId> target = members.peer(nodeId);
         if (!nodeId.isEmpty() && target.isEmpty()) {
-            return AdminResult.refused(members.unknown(nodeId));
+            return AdminResult.rejected(members.unknown(nodeId));
         }
         if (target.isPresent() && target.get().equals(members.self())) {
             return AdminResult.done("node=" + nodeId + " is already the leader");
         }
         if (target.isPresent() && !members.inForce().contains(target.get())) {
-            return AdminResult.refused("node=" + nodeId + " is not a voter");
+            return AdminResult.rejected("node=" + nodeId + " is not a voter");
         }
         Optional<PeerId> leader = handOverToAny(target.map(List::of).orElseGet(this::otherVoters), drained -> true);
         if (leader.isPresent()) {
@@ -75,7 +75,7 @@ final class LeadershipTransfer {
                     : AdminResult.askAgain(leads + ": it won the election that was intended for node=" + nodeId);
         }
         return leadership.view().isLeader()
-                ? AdminResult.refused("no other voter took over in time; this node is still the leader")
+                ? AdminResult.rejected("no other voter took over in time; this node is still the leader")
                 : AdminResult.unknown("this node gave up leadership, but no new leader is known");
     }
 

@@ -61,7 +61,7 @@ final class MemberMove {
             return Optional.empty();
         }
         return oldAddress(peer, state)
-                .map(old -> AdminResult.refused("the name node=" + nodeId + " is taken by the member at "
+                .map(old -> AdminResult.rejected("the name node=" + nodeId + " is taken by the member at "
                         + old.getEndpoint() + "; if that member's address changed, run: " + command(nodeId, peer)));
     }
 
@@ -75,7 +75,7 @@ final class MemberMove {
         if (peer.equals(members.self())) {
             return members.isCalled(peer, nodeId)
                     ? AdminResult.done("node=" + nodeId + " is the leader at " + peer.getEndpoint())
-                    : AdminResult.refused(
+                    : AdminResult.rejected(
                             "the address " + peer.getEndpoint() + " is taken by the member node=" + members.name(peer));
         }
         Optional<PeerStateReply> response = askPeer.apply(peer);
@@ -87,7 +87,7 @@ final class MemberMove {
         PeerStateReply state = response.get();
         String ownName = state.nodeId() + "=" + state.raftAddress();
         if (!ownName.equals(nodeId + "=" + peer.getEndpoint())) {
-            return AdminResult.refused("the node at " + peer.getEndpoint() + " is " + ownName
+            return AdminResult.rejected("the node at " + peer.getEndpoint() + " is " + ownName
                     + " according to its own settings; use that name and address");
         }
         Optional<AdminResult> incompatible = formats.rejection(nodeId, state);
@@ -115,11 +115,11 @@ final class MemberMove {
     private AdminResult leave(PeerId old, PeerId peer, PeerStateReply state) throws InterruptedException {
         String nodeId = state.nodeId();
         if (members.inForce().contains(peer)) {
-            return AdminResult.refused("both " + old.getEndpoint() + " and the voter " + peer.getEndpoint()
+            return AdminResult.rejected("both " + old.getEndpoint() + " and the voter " + peer.getEndpoint()
                     + " are members; give node=" + nodeId + " an address that no other member has");
         }
         if (runsAt(old)) {
-            return AdminResult.refused("a node still runs at " + old.getEndpoint() + ", the address of node=" + nodeId
+            return AdminResult.rejected("a node still runs at " + old.getEndpoint() + ", the address of node=" + nodeId
                     + "; stop it first");
         }
         if (!members.isMember(peer)) {
@@ -151,8 +151,9 @@ final class MemberMove {
             return AdminResult.askAgain(
                     "a node at " + old.getEndpoint() + " responded to a recent heartbeat; stop it if it is running");
         }
-        Optional<AdminResult> obstacle =
-                quorum.lostWithout(nodeId, old).map(AdminResult::refused).or(() -> promotion.catchingUp(nodeId, state));
+        Optional<AdminResult> obstacle = quorum.lostWithout(nodeId, old)
+                .map(AdminResult::rejected)
+                .or(() -> promotion.catchingUp(nodeId, state));
         if (obstacle.isPresent()) {
             return obstacle.get();
         }
@@ -186,7 +187,7 @@ final class MemberMove {
         if (Objects.equals(inTransit.get(nodeId), term.getAsLong())) {
             return addVoter(nodeId, peer);
         }
-        return AdminResult.refused("no member is known as node=" + nodeId
+        return AdminResult.rejected("no member is known as node=" + nodeId
                 + ": it was removed, a leader change interrupted its move, or the member list shows only its old address."
                 + " Remove that address if it is listed. Then run: tidemark member add " + nodeId + "="
                 + peer.getEndpoint()

@@ -82,7 +82,7 @@ final class MembershipChanges {
         }
         Optional<PeerId> namesake = members.inForce(nodeId);
         if (namesake.isPresent() && !namesake.get().equals(peer)) {
-            return AdminResult.refused("the name node=" + nodeId + " is taken by the member at "
+            return AdminResult.rejected("the name node=" + nodeId + " is taken by the member at "
                     + namesake.get().getEndpoint() + "; if that member's address changed, run: "
                     + MemberMove.command(nodeId, peer));
         }
@@ -91,7 +91,8 @@ final class MembershipChanges {
             boolean nameless = name.equals(Members.address(peer));
             return name.equals(nodeId) || nameless
                     ? AdminResult.done("node=" + nodeId + " is a " + role(peer) + " already")
-                    : AdminResult.refused("the address " + peer.getEndpoint() + " is taken by the member node=" + name);
+                    : AdminResult.rejected(
+                            "the address " + peer.getEndpoint() + " is taken by the member node=" + name);
         }
         if (state.isEmpty()) {
             return AdminResult.askAgain("no node of this cluster responds at " + peer.getEndpoint() + "; start node="
@@ -99,7 +100,7 @@ final class MembershipChanges {
         }
         String ownName = state.get().nodeId() + "=" + state.get().raftAddress();
         if (!ownName.equals(nodeId + "=" + peer.getEndpoint())) {
-            return AdminResult.refused("the node at " + peer.getEndpoint() + " is " + ownName
+            return AdminResult.rejected("the node at " + peer.getEndpoint() + " is " + ownName
                     + " according to its own settings; add it with that name and address");
         }
         Optional<AdminResult> incompatible = formats.rejection(nodeId, state.get());
@@ -159,7 +160,7 @@ final class MembershipChanges {
     }
 
     private static AdminResult noMember(String nodeId, PeerId peer) {
-        return AdminResult.refused("node=" + nodeId
+        return AdminResult.rejected("node=" + nodeId
                 + " is not a member: it was removed, or a leader change interrupted its promotion or replacement."
                 + " To admit it, start it and add it first: tidemark member add " + nodeId + "=" + peer.getEndpoint()
                 + " --execute");
@@ -185,13 +186,13 @@ final class MembershipChanges {
         }
         Optional<String> quorumLost = quorum.lostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
-            return AdminResult.refused(quorumLost.get());
+            return AdminResult.rejected(quorumLost.get());
         }
         if (peer.equals(members.self())) {
             return handOver.handOver(false)
                     .map(leader -> AdminResult.askAgain("node=" + nodeId + " transferred leadership to node="
                             + members.name(leader) + "; the next step removes it"))
-                    .orElseGet(() -> AdminResult.refused(
+                    .orElseGet(() -> AdminResult.rejected(
                             "node=" + nodeId + " is the leader, and no other voter took over in time; try again"));
         }
         return gone(nodeId, group.removeVoter(peer));
@@ -225,7 +226,7 @@ final class MembershipChanges {
         }
         Optional<String> quorumLost = quorum.lostWithout(nodeId, peer);
         if (quorumLost.isPresent()) {
-            return AdminResult.refused(quorumLost.get());
+            return AdminResult.rejected(quorumLost.get());
         }
         inTransit.put(peer, term.getAsLong());
         Status removed = group.removeVoter(peer);
@@ -256,7 +257,7 @@ final class MembershipChanges {
         if (known.isEmpty()) {
             // This includes a node that a failed leader left outside the configuration before this node learned its
             // name.
-            return AdminResult.refused(members.unknown(nodeId) + "; to make it a member, add it first");
+            return AdminResult.rejected(members.unknown(nodeId) + "; to make it a member, add it first");
         }
         if (isUnderWay()) {
             return UNDER_WAY;

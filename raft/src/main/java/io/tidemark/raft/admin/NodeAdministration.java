@@ -95,7 +95,7 @@ public final class NodeAdministration implements AutoCloseable {
         try {
             executor.execute(submitted);
         } catch (RejectedExecutionException e) {
-            submitted.refuse();
+            submitted.reject();
         }
     }
 
@@ -130,7 +130,7 @@ public final class NodeAdministration implements AutoCloseable {
         }
 
         /** Rejects the request because the node is stopping. */
-        void refuse() {
+        void reject() {
             listener.failed(new StoreFailure(
                     FailureKind.UNAVAILABLE, "this node is stopping, nothing was done; ask another node"));
         }
@@ -199,7 +199,7 @@ public final class NodeAdministration implements AutoCloseable {
     public void close() {
         for (Runnable waiting : executor.shutdownNow()) {
             if (waiting instanceof Submitted submitted) {
-                submitted.refuse();
+                submitted.reject();
             }
         }
     }

@@ -104,8 +104,8 @@ public final class CommitForwarder implements ProposalRoute {
             batch.returned();
         } else {
             StoreFailure failure = new StoreFailure(FailureKind.valueOf(reply.failureKind()), reply.remark());
-            if (reply.isRefusedInPart()) {
-                batch.refusedForSome(failure);
+            if (reply.isRejectedInPart()) {
+                batch.rejectedForSome(failure);
             } else {
                 batch.failed(failure);
             }

@@ -45,7 +45,7 @@ public final class ForwardedCommitReceiver {
 
     public void receive(ForwardRequest request, Consumer<ForwardReply> reply) {
         if (!request.groupId().equals(groupId)) {
-            reply.accept(ForwardReply.refused(
+            reply.accept(ForwardReply.rejected(
                     FailureKind.REFUSED.name(),
                     "group=" + request.groupId() + " is not this cluster's group=" + groupId));
             return;
@@ -73,7 +73,7 @@ public final class ForwardedCommitReceiver {
             command = CommandCodec.decode(request.command());
         } catch (CommandFormatException e) {
             reply.accept(
-                    ForwardReply.refused(FailureKind.REFUSED.name(), "the batch cannot be read: " + e.getMessage()));
+                    ForwardReply.rejected(FailureKind.REFUSED.name(), "the batch cannot be read: " + e.getMessage()));
             return;
         }
         ForwardedOrigin origin = new ForwardedOrigin(stream, request.term(), reply);

@@ -53,7 +53,7 @@ public final class ForwardedOrigin implements WriteOrigin {
             stream.end();
             reply.accept(ForwardReply.returned(failure.remark()));
         } else {
-            reply.accept(ForwardReply.refused(failure.kind().name(), failure.remark()));
+            reply.accept(ForwardReply.rejected(failure.kind().name(), failure.remark()));
         }
     }
 
@@ -64,6 +64,6 @@ public final class ForwardedOrigin implements WriteOrigin {
     @Override
     public void failedForSome(StoreFailure failure) {
         stream.end();
-        reply.accept(ForwardReply.refusedInPart(failure.kind().name(), failure.remark()));
+        reply.accept(ForwardReply.rejectedInPart(failure.kind().name(), failure.remark()));
     }
 }

@@ -132,13 +132,13 @@ public final class ReadIndexGate implements AutoCloseable {
     }
 
     private void submit(PendingRead read, boolean bounded) {
-        StoreFailure refused = null;
+        StoreFailure rejected = null;
         lock.lock();
         try {
             if (closed) {
-                refused = stopping();
+                rejected = stopping();
             } else if (bounded && (isLarge(read) ? positionsOfLarge : positionsOfSmall) >= positionsMax) {
-                refused = new StoreFailure(
+                rejected = new StoreFailure(
                         FailureKind.BUSY,
                         "too many reads are waiting: the positions requested by reads of "
                                 + (isLarge(read) ? "more than " : "up to ") + SMALL_READ_POSITIONS
@@ -154,8 +154,8 @@ public final class ReadIndexGate implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        if (refused != null) {
-            read.failed(refused);
+        if (rejected != null) {
+            read.failed(rejected);
         }
     }
 
@@ -201,7 +201,7 @@ public final class ReadIndexGate implements AutoCloseable {
             onFault.accept(fault);
         }
         stopAccepting();
-        refuseWhere(read -> true, stopping());
+        rejectWhere(read -> true, stopping());
     }
 
     /** Blocks until there is a read to serve. Returns false once the gate is closed. */
@@ -322,23 +322,23 @@ public final class ReadIndexGate implements AutoCloseable {
                 FailureKind.UNAVAILABLE,
                 why + " for " + park.toMillis()
                         + " ms, nothing was read; try again, ask another node, or ask for a stale read");
-        refuseWhere(read -> read.deadlineNanos() <= now, unavailable);
+        rejectWhere(read -> read.deadlineNanos() <= now, unavailable);
     }
 
-    private void refuseWhere(Predicate<PendingRead> which, StoreFailure failure) {
-        List<PendingRead> refused = asked.take(which);
+    private void rejectWhere(Predicate<PendingRead> which, StoreFailure failure) {
+        List<PendingRead> rejected = asked.take(which);
         lock.lock();
         try {
-            refused.addAll(incoming.take(which));
+            rejected.addAll(incoming.take(which));
         } finally {
             lock.unlock();
         }
-        forget(refused);
-        refused.forEach(read -> refuse(read, failure));
+        forget(rejected);
+        rejected.forEach(read -> reject(read, failure));
     }
 
     /** Rejects one read. Catches a listener's exception, so that the other reads still get their rejection. */
-    private static void refuse(PendingRead read, StoreFailure failure) {
+    private static void reject(PendingRead read, StoreFailure failure) {
         try {
             read.failed(failure);
         } catch (RuntimeException e) {

@@ -120,8 +120,8 @@ final class ReadRound {
     }
 
     private static String describe(Status failure) {
-        String refused = "the ReadIndex request failed (" + failure.getErrorMsg() + ")";
+        String rejected = "the ReadIndex request failed (" + failure.getErrorMsg() + ")";
         // JRaft uses the same error code for other failures, so only the message shows that this node is lagging.
-        return refused.contains("maxReadIndexLag") ? "this node was too far behind its leader" : refused;
+        return rejected.contains("maxReadIndexLag") ? "this node was too far behind its leader" : rejected;
     }
 }

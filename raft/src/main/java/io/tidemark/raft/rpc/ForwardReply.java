@@ -42,12 +42,12 @@ public final class ForwardReply {
     }
 
     /** The batch was permanently rejected or its outcome is unknown, depending on the failure kind. */
-    public static ForwardReply refused(String failureKind, String remark) {
+    public static ForwardReply rejected(String failureKind, String remark) {
         return new ForwardReply(REFUSED, 0, 0, failureKind, remark);
     }
 
     /** The batch was rejected because of some of its positions. Its other commits may be retried. */
-    public static ForwardReply refusedInPart(String failureKind, String remark) {
+    public static ForwardReply rejectedInPart(String failureKind, String remark) {
         return new ForwardReply(REFUSED_IN_PART, 0, 0, failureKind, remark);
     }
 
@@ -63,7 +63,7 @@ public final class ForwardReply {
         return kind == STALE_EPOCH;
     }
 
-    public boolean isRefusedInPart() {
+    public boolean isRejectedInPart() {
         return kind == REFUSED_IN_PART;
     }
 

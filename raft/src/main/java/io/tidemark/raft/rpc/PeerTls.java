@@ -180,8 +180,8 @@ public final class PeerTls {
                         "TLS handshake with the node at {} timed out after {} ms: it may be starting, or" + " busy",
                         node,
                         handshakeMillisMax);
-            } else if (done.cause() instanceof SSLException refusal) {
-                LOG.warn("cannot establish TLS with the node at {}: {}", node, refusal.getMessage());
+            } else if (done.cause() instanceof SSLException rejection) {
+                LOG.warn("cannot establish TLS with the node at {}: {}", node, rejection.getMessage());
             }
         });
         channel.pipeline().addFirst(handler);

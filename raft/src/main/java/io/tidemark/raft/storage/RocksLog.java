@@ -94,7 +94,7 @@ final class RocksLog implements AutoCloseable {
         try {
             return open(directory, sync, false);
         } catch (RocksDBException e) {
-            if (isRefused(directory, e)) {
+            if (isRejected(directory, e)) {
                 // The log is intact, so the error must not advise replacing this member.
                 throw new DirectoryFailedException("open the log in", directory, new IOException(e));
             }
@@ -129,7 +129,7 @@ final class RocksLog implements AutoCloseable {
      * Whether opening failed because the disk is full or the lock is unavailable (held by another process, or created
      * by another user). RocksDB has no error code for the lock, but its message names the lock file.
      */
-    private static boolean isRefused(Path directory, RocksDBException failure) {
+    private static boolean isRejected(Path directory, RocksDBException failure) {
         Status status = failure.getStatus();
         boolean full = status != null && status.getSubCode() == Status.SubCode.NoSpace;
         String lock = directory.resolve(LOCK).toString();

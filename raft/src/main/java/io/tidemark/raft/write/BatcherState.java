@@ -85,7 +85,7 @@ final class BatcherState {
     private long nextRoundNanos = Long.MIN_VALUE;
 
     private boolean paused;
-    private boolean refusing;
+    private boolean rejecting;
     private boolean closed;
 
     /** Set when the final turn has collected the returned batches. */
@@ -138,7 +138,7 @@ final class BatcherState {
     boolean add(PendingWrite write) {
         lock.lock();
         try {
-            if (refusing || closed) {
+            if (rejecting || closed) {
                 queue.release(write);
                 changed.signalAll(); // drain() waits until no capacity is reserved
                 return false;
@@ -235,7 +235,7 @@ final class BatcherState {
         holder = Holder.NONE;
         queue.collect();
         long now = nanoTime.getAsLong();
-        if (refusing || isWorkDue(now) || nextWorkNanos(now) < wakesAtNanos) {
+        if (rejecting || isWorkDue(now) || nextWorkNanos(now) < wakesAtNanos) {
             signal();
         }
     }
@@ -264,7 +264,7 @@ final class BatcherState {
     }
 
     private long proposeAtNanos() {
-        return queue.allMayWait() && !refusing ? Math.max(retryAtNanos, nextRoundNanos) : retryAtNanos;
+        return queue.allMayWait() && !rejecting ? Math.max(retryAtNanos, nextRoundNanos) : retryAtNanos;
     }
 
     private boolean mayPropose(long now) {
@@ -333,12 +333,12 @@ final class BatcherState {
             window.settled(batch, outcome);
             switch (outcome) {
                 case RETURNED -> retryAtNanos = nanoTime.getAsLong() + RETURNED_PAUSE_NANOS;
-                case REFUSED_IN_PART -> writesMax = batch.writes().size() / 2;
+                case REJECTED_IN_PART -> writesMax = batch.writes().size() / 2;
                 case APPLIED -> writesMax = writesMax > Integer.MAX_VALUE / 2 ? Integer.MAX_VALUE : 2 * writesMax;
                 case CONDITION_FAILED, FAILED, UNKNOWN -> {}
             }
             // Avoid a needless wake-up, which would compete with the response for a CPU.
-            boolean awaited = (paused || refusing) && window.isEmpty();
+            boolean awaited = (paused || rejecting) && window.isEmpty();
             if (awaited || window.hasDrained() || (isIdle() && !queue.nothingWaits())) {
                 signal();
             }
@@ -408,7 +408,7 @@ final class BatcherState {
     boolean drain(Duration timeout) throws InterruptedException {
         lock.lock();
         try {
-            refusing = true;
+            rejecting = true;
             return await(() -> queue.nothingWaits() && holder != Holder.TAKEN && window.isSettled(), timeout);
         } finally {
             lock.unlock();

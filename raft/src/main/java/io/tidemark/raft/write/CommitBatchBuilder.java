@@ -165,14 +165,14 @@ public final class CommitBatchBuilder {
             }
             queue.take();
             if (!commit.origin().mayBeProposedIn(view)) {
-                commit.refuse(OTHER_TERM);
+                commit.reject(OTHER_TERM);
             } else if (diskLow) {
-                commit.refuse(logDiskFull);
+                commit.reject(logDiskFull);
             } else if (held && view.isLeader()) {
-                commit.refuseForSome(HELD);
+                commit.rejectForSome(HELD);
             } else if (countNewKeys
                     && !table.read(offsets -> commit.joinNewKeys(offsets, newKeys, capacity.forCommits()))) {
-                commit.refuseForSome(capacity.exhausted());
+                commit.rejectForSome(capacity.exhausted());
             } else {
                 commit.addTo(entry);
                 commits.add(commit);
@@ -184,16 +184,16 @@ public final class CommitBatchBuilder {
 
     private @Nullable Batch change(PendingChange change, Leadership.View view) {
         if (!change.origin().mayBeProposedIn(view)) {
-            change.refuse(OTHER_TERM);
+            change.reject(OTHER_TERM);
         } else if (view.isLeader() && logDiskLow.getAsBoolean()) {
-            change.refuse(logDiskFull);
+            change.reject(logDiskFull);
         } else {
             StoreFailure rejection =
                     view.isLeader() ? changes.rejection(change.command().unwrapped()) : null;
             if (rejection == null) {
                 return encode(change.command().at(clockMillis.getAsLong()), List.of(change), change.deadlineNanos());
             }
-            change.refuse(rejection);
+            change.reject(rejection);
         }
         return null;
     }
@@ -214,9 +214,9 @@ public final class CommitBatchBuilder {
             CommandCodec.decode(encoded);
         } catch (CommandFormatException e) {
             LOG.error("entry {} cannot be decoded and is not proposed", command, e);
-            StoreFailure refused = new StoreFailure(
+            StoreFailure rejected = new StoreFailure(
                     FailureKind.REFUSED, "internal error: the log entry does not decode, nothing was proposed");
-            writes.forEach(write -> write.refuse(refused));
+            writes.forEach(write -> write.reject(rejected));
             return null;
         }
         return new Batch(command, encoded, writes, deadlineNanos);

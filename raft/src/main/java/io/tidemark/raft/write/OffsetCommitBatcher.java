@@ -150,11 +150,11 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     /** Queues a write and returns true, or rejects it immediately and returns false. Thread-safe. */
     public boolean submit(PendingWrite commit) {
         if (!queue.reserve(commit)) {
-            commit.refuse(busy);
+            commit.reject(busy);
             return false;
         }
         if (!state.add(commit)) {
-            commit.refuse(STOPPING);
+            commit.reject(STOPPING);
             return false;
         }
         if (state.isIdle()) {
@@ -211,7 +211,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     private void carryOut(BatcherState.Turn turn) {
         try {
             if (turn.last()) {
-                refuseAll(turn);
+                rejectAll(turn);
             } else {
                 settleAndPropose(turn);
             }
@@ -229,7 +229,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         if (turn.leadershipMoved()) {
             // Return forwarded writes immediately, even while paused or without a leader: their followers are waiting.
             queue.takeOut(commit -> !commit.origin().mayBeProposedIn(turn.view()))
-                    .forEach(commit -> commit.refuse(CommitBatchBuilder.OTHER_TERM));
+                    .forEach(commit -> commit.reject(CommitBatchBuilder.OTHER_TERM));
         }
         requeue(turn.returned());
         expire(turn.view());
@@ -242,7 +242,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         List<PendingWrite> again = new ArrayList<>();
         for (ProposedBatch batch : returned) {
             if (state.wasOvertaken(batch)) {
-                batch.refuse(new StoreFailure(
+                batch.reject(new StoreFailure(
                         FailureKind.BUSY, "the log temporarily rejected the commit, nothing was proposed; try again"));
             } else if (batch.isAwaited()) {
                 again.addAll(batch.writes());
@@ -256,7 +256,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         String why = view.hasLeader() ? "the log accepted no commit" : "no leader or no quorum";
         while (!queue.isEmpty() && queue.head().deadlineNanos() <= now) {
             queue.take()
-                    .refuse(new StoreFailure(
+                    .reject(new StoreFailure(
                             FailureKind.UNAVAILABLE,
                             why + " for " + limits.park().toMillis() + " ms, nothing was proposed; try again"));
         }
@@ -292,7 +292,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
 
     private void settled(ProposedBatch batch, ProposedBatch.Outcome outcome) {
         if (!state.settled(batch, outcome)) {
-            batch.refuse(STOPPING);
+            batch.reject(STOPPING);
         }
         if (outcome == ProposedBatch.Outcome.APPLIED || outcome == ProposedBatch.Outcome.UNKNOWN) {
             observe(batch, outcome == ProposedBatch.Outcome.APPLIED);
@@ -313,11 +313,11 @@ public final class OffsetCommitBatcher implements AutoCloseable {
                 nanoTime.getAsLong() - proposedNanos);
     }
 
-    private void refuseAll(BatcherState.Turn turn) {
+    private void rejectAll(BatcherState.Turn turn) {
         turn.overdue().forEach(batch -> batch.lost("this node is stopping"));
-        Stream.concat(turn.returned().stream(), state.end().stream()).forEach(batch -> batch.refuse(STOPPING));
+        Stream.concat(turn.returned().stream(), state.end().stream()).forEach(batch -> batch.reject(STOPPING));
         while (!queue.isEmpty()) {
-            queue.take().refuse(STOPPING);
+            queue.take().reject(STOPPING);
         }
     }
 }

@@ -74,9 +74,9 @@ public final class PendingCommit extends PendingWrite {
      * Rejects the commit when the reason applies to only some of its positions. If the commit is a forwarded batch with
      * several positions, the follower then resends the batch's commits in smaller batches.
      */
-    void refuseForSome(StoreFailure failure) {
+    void rejectForSome(StoreFailure failure) {
         if (positions.size() == 1 || origin().isClient()) {
-            refuse(failure);
+            reject(failure);
         } else {
             origin().failedForSome(failure);
         }

@@ -62,7 +62,7 @@ public abstract sealed class PendingWrite permits PendingCommit, PendingChange {
     }
 
     /** Reports a definite rejection or an unknown outcome. Never throws. */
-    final void refuse(StoreFailure failure) {
+    final void reject(StoreFailure failure) {
         try {
             origin.failed(failure);
         } catch (RuntimeException e) {

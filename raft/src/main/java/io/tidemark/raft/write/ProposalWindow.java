@@ -112,7 +112,7 @@ final class ProposalWindow {
         switch (outcome) {
             case APPLIED, CONDITION_FAILED ->
                 possiblyAppendedSequence = Math.max(possiblyAppendedSequence, batch.sequence());
-            case RETURNED, REFUSED_IN_PART -> {
+            case RETURNED, REJECTED_IN_PART -> {
                 returned.add(batch);
                 draining = true;
             }

@@ -45,7 +45,7 @@ public final class ProposedBatch {
          * Not appended, because the leader rejected some of its commits. The commits are retried in smaller batches to
          * identify the rejected commits.
          */
-        REFUSED_IN_PART,
+        REJECTED_IN_PART,
         /**
          * In the log, but without effect because its condition was not met. The clients have been notified. This is a
          * normal outcome of a conditional commit, so it must not hold up other writes.
@@ -57,7 +57,7 @@ public final class ProposedBatch {
         UNKNOWN;
 
         boolean isProposedAgain() {
-            return this == RETURNED || this == REFUSED_IN_PART;
+            return this == RETURNED || this == REJECTED_IN_PART;
         }
     }
 
@@ -145,7 +145,7 @@ public final class ProposedBatch {
     void overdue() {
         if (awaitsLog) {
             deadlineNanos = Long.MAX_VALUE;
-            refuse(lostFailure(timeoutReason));
+            reject(lostFailure(timeoutReason));
         } else {
             lost(timeoutReason);
         }
@@ -175,11 +175,11 @@ public final class ProposedBatch {
      * commit, that commit fails. A batch of several commits is retried in smaller batches, because the leader does not
      * report which commits it rejected.
      */
-    public void refusedForSome(StoreFailure failure) {
+    public void rejectedForSome(StoreFailure failure) {
         if (writes.size() == 1) {
             failed(failure);
         } else if (settled.compareAndSet(false, true)) {
-            settledTo.accept(this, Outcome.REFUSED_IN_PART);
+            settledTo.accept(this, Outcome.REJECTED_IN_PART);
         }
     }
 
@@ -189,7 +189,7 @@ public final class ProposedBatch {
      */
     public void failed(StoreFailure failure) {
         if (settled.compareAndSet(false, true)) {
-            refuse(failure);
+            reject(failure);
             settledTo.accept(
                     this,
                     switch (failure.kind()) {
@@ -206,10 +206,10 @@ public final class ProposedBatch {
     }
 
     /** Reports a failure to the clients, unless they already have a result. */
-    void refuse(StoreFailure failure) {
+    void reject(StoreFailure failure) {
         if (notified.compareAndSet(false, true)) {
             for (PendingWrite write : writes) {
-                write.refuse(failure);
+                write.reject(failure);
             }
         }
     }

@@ -48,7 +48,7 @@ class ClusterUpgradeTest {
 
         AdminResult answer = upgrade();
 
-        assertThat(answer.ending()).isEqualTo(Ending.REFUSED);
+        assertThat(answer.ending()).isEqualTo(Ending.REJECTED);
         assertThat(answer.remark()).contains("node=n3 does not respond", "node=n4 supports only level 1");
         assertThat(table.summary().formatLevel()).isOne();
     }

@@ -43,8 +43,8 @@ class MembershipChangesTest {
         return new MemberAddress(name, "127.0.0.1", number);
     }
 
-    private static void requireRefused(AdminResult answer, String... remarks) {
-        assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.REFUSED);
+    private static void requireRejected(AdminResult answer, String... remarks) {
+        assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.REJECTED);
         assertThat(answer.remark()).contains(remarks);
     }
 
@@ -86,17 +86,17 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aNameOrAnAddressThatIsTakenIsRefused() throws InterruptedException {
+    void aNameOrAnAddressThatIsTakenIsRejected() throws InterruptedException {
         group.runs(4);
-        requireRefused(changes.add(member("n2", 4)), "n2", "taken", "127.0.0.1:2");
-        requireRefused(changes.add(member("n4", 2)), "127.0.0.1:2", "taken", "n2");
+        requireRejected(changes.add(member("n2", 4)), "n2", "taken", "127.0.0.1:2");
+        requireRejected(changes.add(member("n4", 2)), "127.0.0.1:2", "taken", "n2");
         assertThat(group.changes).isEmpty();
     }
 
     @Test
-    void aNodeThatCallsItselfDifferentlyIsRefused() throws InterruptedException {
+    void aNodeThatCallsItselfDifferentlyIsRejected() throws InterruptedException {
         group.runs(4, "n5", 0, false);
-        requireRefused(changes.add(member("n4", 4)), "n5=127.0.0.1:4");
+        requireRejected(changes.add(member("n4", 4)), "n5=127.0.0.1:4");
         assertThat(group.changes).isEmpty();
     }
 
@@ -150,12 +150,12 @@ class MembershipChangesTest {
 
     @Test
     void aStrangerIsNotPromoted() throws InterruptedException {
-        requireRefused(changes.promote("n9"), "node=n9 is not known", "[n1, n2, n3]", "add it first");
+        requireRejected(changes.promote("n9"), "node=n9 is not known", "[n1, n2, n3]", "add it first");
         group.removeVoter(FakeGroup.peer(3));
         group.isDown(3);
-        requireRefused(changes.promote("n3"), "not a member", "add it first", "n3=127.0.0.1:3");
+        requireRejected(changes.promote("n3"), "not a member", "add it first", "n3=127.0.0.1:3");
         group.runs(3, "n7", 0, false);
-        requireRefused(changes.promote("n3"), "not a member");
+        requireRejected(changes.promote("n3"), "not a member");
         assertThat(group.changes).containsExactly("-voter n3");
     }
 
@@ -165,8 +165,8 @@ class MembershipChangesTest {
         group.runs(4);
         changes.add(member("n4", 4));
         requireDone(changes.remove("n4"), "was removed; stop it");
-        requireRefused(changes.promote("n4"), "not a member", "add it first");
-        requireRefused(changes.replace("n4"), "not a member", "add it first");
+        requireRejected(changes.promote("n4"), "not a member", "add it first");
+        requireRejected(changes.replace("n4"), "not a member", "add it first");
         changes.add(member("n4", 4));
         requireAskAgain(changes.promote("n4"), "is a voter");
         group.isDown(4);
@@ -192,10 +192,10 @@ class MembershipChangesTest {
         term++;
         MembershipChanges later = leader();
 
-        requireRefused(later.promote("n3"), "not a member", "tidemark member add n3=127.0.0.1:3");
-        requireRefused(later.replace("n3"), "not a member");
+        requireRejected(later.promote("n3"), "not a member", "tidemark member add n3=127.0.0.1:3");
+        requireRejected(later.replace("n3"), "not a member");
         group.isDown(3);
-        requireRefused(later.replace("n3"), "not a member");
+        requireRejected(later.replace("n3"), "not a member");
         assertThat(group.changes).containsExactly("-voter n3");
     }
 
@@ -208,21 +208,22 @@ class MembershipChangesTest {
         requireDone(leader().remove("n4"), "was removed; stop it");
         term++;
 
-        requireRefused(changes.promote("n4"), "not a member");
+        requireRejected(changes.promote("n4"), "not a member");
         assertThat(group.voters() + group.learners()).isEqualTo("n1 n2 n3");
     }
 
     @Test
     void aNodeWhoseBuildIsTooOldIsNeitherAddedNorPromoted() throws InterruptedException {
         group.runsOldBuild(4);
-        requireRefused(changes.add(member("n4", 4)), "node=n4 supports format levels up to 1", "cluster is at level 5");
+        requireRejected(
+                changes.add(member("n4", 4)), "node=n4 supports format levels up to 1", "cluster is at level 5");
         assertThat(group.changes).isEmpty();
 
         formatLevel = FormatLevel.OLDEST;
         requireDone(changes.add(member("n4", 4)), "learner");
         formatLevel = FormatLevel.NEWEST;
-        requireRefused(changes.promote("n4"), "supports format levels up to 1");
-        requireRefused(changes.replace("n4"), "supports format levels up to 1");
+        requireRejected(changes.promote("n4"), "supports format levels up to 1");
+        requireRejected(changes.replace("n4"), "supports format levels up to 1");
     }
 
     @Test
@@ -230,9 +231,9 @@ class MembershipChangesTest {
         initialFormatLevel = FormatLevel.NEWEST;
         group.runs(4);
 
-        requireRefused(leader().add(member("n4", 4)), "node=n4", "empty data directory");
+        requireRejected(leader().add(member("n4", 4)), "node=n4", "empty data directory");
         group.addLearner(FakeGroup.peer(4));
-        requireRefused(leader().promote("n4"), "empty data directory");
+        requireRejected(leader().promote("n4"), "empty data directory");
     }
 
     @Test
@@ -318,8 +319,8 @@ class MembershipChangesTest {
     @Test
     void aVoterStaysWhenTheOthersAreNoQuorum() throws InterruptedException {
         group.isDown(3);
-        requireRefused(changes.remove("n2"), "only 1 of 2 voters respond", "not a quorum");
-        requireRefused(changes.remove("n1"), "only 1 of 2 voters respond");
+        requireRejected(changes.remove("n2"), "only 1 of 2 voters respond", "not a quorum");
+        requireRejected(changes.remove("n1"), "only 1 of 2 voters respond");
         assertThat(group.changes).isEmpty();
         assertThat(handOvers).isZero();
         requireDone(changes.remove("n3"), "2 voters remain");
@@ -329,7 +330,7 @@ class MembershipChangesTest {
     void theOnlyVoterStays() throws InterruptedException {
         changes.remove("n3");
         changes.remove("n2");
-        requireRefused(changes.remove("n1"), "the only voter");
+        requireRejected(changes.remove("n1"), "the only voter");
     }
 
     @Test
@@ -337,12 +338,12 @@ class MembershipChangesTest {
         requireAskAgain(changes.remove("n1"), "transferred leadership to node=n2");
         assertThat(group.changes).isEmpty();
         takesOver = Optional.empty();
-        requireRefused(changes.remove("n1"), "is the leader", "try again");
+        requireRejected(changes.remove("n1"), "is the leader", "try again");
     }
 
     @Test
     void aStrangerIsNotRemoved() throws InterruptedException {
-        requireRefused(changes.remove("n9"), "node=n9 is not known", "[n1, n2, n3]");
+        requireRejected(changes.remove("n9"), "node=n9 is not known", "[n1, n2, n3]");
     }
 
     // ---- replace ----
@@ -377,7 +378,7 @@ class MembershipChangesTest {
     void aVoterIsNotReplacedWhenTheOthersAreNoQuorum() throws InterruptedException {
         group.isDown(2);
         group.isDown(3);
-        requireRefused(changes.replace("n3"), "only 1 of 2 voters respond");
+        requireRejected(changes.replace("n3"), "only 1 of 2 voters respond");
     }
 
     // ---- update ----
@@ -411,21 +412,21 @@ class MembershipChangesTest {
     @Test
     void aMovedNodeIsNeitherAddedNorPromotedBesideItsOldAddress() throws InterruptedException {
         moves(3, 4);
-        requireRefused(changes.add(member("n3", 4)), "member update n3=127.0.0.1:4");
+        requireRejected(changes.add(member("n3", 4)), "member update n3=127.0.0.1:4");
         changes.update(member("n3", 4));
-        requireRefused(changes.promote("127.0.0.1:4"), "member update n3=127.0.0.1:4");
+        requireRejected(changes.promote("127.0.0.1:4"), "member update n3=127.0.0.1:4");
         assertThat(group.changes).containsExactly("+learner n4");
     }
 
     @Test
     void aMoveNeedsTheRightNodeAtTheNewAddressAndNoneAtTheOld() throws InterruptedException {
         requireAskAgain(changes.update(member("n3", 4)), "no node of this cluster responds at 127.0.0.1:4");
-        requireRefused(changes.update(member("n3", 2)), "n2=127.0.0.1:2");
-        requireRefused(changes.update(member("n3", 1)), "taken");
+        requireRejected(changes.update(member("n3", 2)), "n2=127.0.0.1:2");
+        requireRejected(changes.update(member("n3", 1)), "taken");
         group.runs(4, "n3", 0, false);
-        requireRefused(changes.update(member("n3", 4)), "still runs at 127.0.0.1:3");
+        requireRejected(changes.update(member("n3", 4)), "still runs at 127.0.0.1:3");
         group.runs(5);
-        requireRefused(changes.update(member("n5", 5)), "no member is known as node=n5");
+        requireRejected(changes.update(member("n5", 5)), "no member is known as node=n5");
         assertThat(group.changes).isEmpty();
     }
 
@@ -439,7 +440,7 @@ class MembershipChangesTest {
         group.failsAfter(2);
         assertThat(changes.update(member("n3", 4)).ending()).isEqualTo(Ending.UNKNOWN);
 
-        requireRefused(leader().update(member("n3", 4)), "member add n3=127.0.0.1:4");
+        requireRejected(leader().update(member("n3", 4)), "member add n3=127.0.0.1:4");
         requireAskAgain(changes.update(member("n3", 4)), "is a voter");
         assertThat(group.voters()).isEqualTo("n1 n2 n4");
     }
@@ -454,7 +455,7 @@ class MembershipChangesTest {
                         .nodeId())
                 .isEqualTo("n4");
 
-        requireRefused(changes.add(member("n4", 5)), "member update");
+        requireRejected(changes.add(member("n4", 5)), "member update");
         changes.update(member("n4", 5));
         changes.update(member("n4", 5));
         assertThat(group.voters()).isEqualTo("n1 n2 n3 n5");

@@ -62,7 +62,7 @@ class AdmittedNodesTest {
     }
 
     @Test
-    void whoIsRemovedIsHeardOutAndThenRefusedThoughTheSettingsNameIt() {
+    void whoIsRemovedIsHeardOutAndThenRejectedThoughTheSettingsNameIt() {
         configure("h1", "h2", "h3");
         leadership.follow(new PeerId("h3", 1), 7);
         assertThat(hosts()).contains("h2");

@@ -43,7 +43,7 @@ class LostStorageTest {
     }
 
     @Test
-    void aWipedVoterRefusesToStartAndNamesTheCommand() throws Exception {
+    void aWipedVoterDoesNotStartAndNamesTheCommand() throws Exception {
         for (boolean form : new boolean[] {true, false}) {
             cluster.formAnew();
             cluster.wipe("n3");
@@ -159,7 +159,7 @@ class LostStorageTest {
     }
 
     @Test
-    void aVoterWithACorruptVoteIsRefusedByName() throws Exception {
+    void aVoterWithACorruptVoteIsRejectedByName() throws Exception {
         cluster.form();
         DataDirectory directory = cluster.directory("n2");
         flipBit(directory.raftMetaFile());

@@ -84,7 +84,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void aDirectoryOfAnotherClusterIsRefused() throws Exception {
+    void aDirectoryOfAnotherClusterIsRejected() throws Exception {
         String first = cluster.form();
         final Path foreign = temporary.resolve("foreign");
         Files.move(cluster.directory("n3").root(), foreign);
@@ -101,7 +101,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void aDirectoryOfAnotherNodeIsRefused() throws Exception {
+    void aDirectoryOfAnotherNodeIsRejected() throws Exception {
         cluster.form();
         cluster.wipe("n2");
         Files.move(cluster.directory("n3").root(), cluster.directory("n2").root());

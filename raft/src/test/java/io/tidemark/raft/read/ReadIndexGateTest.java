@@ -132,7 +132,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void oneThatCannotBeToldOfItsRefusalKeepsTheGateOpenForTheOthers() throws InterruptedException {
+    void oneThatCannotBeToldOfItsRejectionKeepsTheGateOpenForTheOthers() throws InterruptedException {
         gate.submit(new PendingRead.OfPositions(
                 new OffsetQuery(List.of(KEY), ReadConsistency.LINEARIZABLE),
                 new QueryListener() {
@@ -174,7 +174,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void withoutALeaderAReadIsRefusedAtItsDeadlineAndNeverAnsweredNotFound() {
+    void withoutALeaderAReadIsRejectedAtItsDeadlineAndNeverAnsweredNotFound() {
         Read read = new Read();
         skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2600));
         leadership.lose(); // wakes the gate, which looks at the clock
@@ -192,7 +192,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void aReadIsRefusedWithTheReasonForWhichNoReadIndexLetItThrough() throws InterruptedException {
+    void aReadIsRejectedWithTheReasonForWhichNoReadIndexLetItThrough() throws InterruptedException {
         leadership.follow(new PeerId("127.0.0.1", 1), 1);
         Read read = new Read();
         // In the words of JRaft's ReadOnlyServiceImpl.
@@ -238,7 +238,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void beyondTheBoundAReadIsRefusedAsBusy() {
+    void beyondTheBoundAReadIsRejectedAsBusy() {
         new Read();
         new Read();
         new Read();
@@ -246,7 +246,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void readsOfManyPositionsDoNotHaveReadsOfFewRefused() throws InterruptedException {
+    void readsOfManyPositionsDoNotHaveReadsOfFewRejected() throws InterruptedException {
         Read large = new Read(10_000);
         assertThat(new Read(10_000).answer()).isEqualTo("BUSY");
         Read small = new Read();
@@ -260,7 +260,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void closeRefusesWhatWaits() throws InterruptedException {
+    void closeRejectsWhatWaits() throws InterruptedException {
         leadership.lead(1);
         Read read = new Read();
         nextAsked();

@@ -52,7 +52,7 @@ class MessageSerializerTest {
     }
 
     @Test
-    void refusesToWriteAnotherClass() {
+    void doesNotWriteAnotherClass() {
         for (Object rogue : List.of(new PeerStateRequest("group"), new ArrayList<>(List.of("x")))) {
             assertThatThrownBy(() -> messages.serialize(rogue))
                     .isInstanceOf(CodecException.class)
@@ -61,7 +61,7 @@ class MessageSerializerTest {
     }
 
     @Test
-    void refusesToReadAnotherClass() throws CodecException {
+    void doesNotReadAnotherClass() throws CodecException {
         byte[] bytes = messages.serialize(new Message());
         for (String name : List.of(PeerStateRequest.class.getName(), "java.util.HashMap", "no.such.Name", "")) {
             assertThatThrownBy(() -> messages.<Object>deserialize(bytes, name))
@@ -72,7 +72,7 @@ class MessageSerializerTest {
     }
 
     @Test
-    void refusesAPeersException() throws CodecException {
+    void rejectsAPeersException() throws CodecException {
         byte[] exception = messages.serialize(new RpcServerException("of ours"));
 
         assertThat(exception).isEmpty();
@@ -91,7 +91,7 @@ class MessageSerializerTest {
     }
 
     @Test
-    void refusesNull() throws Exception {
+    void rejectsNull() throws Exception {
         byte[] noText = bytes("text", null);
         byte[] noBytes = bytes("bytes", null);
 
@@ -107,13 +107,13 @@ class MessageSerializerTest {
                 "04 74657874 4f 90 49 7fffffff", // "text", as an object of 2^31-1 fields
                 "4f 90 49 7fffffff", // such an object in place of a message
             })
-    void refusesObjectsAndLists(String hex) {
+    void rejectsObjectsAndLists(String hex) {
         assertThatThrownBy(() -> read(HexFormat.of().parseHex(hex.replace(" ", ""))))
                 .isInstanceOf(CodecException.class);
     }
 
     @Test
-    void refusesRubbish() {
+    void rejectsRubbish() {
         for (int first = 0; first < 256; first++) {
             byte[] bytes = {(byte) first, 0x7f, 0x10, 0x43, 0x05};
             assertThatThrownBy(() -> read(bytes)).as("first=%d", first).isInstanceOf(CodecException.class);

@@ -43,7 +43,7 @@ class ChecksummedRaftMetaStorageTest {
     }
 
     @Test
-    void refusesEverySingleFlippedBit() throws Exception {
+    void rejectsEverySingleFlippedBit() throws Exception {
         assertThat(open(new StartFault()).setTermAndVotedFor(12, new PeerId("127.0.0.1", 10_912)))
                 .isTrue();
         Path file = directory.raftMetaFile();
@@ -53,27 +53,27 @@ class ChecksummedRaftMetaStorageTest {
                 byte[] injured = whole.clone();
                 injured[position] ^= (byte) (1 << bit);
                 Files.write(file, injured);
-                assertRefused("position=" + position + " bit=" + bit);
+                assertRejected("position=" + position + " bit=" + bit);
             }
         }
     }
 
     @Test
-    void refusesEveryLengthButTheRightOne() throws Exception {
+    void rejectsEveryLengthButTheRightOne() throws Exception {
         Path file = directory.raftMetaFile();
         String whole = Files.readString(file);
         for (int length = 0; length < whole.length(); length++) {
             Files.writeString(file, whole.substring(0, length));
-            assertRefused("length=" + length);
+            assertRejected("length=" + length);
         }
         Files.writeString(file, whole + "\n");
-        assertRefused("a line too many");
+        assertRejected("a line too many");
     }
 
     @Test
-    void refusesToStartWithoutTheFile() throws Exception {
+    void doesNotStartWithoutTheFile() throws Exception {
         Files.delete(directory.raftMetaFile());
-        assertRefused("no file");
+        assertRejected("no file");
         assertThat(directory.raftMetaFile()).doesNotExist();
     }
 
@@ -101,7 +101,7 @@ class ChecksummedRaftMetaStorageTest {
         return meta;
     }
 
-    private void assertRefused(String injury) {
+    private void assertRejected(String injury) {
         StartFault fault = new StartFault();
         ChecksummedRaftMetaStorage meta = new ChecksummedRaftMetaStorage(directory, fault);
         assertThat(meta.init(new RaftMetaStorageOptions())).as(injury).isFalse();

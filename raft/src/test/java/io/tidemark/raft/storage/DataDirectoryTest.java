@@ -46,7 +46,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aNodeThatIsRefusedItsRootClaimsNoLogPath() throws Exception {
+    void aNodeThatIsDeniedItsRootClaimsNoLogPath() throws Exception {
         Path disk = temporary.resolve("disk");
         DataDirectory running = DataDirectory.at(temporary.resolve("n1"));
         try (DirectoryLock held = DirectoryLock.acquire(running)) {
@@ -163,7 +163,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aLogWithoutTheSnapshotBeforeItIsRefused() throws Exception {
+    void aLogWithoutTheSnapshotBeforeItIsRejected() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(LogFixture.entries(1, 10, 1));
@@ -183,7 +183,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aCorruptSnapshotIsRefusedBeforeJRaftMeetsIt() throws Exception {
+    void aCorruptSnapshotIsRejectedBeforeJRaftMeetsIt() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         try (SnapshotFixture snapshots = new SnapshotFixture(fixture.directory)) {
             snapshots.apply("orders", 4711);

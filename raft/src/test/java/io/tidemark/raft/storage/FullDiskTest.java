@@ -64,7 +64,7 @@ class FullDiskTest {
                     assertThat(fixture.store.load(reader).summary()).isEqualTo(good);
                 }
                 assertThat(directory.publishedFile()).hasContent(published);
-                refusesToBegin(fixture, publisher, troubles);
+                doesNotBegin(fixture, publisher, troubles);
             }
 
             Files.delete(filler);
@@ -80,7 +80,7 @@ class FullDiskTest {
         }
     }
 
-    private static void refusesToBegin(SnapshotFixture fixture, SnapshotPublisher publisher, Troubles troubles) {
+    private static void doesNotBegin(SnapshotFixture fixture, SnapshotPublisher publisher, Troubles troubles) {
         long[] nanos = {0};
         FakeTable table = new FakeTable();
         table.index = fixture.index();

@@ -41,7 +41,7 @@ class LastTableTest {
     }
 
     @Test
-    void aLogThatLostAnEntryIsRefused() throws Exception {
+    void aLogThatLostAnEntryIsRejected() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         OffsetTable written = writeThreeSavedAndThreeLogged(fixture);
         assertThat(written.positions()).isEqualTo(4);

@@ -53,7 +53,7 @@ final class LogFixture {
     }
 
     /** Opens a log that must be refused, and tells why it was. */
-    DamagedStorageException openRefused() {
+    DamagedStorageException openRejected() {
         VerifiedLogStorage log = new VerifiedLogStorage(
                 directory, true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);
         assertThat(log.init(options())).as("init of a damaged log").isFalse();

@@ -66,7 +66,7 @@ class OffsetSnapshotStoreTest {
     }
 
     @Test
-    void refusesASnapshotWithOneDigitChanged() throws Exception {
+    void rejectsASnapshotWithOneDigitChanged() throws Exception {
         fixture.apply("orders", 4711);
         fixture.take();
         Path file = NewestSnapshot.find(fixture.directory).orElseThrow().offsets();
@@ -79,7 +79,7 @@ class OffsetSnapshotStoreTest {
     }
 
     @Test
-    void refusesAnOlderTableInANewerSnapshot() throws Exception {
+    void rejectsAnOlderTableInANewerSnapshot() throws Exception {
         fixture.apply("orders", 1);
         fixture.take();
         Path older = Files.copy(
@@ -119,7 +119,7 @@ class OffsetSnapshotStoreTest {
     }
 
     @Test
-    void refusesASnapshotOfAnotherCluster() throws Exception {
+    void rejectsASnapshotOfAnotherCluster() throws Exception {
         fixture.apply("orders", 4711);
         fixture.take();
         try (SnapshotReader reader = reader();

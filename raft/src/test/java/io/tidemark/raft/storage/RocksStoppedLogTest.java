@@ -118,7 +118,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void refusesADirectoryThatARunningNodeHolds() throws Exception {
+    void rejectsADirectoryThatARunningNodeHolds() throws Exception {
         LogFixture fixture = written();
         try (DirectoryLock held = DirectoryLock.acquire(fixture.directory)) {
             assertThat(held).isNotNull();
@@ -131,7 +131,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void refusesADirectoryWithoutALog() {
+    void rejectsADirectoryWithoutALog() {
         assertThatThrownBy(() -> new RocksStoppedLog().read(temporary.toString(), "", 1, 5, entry -> true))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("no Raft log in " + temporary)
@@ -234,7 +234,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void readsWhatIsLeftOfALogThatRocksDbRefuses() throws Exception {
+    void readsWhatIsLeftOfALogThatRocksDbRejects() throws Exception {
         LogFixture killed = written(temporary.resolve("again"), false);
         flipBit(killed.wal(), (int) Files.size(killed.wal()) / 2, 3);
 

@@ -42,27 +42,27 @@ class SnapshotMetaFileTest {
     }
 
     @Test
-    void aFlippedBitIsRefusedBeforeJRaftBelievesIt() throws Exception {
-        int refused = 0;
+    void aFlippedBitIsRejectedBeforeJRaftBelievesIt() throws Exception {
+        int rejected = 0;
         for (int bit = 0; bit < whole.length * Byte.SIZE; bit++) {
             byte[] bytes = whole.clone();
             bytes[bit / Byte.SIZE] ^= (byte) (1 << bit % Byte.SIZE);
-            refused += requireRefusedOrHarmless(bytes, "bit " + bit);
+            rejected += requireRejectedOrHarmless(bytes, "bit " + bit);
         }
-        assertThat(refused).as("flipped bits that were refused").isGreaterThan(whole.length * Byte.SIZE / 2);
+        assertThat(rejected).as("flipped bits that were refused").isGreaterThan(whole.length * Byte.SIZE / 2);
     }
 
     @Test
-    void aFileThatIsCutIsRefused() throws Exception {
+    void aFileThatIsCutIsRejected() throws Exception {
         for (int length = 0; length < whole.length; length++) {
-            assertThat(requireRefusedOrHarmless(Arrays.copyOf(whole, length), "cut to " + length))
+            assertThat(requireRejectedOrHarmless(Arrays.copyOf(whole, length), "cut to " + length))
                     .as("cut to %d bytes", length)
                     .isOne();
         }
     }
 
     /** Returns 1 when the node does not start on it; harmless is what says the same. */
-    private int requireRefusedOrHarmless(byte[] bytes, String corruption) throws Exception {
+    private int requireRejectedOrHarmless(byte[] bytes, String corruption) throws Exception {
         Files.write(file, bytes);
         try {
             StorageInspection.Finding unused = StorageInspection.inspect(directory, new SnapshotTables());

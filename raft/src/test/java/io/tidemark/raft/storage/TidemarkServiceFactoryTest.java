@@ -122,9 +122,9 @@ class TidemarkServiceFactoryTest {
         Files.write(file, bytes);
 
         assertThatThrownBy(() -> start(1)).isInstanceOf(IllegalStateException.class);
-        TableNode refused = nodes.get(nodes.size() - 1);
-        assertThat(refused.fault.reason()).containsInstanceOf(DamagedStorageException.class);
-        assertThat(refused.fault.reason().orElseThrow()).hasMessageContaining(file.toString());
+        TableNode rejected = nodes.get(nodes.size() - 1);
+        assertThat(rejected.fault.reason()).containsInstanceOf(DamagedStorageException.class);
+        assertThat(rejected.fault.reason().orElseThrow()).hasMessageContaining(file.toString());
     }
 
     private DataDirectory directory(int number) {

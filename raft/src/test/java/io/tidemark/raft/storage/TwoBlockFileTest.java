@@ -100,14 +100,14 @@ class TwoBlockFileTest {
         for (int block = 0; block < 2; block++) {
             byte[] injured = whole.clone();
             Arrays.fill(injured, block * BLOCK, (block + 1) * BLOCK, (byte) '\n');
-            assertRefused(injured);
+            assertRejected(injured);
             Arrays.fill(injured, block * BLOCK, (block + 1) * BLOCK, (byte) 0);
-            assertRefused(injured);
+            assertRejected(injured);
         }
     }
 
     @Test
-    void blocksThatDoNotFollowEachOtherAreRefused() throws IOException {
+    void blocksThatDoNotFollowEachOtherAreRejected() throws IOException {
         write(1);
         byte[] old = Files.readAllBytes(path);
         write(2);
@@ -116,18 +116,18 @@ class TwoBlockFileTest {
         byte[] whole = Files.readAllBytes(path);
         byte[] mixed = whole.clone();
         System.arraycopy(old, 0, mixed, 0, BLOCK);
-        assertRefused(mixed);
+        assertRejected(mixed);
         byte[] swapped = new byte[2 * BLOCK];
         System.arraycopy(whole, BLOCK, swapped, 0, BLOCK);
         System.arraycopy(whole, 0, swapped, BLOCK, BLOCK);
-        assertRefused(swapped);
+        assertRejected(swapped);
         byte[] twice = whole.clone();
         System.arraycopy(whole, 0, twice, BLOCK, BLOCK);
-        assertRefused(twice);
+        assertRejected(twice);
     }
 
     @Test
-    void whatIsTooLongForABlockIsRefusedAndNothingIsLost() throws IOException {
+    void whatIsTooLongForABlockIsRejectedAndNothingIsLost() throws IOException {
         write(1);
         assertThatThrownBy(() -> file.write(Map.of("term", "7".repeat(BLOCK))))
                 .isInstanceOf(IOException.class)
@@ -148,7 +148,7 @@ class TwoBlockFileTest {
         return new TwoBlockFile(path, "test");
     }
 
-    private void assertRefused(byte[] content) throws IOException {
+    private void assertRejected(byte[] content) throws IOException {
         Files.write(path, content);
         assertThatThrownBy(() -> reopened().read())
                 .isInstanceOf(CorruptFileException.class)

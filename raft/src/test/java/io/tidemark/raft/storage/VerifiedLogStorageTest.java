@@ -64,7 +64,7 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void refusesAFlippedBitAnywhereInTheWriteAheadLog() throws Exception {
+    void rejectsAFlippedBitAnywhereInTheWriteAheadLog() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         for (long index = 1; index <= 200; index++) {
@@ -79,8 +79,8 @@ class VerifiedLogStorageTest {
             int position = random.nextInt(length);
             int bit = random.nextInt(8);
             flipBit(injured.wal(), position, bit);
-            DamagedStorageException refusal = injured.openRefused();
-            assertThat(refusal)
+            DamagedStorageException rejection = injured.openRejected();
+            assertThat(rejection)
                     .as("seed=%d round=%d position=%d bit=%d", seed, round, position, bit)
                     .hasMessageContaining(injured.directory.log().toString())
                     .hasMessageContaining("member replace");
@@ -88,7 +88,7 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void refusesAFlippedBitInATableFile() throws Exception {
+    void rejectsAFlippedBitInATableFile() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 2_000, 1));
@@ -100,7 +100,7 @@ class VerifiedLogStorageTest {
             LogFixture injured = fixture.killedCopy(temporary.resolve("part-" + part));
             // The data blocks; properties and index lie behind them.
             flipBit(injured.newest(".sst"), part * length / 16, part);
-            assertThat(injured.openRefused())
+            assertThat(injured.openRejected())
                     .as("part=%d", part)
                     .hasMessageContaining(injured.directory.log().toString());
         }
@@ -130,7 +130,7 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void refusesALogThatEndsBeforeTheRecord() throws Exception {
+    void rejectsALogThatEndsBeforeTheRecord() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         for (long index = 1; index <= 100; index++) {
@@ -138,7 +138,7 @@ class VerifiedLogStorageTest {
         }
         log.shutdown();
         cut(fixture.wal(), 37);
-        assertThat(fixture.openRefused())
+        assertThat(fixture.openRejected())
                 .hasMessageContaining("the log ends at index=99, but entries up to index=100 were acknowledged");
     }
 
@@ -160,18 +160,18 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void refusesAnEmptiedLogThatOnceHadAnEntry() throws Exception {
+    void rejectsAnEmptiedLogThatOnceHadAnEntry() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntry(entry(1, 1));
         LogFixture killed = fixture.killedCopy(temporary.resolve("killed"));
         log.shutdown();
         Files.write(killed.wal(), new byte[0]);
-        assertThat(killed.openRefused()).hasMessageContaining("corrupt storage");
+        assertThat(killed.openRejected()).hasMessageContaining("corrupt storage");
     }
 
     @Test
-    void refusesAMissingEntryAndNamesIt() throws Exception {
+    void rejectsAMissingEntryAndNamesIt() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 100, 1));
@@ -180,31 +180,31 @@ class VerifiedLogStorageTest {
                 RocksDB db = RocksDB.open(options, fixture.directory.log().toString())) {
             db.delete(ByteBuffer.allocate(Long.BYTES).putLong(57).array());
         }
-        assertThat(fixture.openRefused()).hasMessageContaining("the entry with index=57 is missing");
+        assertThat(fixture.openRejected()).hasMessageContaining("the entry with index=57 is missing");
     }
 
     @Test
-    void refusesAnEntryWhoseChecksumDoesNotMatch() throws Exception {
+    void rejectsAnEntryWhoseChecksumDoesNotMatch() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 10, 1));
         log.shutdown();
         fixture.corruptEntry(10);
-        assertThat(fixture.openRefused()).hasMessageContaining("the entry with index=10 fails its checksum");
+        assertThat(fixture.openRejected()).hasMessageContaining("the entry with index=10 fails its checksum");
     }
 
     @Test
-    void refusesTermsThatGoBack() throws Exception {
+    void rejectsTermsThatGoBack() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 5, 7));
         log.appendEntry(entry(6, 6));
         log.shutdown();
-        assertThat(fixture.openRefused()).hasMessageContaining("the entry with index=6 has term=6");
+        assertThat(fixture.openRejected()).hasMessageContaining("the entry with index=6 has term=6");
     }
 
     @Test
-    void refusesAnotherLogOfTheSameLength() throws Exception {
+    void rejectsAnotherLogOfTheSameLength() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 10, 1));
@@ -214,7 +214,7 @@ class VerifiedLogStorageTest {
         log.shutdown();
         Files.delete(older.directory.logEndFile());
         Files.copy(fixture.directory.logEndFile(), older.directory.logEndFile());
-        assertThat(older.openRefused()).hasMessageContaining("the entry with index=10 has term=1");
+        assertThat(older.openRejected()).hasMessageContaining("the entry with index=10 has term=1");
     }
 
     @Test
@@ -327,7 +327,7 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void refusesToAppendPastAGap() throws Exception {
+    void doesNotAppendPastAGap() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 3, 1));
@@ -337,14 +337,14 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void refusesADirectoryWithoutALog() throws Exception {
+    void rejectsADirectoryWithoutALog() throws Exception {
         LogFixture fixture = create();
         try (var files = Files.list(fixture.directory.log())) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 Files.delete(file);
             }
         }
-        assertThat(fixture.openRefused()).hasMessageContaining("there is no log");
+        assertThat(fixture.openRejected()).hasMessageContaining("there is no log");
         assertThat(fixture.directory.log()).isEmptyDirectory();
     }
 

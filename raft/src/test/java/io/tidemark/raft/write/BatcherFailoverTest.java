@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class BatcherFailoverTest extends BatcherFixture {
 
     @Test
-    void commitWithoutALeaderWaitsAndIsRefusedAtItsDeadline() {
+    void commitWithoutALeaderWaitsAndIsRejectedAtItsDeadline() {
         RecordingCommit waiting = commit("waiting", "a", 1);
         passTime(2499);
         assertThat(waiting.answer()).isEmpty();
@@ -73,7 +73,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void returnedBatchThatALaterOneOvertookIsRefusedInsteadOfMovingTheOffsetBack() throws InterruptedException {
+    void returnedBatchThatALaterOneOvertookIsRejectedInsteadOfMovingTheOffsetBack() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
         RecordingCommit first = commit("first", "a", 1);

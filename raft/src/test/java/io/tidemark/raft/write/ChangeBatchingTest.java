@@ -81,7 +81,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void commitsToAPositionThatWasResetAreRefusedUntilItIsLetGo() throws InterruptedException {
+    void commitsToAPositionThatWasResetAreRejectedUntilItIsLetGo() throws InterruptedException {
         leadership.lead(1);
         RecordingChange reset = change(reset("a", 5));
         RecordingCommit early = commit("a", 9);
@@ -106,7 +106,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aBatchWithOneHeldPositionIsRefusedWhole() throws InterruptedException {
+    void aBatchWithOneHeldPositionIsRejectedWhole() throws InterruptedException {
         leadership.lead(1);
         change(reset("a", 5));
         apply(next(ownLog));
@@ -119,7 +119,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aForwardedBatchWithAHeldPositionIsRefused() throws InterruptedException {
+    void aForwardedBatchWithAHeldPositionIsRejected() throws InterruptedException {
         leadership.lead(1);
         change(reset("a", 5));
         apply(next(ownLog));
@@ -243,7 +243,8 @@ class ChangeBatchingTest extends BatcherFixture {
             String name = "batch " + sequence;
             receiver.receive(
                     new ForwardRequest("group", "n2", 1, sequence, 1, CommandCodec.encode(commits.build(0))),
-                    reply -> replies.add(name + " in part=" + reply.isRefusedInPart() + " back=" + reply.isReturned()));
+                    reply ->
+                            replies.add(name + " in part=" + reply.isRejectedInPart() + " back=" + reply.isReturned()));
         }
         batcher.resume();
 
@@ -253,12 +254,12 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aRefusalInPartIsFinalForOneCommitAndSendsSeveralBack() {
+    void aRejectionInPartIsFinalForOneCommitAndSendsSeveralBack() {
         List<ProposedBatch.Outcome> outcomes = new ArrayList<>();
         CommitForwarder forwarder = new CommitForwarder(
                 "group",
                 "n2",
-                (leader, request) -> CompletableFuture.completedFuture(ForwardReply.refusedInPart("HELD", "held")),
+                (leader, request) -> CompletableFuture.completedFuture(ForwardReply.rejectedInPart("HELD", "held")),
                 () -> leadership.view(),
                 1);
         leadership.follow(OTHER, 3);
@@ -268,7 +269,7 @@ class ChangeBatchingTest extends BatcherFixture {
         RecordingCommit second = new RecordingCommit("second", position("b", 0, 1));
         forwarder.propose(batch(outcomes, first, second));
 
-        assertThat(outcomes).containsExactly(ProposedBatch.Outcome.FAILED, ProposedBatch.Outcome.REFUSED_IN_PART);
+        assertThat(outcomes).containsExactly(ProposedBatch.Outcome.FAILED, ProposedBatch.Outcome.REJECTED_IN_PART);
         assertThat(List.of(alone.answer(), first.answer(), second.answer())).containsExactly("HELD", "", "");
     }
 
@@ -331,7 +332,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aCloneOrAResetThatTheTableHasNoRoomForIsRefused() throws InterruptedException {
+    void aCloneOrAResetThatTheTableHasNoRoomForIsRejected() throws InterruptedException {
         restart(8, 10_000, 3);
         leadership.lead(1);
         commit("a", 1);
@@ -352,7 +353,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aCloneForWhichThereIsNoMemoryIsRefusedThoughTheTableHasSome() throws InterruptedException {
+    void aCloneForWhichThereIsNoMemoryIsRejectedThoughTheTableHasSome() throws InterruptedException {
         leadership.lead(1);
         commit("a", 1);
         apply(next(ownLog));

@@ -54,7 +54,7 @@ class ConditionalCommitBatchingTest extends BatcherFixture {
                 (leader, request) -> {
                     sent.add(request);
                     return CompletableFuture.completedFuture(
-                            ForwardReply.refused(UNMET.kind().name(), UNMET.remark()));
+                            ForwardReply.rejected(UNMET.kind().name(), UNMET.remark()));
                 },
                 leadership::view,
                 1);

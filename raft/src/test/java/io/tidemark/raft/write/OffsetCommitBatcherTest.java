@@ -90,7 +90,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
 
     /** A leader that refuses a batch because of a position that this node's table knows nothing of does not say which. */
     @Test
-    void ofABatchThatIsRefusedInPartAllButTheGuiltyAreCommitted() throws InterruptedException {
+    void ofABatchThatIsRejectedInPartAllButTheGuiltyAreCommitted() throws InterruptedException {
         assertThat(batcher.pause(Duration.ofSeconds(10))).isTrue();
         List<RecordingCommit> commits = Stream.of("a", "b", "guilty", "d")
                 .map(topic -> commit(topic, topic, 1))
@@ -102,7 +102,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
             ProposedBatch batch = next(forwarded);
             sizes.add(batch.writes().size());
             if (rows(batch.command()).contains("guilty@group")) {
-                batch.refusedForSome(new StoreFailure(FailureKind.HELD, "one of them"));
+                batch.rejectedForSome(new StoreFailure(FailureKind.HELD, "one of them"));
             } else {
                 batch.applied(sizes.size(), batch.positions());
             }
@@ -165,7 +165,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void beyondTheBoundACommitIsRefusedAsBusyAtOnce() throws InterruptedException {
+    void beyondTheBoundACommitIsRejectedAsBusyAtOnce() throws InterruptedException {
         restart(1, 2, 1000);
         leadership.lead(1);
         RecordingCommit underWay = commit("under way", "a", 1);
@@ -182,7 +182,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void newPositionBeyondTheTablesBoundIsRefusedAndAKnownOneIsNot() throws InterruptedException {
+    void newPositionBeyondTheTablesBoundIsRejectedAndAKnownOneIsNot() throws InterruptedException {
         requireRoomForOnePosition(1);
     }
 
@@ -203,13 +203,13 @@ class OffsetCommitBatcherTest extends BatcherFixture {
 
     /** All nodes would run out of memory at the same entry, and again at each start. */
     @Test
-    void newPositionBeyondTheMemoryIsRefusedAndAKnownOneIsNot() throws InterruptedException {
+    void newPositionBeyondTheMemoryIsRejectedAndAKnownOneIsNot() throws InterruptedException {
         heapBytesMax = 1;
         requireRoomForOnePosition(1000);
     }
 
     @Test
-    void whatComesWhileItDrainsIsRefusedForCertainAndWhatCameBeforeIsAnswered() throws Exception {
+    void whatComesWhileItDrainsIsRejectedForCertainAndWhatCameBeforeIsAnswered() throws Exception {
         leadership.lead(1);
         RecordingCommit underWay = commit("under way", "a", 1);
         ProposedBatch one = next(ownLog);
@@ -235,7 +235,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void closeRefusesWhatWaitsAndTellsWhatIsUnderWayThatItsOutcomeIsUnknown() throws InterruptedException {
+    void closeRejectsWhatWaitsAndTellsWhatIsUnderWayThatItsOutcomeIsUnknown() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit underWay = commit("under way", "a", 1);
         next(ownLog);

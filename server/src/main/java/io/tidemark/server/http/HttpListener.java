@@ -66,7 +66,7 @@ public final class HttpListener implements AutoCloseable {
 
     private final HttpRouter router;
     private final @Nullable ServerTls tls;
-    private final RateLimitedLog refusalLog = new RateLimitedLog(LOG);
+    private final RateLimitedLog rejectionLog = new RateLimitedLog(LOG);
     private final EventLoopGroup loop = new NioEventLoopGroup(1, new DefaultThreadFactory("tidemark-http-loop", true));
     private final ExecutorService threads = Executors.newCachedThreadPool(Threads.factory("tidemark-http"));
     private final ChannelGroup connections = new DefaultChannelGroup(loop.next());
@@ -138,12 +138,12 @@ public final class HttpListener implements AutoCloseable {
         Predicate<Channel> isClients = other -> Caller.at(other.remoteAddress()).equals(client);
         if (connections.stream().filter(isClients).count() >= CONNECTIONS_OF_ADDRESS_MAX
                 && !closeLongestIdle(isClients)) {
-            refuse(channel, "its address already has " + CONNECTIONS_OF_ADDRESS_MAX + " HTTP connections");
+            reject(channel, "its address already has " + CONNECTIONS_OF_ADDRESS_MAX + " HTTP connections");
             channel.unsafe().closeForcibly();
             return;
         }
         if (connections.size() >= CONNECTIONS_MAX && !closeLongestIdle(other -> true)) {
-            refuse(channel, "the node already has " + CONNECTIONS_MAX + " HTTP connections");
+            reject(channel, "the node already has " + CONNECTIONS_MAX + " HTTP connections");
             channel.unsafe().closeForcibly();
             return;
         }
@@ -151,7 +151,7 @@ public final class HttpListener implements AutoCloseable {
         ChannelPipeline pipeline = channel.pipeline();
         if (tls != null) {
             pipeline.addLast(
-                    new HttpProtocolGate(true), tls.newHandler(channel.alloc(), reason -> refuse(channel, reason)));
+                    new HttpProtocolGate(true), tls.newHandler(channel.alloc(), reason -> reject(channel, reason)));
         }
         pipeline.addLast(new HttpProtocolGate(false))
                 .addLast(new HttpServerCodec(LINE_BYTES_MAX, HEADER_BYTES_MAX, BODY_BYTES_MAX))
@@ -179,8 +179,8 @@ public final class HttpListener implements AutoCloseable {
         return handler == null ? Long.MAX_VALUE : handler.timeoutRemainingNanos();
     }
 
-    private void refuse(Channel channel, String reason) {
-        refusalLog.warn("closing connection remote=" + channel.remoteAddress() + ": " + reason);
+    private void reject(Channel channel, String reason) {
+        rejectionLog.warn("closing connection remote=" + channel.remoteAddress() + ": " + reason);
     }
 
     /** Returns the bound address, including the port that the system chose if the setting was 0. */
@@ -193,7 +193,7 @@ public final class HttpListener implements AutoCloseable {
      * disk.
      */
     public void writeLog() {
-        refusalLog.write();
+        rejectionLog.write();
     }
 
     /** Closes all connections and aborts their requests. A client just rejected by TLS gets 1 s to read the alert. */

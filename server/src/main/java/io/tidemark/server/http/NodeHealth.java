@@ -42,7 +42,7 @@ public final class NodeHealth {
     private volatile @Nullable Long passedNanos;
 
     /** Why the last read failed, or "". */
-    private volatile String refusal = "no linearizable read has completed yet";
+    private volatile String rejection = "no linearizable read has completed yet";
 
     /** The unrecoverable fault, or "". */
     private volatile String broken = "";
@@ -94,7 +94,7 @@ public final class NodeHealth {
         if (passed != null && nanoTime.getAsLong() - passed <= TimeUnit.SECONDS.toNanos(PASSED_SECONDS)) {
             return "";
         }
-        String why = refusal;
+        String why = rejection;
         return why.isEmpty() ? "no linearizable read has completed in the last " + PASSED_SECONDS + " s" : why;
     }
 
@@ -109,19 +109,19 @@ public final class NodeHealth {
                 @Override
                 public void answered(long revision, long[] offsets) {
                     passedNanos = asked;
-                    refusal = "";
+                    rejection = "";
                     asking.set(false);
                 }
 
                 @Override
                 public void failed(StoreFailure failure) {
-                    refusal = failure.remark();
+                    rejection = failure.remark();
                     asking.set(false);
                 }
             });
         } catch (RuntimeException e) {
             LOG.error("the readiness check failed to query the store; it will run again", e);
-            refusal = "internal error, see the node's log";
+            rejection = "internal error, see the node's log";
             asking.set(false);
         }
     }

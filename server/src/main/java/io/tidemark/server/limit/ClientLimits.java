@@ -131,7 +131,7 @@ public final class ClientLimits implements AutoCloseable {
         }
 
         @Override
-        public boolean refuse(Caller caller, RequestExchange exchange) {
+        public boolean reject(Caller caller, RequestExchange exchange) {
             if (account == null ? caller.isAnonymous() : account.client().equals(caller.account())) {
                 return false;
             }
@@ -149,7 +149,7 @@ public final class ClientLimits implements AutoCloseable {
             exchange.whenWritten(() -> {
                 ChannelFuture unused = connection.close();
             });
-            refuse(
+            reject(
                     ClientLimit.ACCOUNT_CONNECTIONS,
                     ErrorKind.BUSY,
                     "account=" + caller.account() + " has reached "
@@ -165,12 +165,12 @@ public final class ClientLimits implements AutoCloseable {
         }
 
         @Override
-        public boolean refuse(OffsetCommit commit, RequestExchange exchange) {
+        public boolean reject(OffsetCommit commit, RequestExchange exchange) {
             // Check the rate last, so that a commit rejected by a position limit does not use up its address's rate.
-            return refuseToAddForAccount(commit, exchange)
-                    || refuseToAdd(commit, exchange)
-                    || refuseToAddForAddress(commit, exchange)
-                    || refuseTooFast(commit.positions().size(), exchange);
+            return rejectNewPositionsForAccount(commit, exchange)
+                    || rejectNewPositions(commit, exchange)
+                    || rejectNewPositionsForAddress(commit, exchange)
+                    || rejectTooFast(commit.positions().size(), exchange);
         }
 
         /** The hourly limit per address does not apply, because a broker's first start imports all of its positions. */
@@ -219,7 +219,7 @@ public final class ClientLimits implements AutoCloseable {
         }
 
         @Override
-        public boolean refuseTooFast(int positions, RequestExchange exchange) {
+        public boolean rejectTooFast(int positions, RequestExchange exchange) {
             Share signer = account;
             int byAddress = settings.commitsPerSecondPerAddressMax();
             int byAccount = signer == null ? 0 : commitsPerSecondMax(signer.client());
@@ -228,7 +228,7 @@ public final class ClientLimits implements AutoCloseable {
             }
             long now = nanoClock.getAsLong();
             if (byAddress > 0 && !address.commits().take(positions, byAddress, now)) {
-                refuseTooFast(
+                rejectTooFast(
                         ClientLimit.ADDRESS_COMMITS,
                         "address=" + address.client(),
                         ClientLimit.ADDRESS_COMMITS.setting(),
@@ -243,7 +243,7 @@ public final class ClientLimits implements AutoCloseable {
                 // The account's limit rejects the commit, so return the tokens that other clients at the address share.
                 address.commits().giveBack(positions, byAddress);
             }
-            refuseTooFast(
+            rejectTooFast(
                     ClientLimit.ACCOUNT_COMMITS,
                     "account=" + signer.client(),
                     setting(ClientLimit.ACCOUNT_COMMITS, AccountLimit.COMMITS, signer.client()),
@@ -256,9 +256,9 @@ public final class ClientLimits implements AutoCloseable {
             return access.limit(signer, AccountLimit.COMMITS).orElse(settings.commitsPerSecondPerAccountMax());
         }
 
-        private void refuseTooFast(
+        private void rejectTooFast(
                 ClientLimit limit, String who, String setting, int perSecondMax, RequestExchange exchange) {
-            refuse(
+            reject(
                     limit,
                     ErrorKind.BUSY,
                     who + " commits more than " + setting + '=' + perSecondMax
@@ -270,7 +270,7 @@ public final class ClientLimits implements AutoCloseable {
          * Checks the account's position limit. This precedes the check of the reserve, because an account that exceeds
          * its own limit does not indicate that the table is full.
          */
-        private boolean refuseToAddForAccount(OffsetCommit commit, RequestExchange exchange) {
+        private boolean rejectNewPositionsForAccount(OffsetCommit commit, RequestExchange exchange) {
             Share signer = account;
             if (signer == null) {
                 return false;
@@ -285,7 +285,7 @@ public final class ClientLimits implements AutoCloseable {
                 return false;
             }
             String limit = setting(ClientLimit.ACCOUNT_POSITIONS, AccountLimit.POSITIONS, name) + '=' + positionsMax;
-            refuse(
+            reject(
                     ClientLimit.ACCOUNT_POSITIONS,
                     ErrorKind.NO_SPACE,
                     "account=" + name + " may commit to " + present + " positions and cannot exceed " + limit
@@ -295,7 +295,7 @@ public final class ClientLimits implements AutoCloseable {
             return true;
         }
 
-        private boolean refuseToAddForAddress(OffsetCommit commit, RequestExchange exchange) {
+        private boolean rejectNewPositionsForAddress(OffsetCommit commit, RequestExchange exchange) {
             int perHourMax = settings.newPositionsPerHourPerAddressMax();
             int added = perHourMax == 0 ? 0 : store.newPositions(commit);
             if (added == 0) {
@@ -309,7 +309,7 @@ public final class ClientLimits implements AutoCloseable {
                 });
                 return false;
             }
-            refuse(
+            reject(
                     ClientLimit.ADDRESS_POSITIONS,
                     ErrorKind.NO_SPACE,
                     "address=" + address.client() + " would create more than " + ClientLimit.ADDRESS_POSITIONS.setting()
@@ -330,12 +330,12 @@ public final class ClientLimits implements AutoCloseable {
                     commit, room <= 0 ? 0 : store.status().table().positions() + room);
         }
 
-        private boolean refuseToAdd(OffsetCommit commit, RequestExchange exchange) {
+        private boolean rejectNewPositions(OffsetCommit commit, RequestExchange exchange) {
             long reserved = settings.positionsReserved();
             if (reserved == 0 || !store.addsBeyond(commit, settings.positionsMax() - reserved)) {
                 return false;
             }
-            refuse(
+            reject(
                     ClientLimit.NEW_POSITIONS,
                     ErrorKind.NO_SPACE,
                     "the commit creates positions, but the only capacity left is positionsReserved=" + reserved
@@ -346,7 +346,7 @@ public final class ClientLimits implements AutoCloseable {
             return true;
         }
 
-        private void refuse(ClientLimit limit, ErrorKind kind, String remark, RequestExchange exchange) {
+        private void reject(ClientLimit limit, ErrorKind kind, String remark, RequestExchange exchange) {
             recordRejection(limit, "rejected remote=" + connection.remoteAddress() + ": " + remark);
             exchange.fail(kind, remark);
         }

@@ -19,7 +19,7 @@ final class RequestMeters implements RequestObserver {
     private final Counter requests;
     private final Timer answers;
     private final Map<ErrorKind, Counter> errors = new EnumMap<>(ErrorKind.class);
-    private final Map<ClientLimit, Counter> refusals = new EnumMap<>(ClientLimit.class);
+    private final Map<ClientLimit, Counter> rejections = new EnumMap<>(ClientLimit.class);
 
     RequestMeters(MeterRegistry registry, SlowCommitLog slowCommits) {
         this.slowCommits = slowCommits;
@@ -36,7 +36,7 @@ final class RequestMeters implements RequestObserver {
                             .register(registry));
         }
         for (ClientLimit limit : ClientLimit.values()) {
-            refusals.put(limit, counter(limit, registry));
+            rejections.put(limit, counter(limit, registry));
         }
     }
 
@@ -69,6 +69,6 @@ final class RequestMeters implements RequestObserver {
 
     @Override
     public void limited(ClientLimit limit) {
-        Objects.requireNonNull(refusals.get(limit), limit.name()).increment();
+        Objects.requireNonNull(rejections.get(limit), limit.name()).increment();
     }
 }

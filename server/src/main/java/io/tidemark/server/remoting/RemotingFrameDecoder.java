@@ -60,7 +60,7 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
             if (frame != null) {
                 out.add(frame);
             }
-        } catch (MalformedFrameException | RefusedFrameException e) {
+        } catch (MalformedFrameException | RejectedFrameException e) {
             broken = true;
             in.skipBytes(in.readableBytes());
             malformedLog.warn("closing connection remote=" + context.channel().remoteAddress() + ": " + e.getMessage());
@@ -68,7 +68,7 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
         }
     }
 
-    private @Nullable InboundFrame next(ByteBuf in) throws MalformedFrameException, RefusedFrameException {
+    private @Nullable InboundFrame next(ByteBuf in) throws MalformedFrameException, RejectedFrameException {
         int readable = in.readableBytes();
         if (readable < LENGTH_BYTES) {
             awaitRest();
@@ -77,7 +77,7 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
         int length = in.getInt(in.readerIndex());
         RemotingFrameCodec.checkLength(length);
         if (length > frameBytesMax - LENGTH_BYTES) {
-            throw new RefusedFrameException(
+            throw new RejectedFrameException(
                     "length=" + length + ", expected at most " + (frameBytesMax - LENGTH_BYTES));
         }
         if (readable - LENGTH_BYTES < length) {
@@ -94,13 +94,13 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
     }
 
     /** Times a partial frame, so that a client that trickles bytes cannot hold its connection forever. */
-    private void awaitRest() throws RefusedFrameException {
+    private void awaitRest() throws RejectedFrameException {
         long now = System.nanoTime();
         if (!frameBegan) {
             frameBegan = true;
             frameBeganNanos = now;
         } else if (now - frameBeganNanos > frameNanosMax) {
-            throw new RefusedFrameException(
+            throw new RejectedFrameException(
                     "a frame is still incomplete after millis=" + (now - frameBeganNanos) / 1_000_000);
         }
     }
@@ -111,11 +111,11 @@ final class RemotingFrameDecoder extends ByteToMessageDecoder {
     }
 
     /** A frame that may be well-formed, but is too large or arrives too slowly. */
-    private static final class RefusedFrameException extends Exception {
+    private static final class RejectedFrameException extends Exception {
 
         private static final long serialVersionUID = 1L;
 
-        RefusedFrameException(String message) {
+        RejectedFrameException(String message) {
             super(message);
         }
     }

@@ -143,17 +143,17 @@ public final class ServerTls {
     /**
      * Creates the TLS handler for one connection. It must precede all handlers that read or write application data.
      *
-     * @param onRefused receives the reason if the handshake fails; the connection is then closed
+     * @param onRejected receives the reason if the handshake fails; the connection is then closed
      */
-    public SslHandler newHandler(ByteBufAllocator allocator, Consumer<String> onRefused) {
-        SslHandler handler = new RefusingSslHandler(shown.current().context().newEngine(allocator));
+    public SslHandler newHandler(ByteBufAllocator allocator, Consumer<String> onRejected) {
+        SslHandler handler = new RejectingSslHandler(shown.current().context().newEngine(allocator));
         handler.setHandshakeTimeout(handshakeMillisMax, TimeUnit.MILLISECONDS);
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         handler.handshakeFuture().addListener(done -> {
             if (!done.isSuccess()) {
                 // Netty's message for non-TLS data includes a dump of all the bytes.
                 boolean garbled = done.cause() instanceof NotSslRecordException;
-                onRefused.accept("TLS handshake failed: " + (garbled ? "the data is not a TLS record" : done.cause()));
+                onRejected.accept("TLS handshake failed: " + (garbled ? "the data is not a TLS record" : done.cause()));
             }
         });
         return handler;

@@ -22,15 +22,15 @@ final class TlsGate extends ByteToMessageDecoder {
     /** Null if TLS is disabled. */
     private final @Nullable ServerTls tls;
 
-    private final RateLimitedLog refusalLog;
-    private boolean refused;
+    private final RateLimitedLog rejectionLog;
+    private boolean rejected;
 
     /** Closes a connection that sends nothing. Scheduled only if TLS is enforced. */
     private @Nullable Future<?> handshakeTimeout;
 
-    TlsGate(@Nullable ServerTls tls, RateLimitedLog refusalLog) {
+    TlsGate(@Nullable ServerTls tls, RateLimitedLog rejectionLog) {
         this.tls = tls;
-        this.refusalLog = refusalLog;
+        this.rejectionLog = rejectionLog;
     }
 
     /** Starts the handshake timeout, so that a silent, unauthenticated client is closed before the idle timeout. */
@@ -40,7 +40,7 @@ final class TlsGate extends ByteToMessageDecoder {
             handshakeTimeout = context.executor()
                     .schedule(
                             () -> {
-                                refuse(context, "the client did not start a TLS handshake in time");
+                                reject(context, "the client did not start a TLS handshake in time");
                                 ChannelFuture unused = context.close();
                             },
                             tls.handshakeMillisMax(),
@@ -57,20 +57,20 @@ final class TlsGate extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-        if (refused) {
+        if (rejected) {
             in.skipBytes(in.readableBytes());
             return;
         }
         boolean encrypted = in.getUnsignedByte(in.readerIndex()) == HANDSHAKE_RECORD;
         // Netty passes the buffered bytes to the next handler when this one is removed.
         if (encrypted && tls != null) {
-            context.pipeline().replace(this, null, tls.newHandler(context.alloc(), reason -> refuse(context, reason)));
+            context.pipeline().replace(this, null, tls.newHandler(context.alloc(), reason -> reject(context, reason)));
         } else if (!encrypted && (tls == null || !tls.enforced())) {
             context.pipeline().remove(this);
         } else {
-            refused = true;
+            rejected = true;
             in.skipBytes(in.readableBytes());
-            refuse(
+            reject(
                     context,
                     encrypted
                             ? "the client uses TLS, but tls.server.mode=disabled"
@@ -79,7 +79,7 @@ final class TlsGate extends ByteToMessageDecoder {
         }
     }
 
-    private void refuse(ChannelHandlerContext context, String reason) {
-        refusalLog.warn("closing connection remote=" + context.channel().remoteAddress() + ": " + reason);
+    private void reject(ChannelHandlerContext context, String reason) {
+        rejectionLog.warn("closing connection remote=" + context.channel().remoteAddress() + ": " + reason);
     }
 }

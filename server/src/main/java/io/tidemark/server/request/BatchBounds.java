@@ -20,7 +20,7 @@ public final class BatchBounds {
     }
 
     /** Rejects the request if its body is too large, and returns whether it did. */
-    public static boolean refuseTooLarge(RemotingCommand request, RequestExchange exchange) {
+    public static boolean rejectTooLarge(RemotingCommand request, RequestExchange exchange) {
         if (!isTooLarge(request)) {
             return false;
         }

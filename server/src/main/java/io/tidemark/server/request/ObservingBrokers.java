@@ -24,17 +24,17 @@ public record ObservingBrokers(OffsetStore store, BrokerNames brokers) {
     }
 
     /** Rejects the request if any of these row keys belongs to an observing broker, and returns whether it did. */
-    public boolean refuse(Stream<String> rows, RequestExchange exchange) {
+    public boolean reject(Stream<String> rows, RequestExchange exchange) {
         Set<String> observing = names();
         if (observing.isEmpty()) {
             return false;
         }
-        return refuseFor(
+        return rejectFor(
                 rows.distinct().map(RowKey::broker).filter(observing::contains).collect(Collectors.toSet()), exchange);
     }
 
     /** Rejects the request because of these observing brokers, if there are any, and returns whether it did. */
-    public boolean refuseFor(Set<String> affected, RequestExchange exchange) {
+    public boolean rejectFor(Set<String> affected, RequestExchange exchange) {
         if (affected.isEmpty()) {
             return false;
         }

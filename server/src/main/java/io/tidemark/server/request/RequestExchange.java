@@ -99,13 +99,13 @@ public final class RequestExchange {
     }
 
     /** Rejects the request if the caller's account has too many connections, and returns whether it did. */
-    public boolean refuseBeyondQuota(Caller caller) {
-        return quota != null && quota.refuse(caller, this);
+    public boolean rejectBeyondQuota(Caller caller) {
+        return quota != null && quota.reject(caller, this);
     }
 
     /** Rejects a commit that exceeds the sender's rate or position limits, and returns whether it did. */
-    public boolean refuseBeyondQuota(OffsetCommit commit) {
-        return quota != null && quota.refuse(commit, this);
+    public boolean rejectBeyondQuota(OffsetCommit commit) {
+        return quota != null && quota.reject(commit, this);
     }
 
     /**
@@ -113,21 +113,21 @@ public final class RequestExchange {
      * so a reset is allowed to use the positions that are reserved. A signed reset is also exempt from the rate limit:
      * its account has the ADMIN permission, and must not be throttled by commits from the same address.
      */
-    public boolean refuseBeyondRate(int positions) {
-        return quota != null && !quota.isSigned() && quota.refuseTooFast(positions, this);
+    public boolean rejectBeyondRate(int positions) {
+        return quota != null && !quota.isSigned() && quota.rejectTooFast(positions, this);
     }
 
     /** Counts a consumer's request as one commit, rejects it if it exceeds the sender's rate, and returns whether it did. */
-    public boolean refuseBeyondCommitRate() {
-        return quota != null && quota.refuseTooFast(1, this);
+    public boolean rejectBeyondCommitRate() {
+        return quota != null && quota.rejectTooFast(1, this);
     }
 
     /**
      * Rejects a broker's write that exceeds the sender's commit rate, and returns whether it did. A write without
      * positions is never rejected.
      */
-    public boolean refuseBeyondRate(BrokerRows rows) {
-        return quota != null && rows.positions() > 0 && quota.refuseTooFast(rows.positions(), this);
+    public boolean rejectBeyondRate(BrokerRows rows) {
+        return quota != null && rows.positions() > 0 && quota.rejectTooFast(rows.positions(), this);
     }
 
     /** Returns the new positions of a broker's write that exceed the table's capacity or the sender's limits. */
@@ -169,7 +169,7 @@ public final class RequestExchange {
      * Rejects the request with the code SUCCESS, for RocketMQ clients that cannot handle an error here. A client that
      * reads {@code errorKind} still sees the rejection.
      */
-    public boolean refuseAsSuccess(ErrorKind kind, String remark) {
+    public boolean rejectAsSuccess(ErrorKind kind, String remark) {
         ExtFields fields = AnswerHeader.error(kind).toFields();
         return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, remark, fields), kind);
     }

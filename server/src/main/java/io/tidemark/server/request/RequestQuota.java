@@ -4,20 +4,20 @@ import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.raft.OffsetCommit;
 import io.tidemark.server.access.Caller;
 
-/** The limits that apply to a request's sender. Each {@code refuse} method returns whether it rejected the request. */
+/** The limits that apply to a request's sender. Each {@code reject} method returns whether it rejected the request. */
 public interface RequestQuota {
 
     /**
      * Counts the connection against the caller's account, and rejects the request if the account has too many
      * connections.
      */
-    boolean refuse(Caller caller, RequestExchange exchange);
+    boolean reject(Caller caller, RequestExchange exchange);
 
     /** Rejects a commit that exceeds the sender's rate or position limits. */
-    boolean refuse(OffsetCommit commit, RequestExchange exchange);
+    boolean reject(OffsetCommit commit, RequestExchange exchange);
 
     /** Rejects a request that sets more positions than the sender's rate allows. */
-    boolean refuseTooFast(int positions, RequestExchange exchange);
+    boolean rejectTooFast(int positions, RequestExchange exchange);
 
     /**
      * Returns the new positions of a broker's write that exceed the table's capacity or the sender's position limit, or would use the reserve. The

@@ -81,13 +81,13 @@ public final class RequestAudit {
             // Its handler checks the permissions, after the router has admitted the request.
             exchange.whenAnswered((answer, error) -> {
                 if (error == ErrorKind.NO_PERMISSION) {
-                    refused(served, caller, String.valueOf(answer.remark()));
+                    rejected(served, caller, String.valueOf(answer.remark()));
                 }
             });
         }
     }
 
-    void refused(ServedRequest served, Caller caller, String remark) {
+    void rejected(ServedRequest served, Caller caller, String remark) {
         log.tellOnce(new AuditEvent(
                 caller, served.name(), Map.of(), ErrorKind.NO_PERMISSION.name(), Map.of("remark", remark)));
     }

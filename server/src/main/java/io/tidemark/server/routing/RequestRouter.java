@@ -79,7 +79,7 @@ public final class RequestRouter {
         ServedRequest served = route.served();
         try {
             Caller caller = access.identify(request, connection);
-            if (exchange.refuseBeyondQuota(caller)) {
+            if (exchange.rejectBeyondQuota(caller)) {
                 return;
             }
             access.require(caller, () -> served.needs(request));
@@ -96,7 +96,7 @@ public final class RequestRouter {
                 barrier.addWrite(exchange);
             }
         } catch (NoPermissionException e) {
-            audit.refused(served, e.caller(), e.remark());
+            audit.rejected(served, e.caller(), e.remark());
             exchange.fail(ErrorKind.NO_PERMISSION, e.remark());
         } catch (RuntimeException e) {
             fail(route, exchange, e);

@@ -55,7 +55,7 @@ final class PendingScan {
         try {
             scan.answer(answer);
         } catch (AnswerTooLargeException e) {
-            answer.refuseTooLarge();
+            answer.rejectTooLarge();
         } catch (IOException | RuntimeException e) {
             broke(e);
         }

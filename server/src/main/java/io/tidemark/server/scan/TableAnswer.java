@@ -26,7 +26,7 @@ public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean
     /** Responds with SUCCESS, these fields and a body, or rejects the request if the body does not fit in a frame. */
     public void succeed(ExtFields fields, byte[] body) {
         if (body.length > bodyBytesMax) {
-            refuseTooLarge();
+            rejectTooLarge();
         } else {
             exchange.succeed(fields, body);
         }
@@ -44,11 +44,11 @@ public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean
         }
     }
 
-    public void refuse(String remark) {
+    public void reject(String remark) {
         exchange.fail(ErrorKind.REFUSED, remark, new AnswerHeader(revision(), stale, ErrorKind.REFUSED));
     }
 
-    public void refuseTooLarge() {
-        refuse("the response does not fit in one frame: bodyBytesMax=" + bodyBytesMax + "; narrow the request");
+    public void rejectTooLarge() {
+        reject("the response does not fit in one frame: bodyBytesMax=" + bodyBytesMax + "; narrow the request");
     }
 }

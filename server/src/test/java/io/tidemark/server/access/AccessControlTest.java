@@ -54,7 +54,7 @@ class AccessControlTest {
     }
 
     @Test
-    void whoDidNotIsRefusedAndNotToldWhetherThereIsSuchAnAccount() {
+    void whoDidNotIsRejectedAndNotToldWhetherThereIsSuchAnAccount() {
         assertThatThrownBy(() ->
                         access.identify(RemotingCommand.request(RequestCode.NODE_STATUS, 1, ExtFields.EMPTY), SOMEBODY))
                 .hasMessageStartingWith("the request is not signed");
@@ -91,7 +91,7 @@ class AccessControlTest {
     }
 
     @Test
-    void whoIsRefusedForADenyIsToldSo() throws Exception {
+    void whoIsRejectedForADenyIsToldSo() throws Exception {
         replace(BILLING + "billing.*@*=GET\nbilling.*@payroll=DENY");
         access.refresh();
 

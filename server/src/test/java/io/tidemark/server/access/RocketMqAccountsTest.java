@@ -81,7 +81,7 @@ class RocketMqAccountsTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void whatItsAccountMayNotIsRefusedWithTheReason(SerializeType type) throws Exception {
+    void whatItsAccountMayNotIsRejectedWithTheReason(SerializeType type) throws Exception {
         RemotingCommand answer = CLIENT.invokeSync(address, commit(type, "payroll", 0, 1), TIMEOUT_MILLIS);
 
         assertThat(answer.getCode()).isEqualTo(16);

@@ -25,18 +25,18 @@ import org.slf4j.LoggerFactory;
 
 class AuditLogTest {
 
-    private static AuditEvent refusal(int number) {
+    private static AuditEvent rejection(int number) {
         return new AuditEvent(
                 new Caller("billing", "10.0.0." + number, ""), "COMMIT_OFFSETS", Map.of(), "NO_PERMISSION", Map.of());
     }
 
     @Test
-    void manyDifferentRefusalsShareALineSoThatNobodyFillsTheFiles() {
+    void manyDifferentRejectionsShareALineSoThatNobodyFillsTheFiles() {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO)) {
             try (FakeOffsetStore store = new FakeOffsetStore();
                     AuditLog log = new AuditLog(store)) {
                 for (int i = 0; i < 1_000; i++) {
-                    log.tellOnce(refusal(i));
+                    log.tellOnce(rejection(i));
                 }
             }
 
@@ -77,7 +77,7 @@ class AuditLogTest {
     }
 
     @Test
-    void aStrangerWithManyNamesHidesNobodyElsesRefusal() {
+    void aStrangerWithManyNamesHidesNobodyElsesRejection() {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO)) {
             try (FakeOffsetStore store = new FakeOffsetStore();
                     AuditLog log = new AuditLog(store)) {
@@ -89,7 +89,7 @@ class AuditLogTest {
                             "NO_PERMISSION",
                             Map.of("remark", "AccessKey=" + i)));
                 }
-                log.tellOnce(refusal(7));
+                log.tellOnce(rejection(7));
             }
 
             assertThat(written.lines())
@@ -121,12 +121,12 @@ class AuditLogTest {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO)) {
             try (FakeOffsetStore store = new FakeOffsetStore();
                     AuditLog log = new AuditLog(store)) {
-                log.tell(refusal(0), 0);
+                log.tell(rejection(0), 0);
                 writing.await(); // its place is free again
                 for (int i = 1; i <= 3_000; i++) {
-                    log.tell(refusal(i), i);
+                    log.tell(rejection(i), i);
                 }
-                log.tellOnce(refusal(7));
+                log.tellOnce(rejection(7));
                 diskIsSlow.countDown();
                 await().until(() -> written.lines().size() > 1_000);
             }

@@ -26,7 +26,7 @@ final class ClientLedger {
     private final LongAccumulator acknowledged = new LongAccumulator(Math::max, 0);
     private final AtomicLong acknowledgements = new AtomicLong();
     private final AtomicLong unknown = new AtomicLong();
-    private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong rejected = new AtomicLong();
     private final Queue<Throwable> faults = new ConcurrentLinkedQueue<>();
 
     /** Of the observer: what it saw last. */
@@ -57,7 +57,7 @@ final class ClientLedger {
         if (failure instanceof OutcomeUnknownException) {
             unknown.incrementAndGet();
         } else if (failure instanceof TidemarkException) {
-            refused.incrementAndGet();
+            rejected.incrementAndGet();
         } else {
             faults.add(failure);
         }
@@ -98,6 +98,6 @@ final class ClientLedger {
                         acknowledged.get(),
                         attempted.get(),
                         unknown.get(),
-                        refused.get());
+                        rejected.get());
     }
 }

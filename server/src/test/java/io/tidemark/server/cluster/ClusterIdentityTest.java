@@ -109,7 +109,7 @@ class ClusterIdentityTest {
     }
 
     @Test
-    void aDirectoryOfAnotherClusterOrOfAnotherNodeIsRefused() throws Exception {
+    void aDirectoryOfAnotherClusterOrOfAnotherNodeIsRejected() throws Exception {
         LocalCluster cluster = clusters.formed(directory.resolve("own"));
         LocalCluster other = clusters.create(directory.resolve("other"), 1);
         other.form();

@@ -32,7 +32,7 @@ class CorruptMajorityTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void bothRefuseToStartAndTheThirdNodeReturnsNoOffsets() throws Exception {
+    void neitherStartsAndTheThirdNodeReturnsNoOffsets() throws Exception {
         Random random = new Random(TestSeed.next(CorruptMajorityTest.class));
         LocalCluster cluster = clusters.create(directory, 3);
         ClusterNode intact = cluster.form();

@@ -78,7 +78,7 @@ class HungDiskTest {
 
         try (TidemarkConnection connection = leader.connect();
                 SystemCallInjection hung = hangLog(leader)) {
-            int committed = commitUntilRefused(connection);
+            int committed = commitUntilRejected(connection);
             boolean filled = committed >= QUEUED_COMMITS_MIN && committed <= QUEUED_WRITES_MAX;
             assumeFalse(
                     !filled && leader.output().contains("stopped leading"),
@@ -96,7 +96,7 @@ class HungDiskTest {
     }
 
     /** Commits an entry at a time, and tries more than the queue has room for; returns how many were taken. */
-    private static int commitUntilRefused(TidemarkConnection connection) {
+    private static int commitUntilRejected(TidemarkConnection connection) {
         int committed = 0;
         try {
             for (; committed <= QUEUED_WRITES_MAX; committed++) {

@@ -35,7 +35,7 @@ final class LedgerWriter implements AutoCloseable {
 
     private enum Outcome {
         ACKNOWLEDGED,
-        REFUSED,
+        REJECTED,
         UNKNOWN
     }
 
@@ -120,7 +120,7 @@ final class LedgerWriter implements AutoCloseable {
             switch (entry.outcome()) {
                 case ACKNOWLEDGED ->
                     assertThat(offset).as("%s at %s", entry, node).isEqualTo(committed);
-                case REFUSED -> assertThat(offset).as("%s at %s", entry, node).isEmpty();
+                case REJECTED -> assertThat(offset).as("%s at %s", entry, node).isEmpty();
                 case UNKNOWN -> assertThat(offset).as("%s at %s", entry, node).isIn(Optional.empty(), committed);
             }
         }
@@ -162,7 +162,7 @@ final class LedgerWriter implements AutoCloseable {
             }
             acknowledged(position, connection.commit(position));
         } catch (TidemarkException e) {
-            failed(position, e instanceof OutcomeUnknownException ? Outcome.UNKNOWN : Outcome.REFUSED, e);
+            failed(position, e instanceof OutcomeUnknownException ? Outcome.UNKNOWN : Outcome.REJECTED, e);
             @Nullable TidemarkConnection broken = connections.remove(node);
             if (broken != null) {
                 broken.close();

@@ -99,7 +99,7 @@ class MixedClientsTest {
             } else if (answer.getCode() == RocketMqClient.OUTCOME_UNKNOWN) {
                 recorder.outcomeUnknown(operation);
             } else {
-                recorder.refused(operation);
+                recorder.rejected(operation);
                 assertThat(RocketMqClient.isPassing(answer)).as("%s", answer).isTrue();
             }
             readSingly(client, type, node, key);
@@ -147,7 +147,7 @@ class MixedClientsTest {
             recorder.outcomeUnknown(operation);
             return false;
         } catch (BusyException | UnavailableException e) {
-            recorder.refused(operation);
+            recorder.rejected(operation);
             return false;
         }
     }

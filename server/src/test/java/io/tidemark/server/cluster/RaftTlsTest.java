@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RaftTlsTest {
 
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
-    private static final String REFUSED = "cannot establish TLS with the node at /127.0.0.1:";
+    private static final String REJECTED = "cannot establish TLS with the node at /127.0.0.1:";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path directory;
@@ -53,7 +53,7 @@ class RaftTlsTest {
 
         certify(first, stranger);
         first.start();
-        second.awaitOutput(REFUSED);
+        second.awaitOutput(REJECTED);
         assertThat(first.awaitStatus().leader()).isEmpty();
         commit(second, 3);
         first.kill();
@@ -69,7 +69,7 @@ class RaftTlsTest {
     }
 
     @Test
-    void whoWasRemovedIsRefusedAndWhoWasAwayLetsTheNewLeaderIn() throws Exception {
+    void whoWasRemovedIsRejectedAndWhoWasAwayLetsTheNewLeaderIn() throws Exception {
         CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
         LocalCluster cluster = clusters.create(directory, List.of("127.0.0.1", "127.0.0.2", "127.0.0.3"));
         for (ClusterNode node : cluster.nodes()) {

@@ -75,7 +75,7 @@ class RocketMqClusterTest {
     /** Its consumers would be told that they have no offset, and start from the end of their queues. */
     @Test
     @Tag("slow")
-    void aNodeRefusesTheNameOfABrokerThatItHasPositionsOfAlready() throws Exception {
+    void aNodeRejectsTheNameOfABrokerThatItHasPositionsOfAlready() throws Exception {
         LocalCluster cluster = clusters.create(directory, 1);
         cluster.form();
         ClusterNode node = cluster.awaitLeader();

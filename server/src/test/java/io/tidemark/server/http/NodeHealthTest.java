@@ -70,7 +70,7 @@ class NodeHealthTest {
     }
 
     @Test
-    void aNodeWhoseReadsAreRefusedIsNotReadyAfterThreeSecondsAndSaysWhy() {
+    void aNodeWhoseReadsAreRejectedIsNotReadyAfterThreeSecondsAndSaysWhy() {
         becomeReady();
         store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 

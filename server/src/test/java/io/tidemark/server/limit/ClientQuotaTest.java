@@ -80,7 +80,7 @@ class ClientQuotaTest {
         int taken = 0;
         for (int i = 0; i < 100; i++) {
             RequestExchange exchange = exchange(quota);
-            if (!exchange.refuseBeyondQuota(caller) && !exchange.refuseBeyondQuota(commit)) {
+            if (!exchange.rejectBeyondQuota(caller) && !exchange.rejectBeyondQuota(commit)) {
                 taken++;
             }
         }
@@ -94,13 +94,13 @@ class ClientQuotaTest {
         EmbeddedChannel second = new EmbeddedChannel();
         ClientLimits.Quota firstQuota = connect(limits, first);
         ClientLimits.Quota secondQuota = connect(limits, second);
-        assertThat(exchange(firstQuota).refuseBeyondQuota(BILLING)).isFalse();
-        assertThat(exchange(firstQuota).refuseBeyondQuota(BILLING)).isFalse();
-        assertThat(exchange(secondQuota).refuseBeyondQuota(ANYBODY)).isFalse();
-        assertThat(exchange(secondQuota).refuseBeyondQuota(AUDIT)).isFalse();
+        assertThat(exchange(firstQuota).rejectBeyondQuota(BILLING)).isFalse();
+        assertThat(exchange(firstQuota).rejectBeyondQuota(BILLING)).isFalse();
+        assertThat(exchange(secondQuota).rejectBeyondQuota(ANYBODY)).isFalse();
+        assertThat(exchange(secondQuota).rejectBeyondQuota(AUDIT)).isFalse();
 
         RequestExchange surplus = exchange(secondQuota);
-        assertThat(surplus.refuseBeyondQuota(BILLING)).isTrue();
+        assertThat(surplus.rejectBeyondQuota(BILLING)).isTrue();
         assertThat(answered).containsExactly(surplus);
         assertThat(surplus.error()).isEqualTo(ErrorKind.BUSY);
         assertThat(remark(surplus)).contains("account=billing", "connectionsPerAccountMax=1");
@@ -111,10 +111,10 @@ class ClientQuotaTest {
 
         // The one that was closed counts for nobody any more, and neither does one on which another account signs.
         ClientLimits.Quota third = connect(limits, new EmbeddedChannel());
-        assertThat(exchange(third).refuseBeyondQuota(AUDIT)).isFalse();
+        assertThat(exchange(third).rejectBeyondQuota(AUDIT)).isFalse();
         first.close().syncUninterruptibly();
-        assertThat(exchange(third).refuseBeyondQuota(BILLING)).isFalse();
-        assertThat(exchange(connect(limits, new EmbeddedChannel())).refuseBeyondQuota(AUDIT))
+        assertThat(exchange(third).rejectBeyondQuota(BILLING)).isFalse();
+        assertThat(exchange(connect(limits, new EmbeddedChannel())).rejectBeyondQuota(AUDIT))
                 .isFalse();
     }
 
@@ -125,8 +125,8 @@ class ClientQuotaTest {
         ClientLimits.Quota quota = connect(limits, gone);
         gone.close().syncUninterruptibly();
 
-        assertThat(exchange(quota).refuseBeyondQuota(BILLING)).isFalse();
-        assertThat(exchange(connect(limits, new EmbeddedChannel())).refuseBeyondQuota(BILLING))
+        assertThat(exchange(quota).rejectBeyondQuota(BILLING)).isFalse();
+        assertThat(exchange(connect(limits, new EmbeddedChannel())).rejectBeyondQuota(BILLING))
                 .isFalse();
     }
 
@@ -174,7 +174,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void whatIsRefusedForAnotherReasonHasCreatedNothing() {
+    void whatIsRejectedForAnotherReasonHasCreatedNothing() {
         ClientLimits.Quota quota = connect(limits(new LimitSettings(0, 0, 1, 0, 15, 100, 0)), new EmbeddedChannel());
         assertThat(commits(quota, ANYBODY)).isEqualTo(10);
         assertThat(limited).containsOnly(ClientLimit.ADDRESS_COMMITS);
@@ -198,13 +198,13 @@ class ClientQuotaTest {
         assertThat(remark(answered.get(0))).contains("account=billing", "billing.commitsPerSecondMax=2");
         assertThat(commits(second, AUDIT)).isEqualTo(10);
         answered.clear();
-        assertThat(exchange(second).refuseBeyondQuota(BILLING)).isTrue();
+        assertThat(exchange(second).rejectBeyondQuota(BILLING)).isTrue();
         assertThat(remark(answered.get(0))).contains("account=billing", "billing.connectionsMax=1");
 
         Files.writeString(file, secret + "billing.commitsPerSecondMax=0\n");
         access.refresh();
         assertThat(commits(first, BILLING)).isEqualTo(100);
-        assertThat(exchange(second).refuseBeyondQuota(BILLING)).isFalse();
+        assertThat(exchange(second).rejectBeyondQuota(BILLING)).isFalse();
     }
 
     @Test
@@ -221,30 +221,30 @@ class ClientQuotaTest {
         try (ClientLimits limits = limits(LimitSettings.NONE, AccessControl.by(file, new Troubles()))) {
             ClientLimits.Quota billing = connect(limits, new EmbeddedChannel());
             ClientLimits.Quota audit = connect(limits, new EmbeddedChannel());
-            assertThat(exchange(billing).refuseBeyondQuota(BILLING)).isFalse();
-            assertThat(exchange(audit).refuseBeyondQuota(AUDIT)).isFalse();
-            assertThat(isRefused(audit, 3)).as("before they are counted").isFalse();
+            assertThat(exchange(billing).rejectBeyondQuota(BILLING)).isFalse();
+            assertThat(exchange(audit).rejectBeyondQuota(AUDIT)).isFalse();
+            assertThat(isRejected(audit, 3)).as("before they are counted").isFalse();
 
             limits.tidy();
-            await().untilAsserted(() -> assertThat(isRefused(audit, 3)).isTrue());
+            await().untilAsserted(() -> assertThat(isRejected(audit, 3)).isTrue());
             assertThat(remark(answered.get(0)))
                     .startsWith("account=audit may commit to 3 positions")
                     .contains("audit.positionsMax=3");
             assertThat(answered.get(0).error()).isEqualTo(ErrorKind.NO_SPACE);
             assertThat(limited).containsExactly(ClientLimit.ACCOUNT_POSITIONS);
-            assertThat(isRefused(audit, 0, 1, 2)).isFalse();
+            assertThat(isRejected(audit, 0, 1, 2)).isFalse();
 
-            assertThat(isRefused(billing, 3, 4)).isFalse();
-            assertThat(isRefused(billing, 3, 4, 5)).isTrue();
-            assertThat(isRefused(billing, 0, 1, 2, 3, 4))
+            assertThat(isRejected(billing, 3, 4)).isFalse();
+            assertThat(isRejected(billing, 3, 4, 5)).isTrue();
+            assertThat(isRejected(billing, 0, 1, 2, 3, 4))
                     .as("a batch of which two are new")
                     .isFalse();
-            assertThat(isRefused(billing, 0, 1, 2, 3, 4, 5)).isTrue();
+            assertThat(isRejected(billing, 0, 1, 2, 3, 4, 5)).isTrue();
         }
     }
 
-    private boolean isRefused(ClientLimits.Quota quota, int... queueIds) {
-        return exchange(quota).refuseBeyondQuota(new OffsetCommit(positions(queueIds)));
+    private boolean isRejected(ClientLimits.Quota quota, int... queueIds) {
+        return exchange(quota).rejectBeyondQuota(new OffsetCommit(positions(queueIds)));
     }
 
     private static List<Position> positions(int... queueIds) {

@@ -58,7 +58,7 @@ class CommitRateTest {
     }
 
     @Test
-    void refusesNothingToAConsumerThatCommitsItsQueuesAtOnceEveryFiveSeconds() {
+    void rejectsNothingFromAConsumerThatCommitsItsQueuesAtOnceEveryFiveSeconds() {
         for (int i = 0; i < 100; i++) {
             for (int queue = 0; queue < 5 * PER_SECOND; queue++) {
                 assertThat(take(1)).as("round %d, queue %d", i, queue).isTrue();

@@ -70,7 +70,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void whoCommitsTooFastIsRefusedAndNobodyElseIs() throws Exception {
+    void whoCommitsTooFastIsRejectedAndNobodyElseIs() throws Exception {
         // Ten at once, and then one a second: the test would have to take minutes for all to be let through.
         int commits = 1_000;
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
@@ -83,17 +83,17 @@ class ClientLimitsTest {
             }
             greedy.send(frames.toByteArray());
             assertThat(other.call(served.commit(1, 1)).code()).isZero();
-            int refused = 0;
+            int rejected = 0;
             for (int i = 0; i < commits; i++) {
                 RemotingCommand answer = greedy.receive();
                 if (answer.code() != ResponseCode.SUCCESS) {
-                    refused++;
+                    rejected++;
                     assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
                     assertThat(answer.remark()).contains("address=127.0.0.1", "commitsPerSecondPerAddressMax=1");
                 }
             }
-            assertThat(refused).isBetween(commits / 2, commits - 10);
-            assertThat(served.limited).hasSize(refused).containsOnly(ClientLimit.ADDRESS_COMMITS);
+            assertThat(rejected).isBetween(commits / 2, commits - 10);
+            assertThat(served.limited).hasSize(rejected).containsOnly(ClientLimit.ADDRESS_COMMITS);
             assertThat(served.written(log))
                     .first()
                     .asString()
@@ -104,7 +104,7 @@ class ClientLimitsTest {
             for (int i = 0; i < 100; i++) {
                 again.call(served.commit(0, i));
             }
-            assertThat(served.limited).as("after connecting anew").hasSizeGreaterThan(refused);
+            assertThat(served.limited).as("after connecting anew").hasSizeGreaterThan(rejected);
             assertThat(other.call(served.commit(1, 2)).code()).isZero();
         }
     }
@@ -119,9 +119,9 @@ class ClientLimitsTest {
             RawClient client = served.connect();
             assertThat(client.call(served.commitBatch(batch)).code()).isZero();
 
-            RemotingCommand refused = client.call(served.commitBatch(batch));
-            assertThat(refused.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-            assertThat(refused.extFields().require("errorKind")).isEqualTo("BUSY");
+            RemotingCommand rejected = client.call(served.commitBatch(batch));
+            assertThat(rejected.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+            assertThat(rejected.extFields().require("errorKind")).isEqualTo("BUSY");
             assertThat(client.call(served.query(0)).code()).isZero();
         }
     }
@@ -176,9 +176,9 @@ class ClientLimitsTest {
             for (int queue : List.of(0, 0, 0, 1)) {
                 assertThat(client.call(served.commit(queue, 1)).code()).isZero();
             }
-            RemotingCommand refused = served.connect().call(served.commit(2, 1));
-            assertThat(refused.code()).isEqualTo(ResponseCode.NO_SPACE);
-            assertThat(refused.remark()).contains("address=127.0.0.1", "newPositionsPerHourPerAddressMax=2");
+            RemotingCommand rejected = served.connect().call(served.commit(2, 1));
+            assertThat(rejected.code()).isEqualTo(ResponseCode.NO_SPACE);
+            assertThat(rejected.remark()).contains("address=127.0.0.1", "newPositionsPerHourPerAddressMax=2");
             assertThat(served.limited).containsExactly(ClientLimit.ADDRESS_POSITIONS);
             assertThat(client.call(served.commit(1, 2)).code()).isZero();
         }
@@ -191,9 +191,9 @@ class ClientLimitsTest {
             for (int queue = 0; queue < 3; queue++) {
                 assertThat(client.call(served.commit(queue, 1)).code()).isZero();
             }
-            RemotingCommand refused = client.call(served.commit(3, 1));
-            assertThat(refused.code()).isEqualTo(ResponseCode.NO_SPACE);
-            assertThat(refused.remark()).contains("positionsReserved=2 of positionsMax=5");
+            RemotingCommand rejected = client.call(served.commit(3, 1));
+            assertThat(rejected.code()).isEqualTo(ResponseCode.NO_SPACE);
+            assertThat(rejected.remark()).contains("positionsReserved=2 of positionsMax=5");
             assertThat(served.limited).containsExactly(ClientLimit.NEW_POSITIONS);
             assertThat(client.call(served.commit(2, 2)).code()).isZero();
 

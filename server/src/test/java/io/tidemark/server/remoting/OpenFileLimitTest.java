@@ -19,7 +19,7 @@ class OpenFileLimitTest {
     }
 
     @Test
-    void aLimitThatLeavesThemNothingIsRefusedWithTheOneToSet() {
+    void aLimitThatLeavesThemNothingIsRejectedWithTheOneToSet() {
         assertThatThrownBy(() -> new OpenFileLimit(512, 512).connections(4_096))
                 .isInstanceOf(ListenException.class)
                 .hasMessageContainingAll("may open 512 files", "raise its limit to 4608", "LimitNOFILE");

@@ -166,7 +166,7 @@ class ServerTlsTest {
 
     /** With TLS 1.3 a client sends before its certificate is judged; a reset would take the reason from it. */
     @Test
-    void aClientThatIsRefusedReadsWhyThoughItSendsOnAndOn() throws Exception {
+    void aClientThatIsRejectedReadsWhyThoughItSendsOnAndOn() throws Exception {
         TlsSettings settings = new TlsSettings(true, files, ClientAuth.REQUIRE);
         try (ServedStore served = new ServedStore(ServedStore.withTls(ServedStore.defaults(), settings));
                 Socket wire = new Socket(
@@ -174,8 +174,8 @@ class ServerTlsTest {
                         served.listener.address().getPort());
                 SSLSocket client = (SSLSocket) trustingAll.createSocket(wire, "127.0.0.1", wire.getPort(), true)) {
             client.startHandshake();
-            InputStream refusal = wire.getInputStream();
-            await("the refusal has come").until(() -> refusal.available() > 0);
+            InputStream rejection = wire.getInputStream();
+            await("the refusal has come").until(() -> rejection.available() > 0);
             for (int i = 0; i < 20; i++) {
                 client.getOutputStream().write(new byte[10_000]);
             }

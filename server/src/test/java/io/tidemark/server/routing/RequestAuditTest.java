@@ -112,7 +112,7 @@ class RequestAuditTest {
     }
 
     @Test
-    void whoIsRefusedAgainAndAgainIsToldOnceAndThenHowOften() throws Exception {
+    void whoIsRejectedAgainAndAgainIsToldOnceAndThenHowOften() throws Exception {
         for (int i = 0; i < 3; i++) {
             RemotingCommand answer = call(
                     "billing",

@@ -227,7 +227,7 @@ class ServerSettingsTest {
                     storePathRootDir        | ''
                     tls.server.mode         | on
                     """)
-    void badValuesAreRefusedByNameAndValue(String key, String value) throws IOException {
+    void badValuesAreRejectedByNameAndValue(String key, String value) throws IOException {
         Files.writeString(file, LEAST);
 
         SettingsException thrown = catchThrowableOfType(
@@ -240,7 +240,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void valuesThatContradictEachOtherAreRefused() {
+    void valuesThatContradictEachOtherAreRejected() {
         assertThat(problems(LEAST + "writeBufferHighBytes=1024\n"))
                 .containsExactly(file + " (default): writeBufferLowBytes=524288, expected at most"
                         + " writeBufferHighBytes=1024");

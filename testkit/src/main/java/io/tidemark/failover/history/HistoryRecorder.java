@@ -86,7 +86,7 @@ public final class HistoryRecorder {
     }
 
     /** It was answered with a definite error. */
-    public void refused(int operation) {
+    public void rejected(int operation) {
         end(operation, Outcome.REFUSED, 0, List.of());
     }
 

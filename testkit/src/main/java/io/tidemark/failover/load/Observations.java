@@ -95,7 +95,7 @@ public final class Observations {
             failed(client, node, OperationKind.COMMIT, e);
             throw e;
         } catch (TidemarkException e) {
-            recorder.refused(operation);
+            recorder.rejected(operation);
             outcome = Outcome.REFUSED;
             failed(client, node, OperationKind.COMMIT, e);
             throw e;
@@ -118,7 +118,7 @@ public final class Observations {
                 answered.incrementAndGet();
             }
         } catch (TidemarkException e) {
-            recorder.refused(operation);
+            recorder.rejected(operation);
             failed(client, node, kind, e);
             throw e;
         }
@@ -153,7 +153,7 @@ public final class Observations {
         }
 
         void commitRejected() {
-            recorder.refused(commit);
+            recorder.rejected(commit);
             outcome = Outcome.REFUSED;
         }
 
@@ -166,7 +166,7 @@ public final class Observations {
         @Override
         public void close() {
             recorder.outcomeUnknown(commit);
-            recorder.refused(read);
+            recorder.rejected(read);
             monotone.commitEnded(commit, positions, outcome);
         }
     }

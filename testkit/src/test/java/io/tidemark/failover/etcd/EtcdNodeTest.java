@@ -77,7 +77,7 @@ class EtcdNodeTest {
     }
 
     @Test
-    void tellsWhatEtcdRefused() {
+    void tellsWhatEtcdRejected() {
         answer("/v3/kv/put", 503, "{\"error\":\"etcdserver: no leader\"}");
 
         assertThatThrownBy(() -> node.put("writer-1/7", 42))

@@ -130,21 +130,21 @@ class HistoryFileTest {
 
     @Test
     void anotherFormatOrVersionIsNamed() {
-        requireRefused(
+        requireRejected(
                 "line 1: expected format=tidemark-history version=1, got {\"format\":\"tar\"}", "{\"format\":\"tar\"}");
-        requireRefused(
+        requireRejected(
                 "line 1: expected format=tidemark-history version=1, got",
                 HEADER.replace("\"version\":1", "\"version\":2"),
                 COMMIT,
                 END);
-        requireRefused("line 1: ", "[]", COMMIT, END);
+        requireRejected("line 1: ", "[]", COMMIT, END);
     }
 
     @Test
     void aMissingLineIsNamed() {
-        requireRefused("line 3: the file ends here", HEADER, COMMIT);
-        requireRefused("line 2: 0 operations, expected {\"operations\":1}", HEADER, END);
-        requireRefused("line 3: expected nothing behind this line", HEADER, COMMIT, END, COMMIT);
+        requireRejected("line 3: the file ends here", HEADER, COMMIT);
+        requireRejected("line 2: 0 operations, expected {\"operations\":1}", HEADER, END);
+        requireRejected("line 3: expected nothing behind this line", HEADER, COMMIT, END, COMMIT);
     }
 
     @ParameterizedTest
@@ -157,7 +157,7 @@ class HistoryFileTest {
                 "[1]",
             })
     void garbageIsTold(String line) {
-        requireRefused("line 3: ", HEADER, COMMIT, line, END);
+        requireRejected("line 3: ", HEADER, COMMIT, line, END);
     }
 
     @ParameterizedTest
@@ -181,10 +181,10 @@ class HistoryFileTest {
     void aLineWithAWrongValueIsTold(String change) {
         String[] sides = change.split("=", 2);
         assertThat(COMMIT).contains(sides[0]);
-        requireRefused("line 2: ", HEADER, COMMIT.replace(sides[0], sides[1]), END);
+        requireRejected("line 2: ", HEADER, COMMIT.replace(sides[0], sides[1]), END);
     }
 
-    private void requireRefused(String reason, String... lines) {
+    private void requireRejected(String reason, String... lines) {
         assertThatThrownBy(() -> read(lines)).isInstanceOf(IOException.class).hasMessageContaining(reason);
     }
 

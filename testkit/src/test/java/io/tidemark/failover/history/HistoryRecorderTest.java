@@ -32,9 +32,9 @@ class HistoryRecorderTest {
         int query = recorder.queryBegins("r", "n2", OperationKind.QUERY, List.of(A, B));
         recorder.committed(commit, 7);
         recorder.answered(query, List.of(Optional.of(5L), Optional.empty()), 8);
-        recorder.refused(recorder.commitBegins("w", "n3", List.of(new Position(A, 6))));
+        recorder.rejected(recorder.commitBegins("w", "n3", List.of(new Position(A, 6))));
         recorder.outcomeUnknown(recorder.commitBegins("w", "n3", List.of(new Position(A, 7))));
-        recorder.refused(recorder.queryBegins("r", "n3", OperationKind.STALE_QUERY, List.of(B)));
+        recorder.rejected(recorder.queryBegins("r", "n3", OperationKind.STALE_QUERY, List.of(B)));
 
         requireHistory(
                 "w@n1  1..3   commit a=5 b=6        ok 7",
@@ -106,16 +106,16 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRefused() {
+    void whatMakesNoSenseIsRejected() {
         int query = recorder.queryBegins("r", "n1", OperationKind.QUERY, List.of(A, B));
-        requireRefused(() -> recorder.answered(query, List.of(Optional.of(5L)), 7), "1 offsets");
-        requireRefused(() -> recorder.committed(query, 7), "0 offsets");
-        requireRefused(() -> recorder.answered(query, List.of(Optional.empty(), Optional.empty()), -1), "revision=-1");
+        requireRejected(() -> recorder.answered(query, List.of(Optional.of(5L)), 7), "1 offsets");
+        requireRejected(() -> recorder.committed(query, 7), "0 offsets");
+        requireRejected(() -> recorder.answered(query, List.of(Optional.empty(), Optional.empty()), -1), "revision=-1");
         int commit = recorder.commitBegins("w", "n1", List.of(new Position(A, 5)));
-        requireRefused(() -> recorder.answered(commit, List.of(Optional.of(5L)), 7), "1 offsets");
-        requireRefused(() -> recorder.commitBegins("w", "n1", List.of()), "no position");
-        requireRefused(() -> recorder.queryBegins("w", "n1", OperationKind.QUERY, List.of()), "no position");
-        requireRefused(() -> recorder.queryBegins("w", "n1", OperationKind.COMMIT, List.of(A)), "kind COMMIT");
+        requireRejected(() -> recorder.answered(commit, List.of(Optional.of(5L)), 7), "1 offsets");
+        requireRejected(() -> recorder.commitBegins("w", "n1", List.of()), "no position");
+        requireRejected(() -> recorder.queryBegins("w", "n1", OperationKind.QUERY, List.of()), "no position");
+        requireRejected(() -> recorder.queryBegins("w", "n1", OperationKind.COMMIT, List.of(A)), "kind COMMIT");
     }
 
     @Test
@@ -160,7 +160,7 @@ class HistoryRecorderTest {
         };
     }
 
-    private static void requireRefused(Runnable call, String reason) {
+    private static void requireRejected(Runnable call, String reason) {
         assertThatThrownBy(call::run)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(reason);

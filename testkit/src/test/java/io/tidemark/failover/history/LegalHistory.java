@@ -132,7 +132,7 @@ final class LegalHistory {
         return changing(operation, known -> ChangedOperation.withKind(known, kind));
     }
 
-    LegalHistory refusing(Operation operation) {
+    LegalHistory rejecting(Operation operation) {
         return changing(operation, known -> ChangedOperation.withOutcome(known, Outcome.REFUSED, 0));
     }
 

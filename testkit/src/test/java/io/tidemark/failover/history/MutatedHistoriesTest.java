@@ -74,8 +74,8 @@ class MutatedHistoriesTest {
     }
 
     @Test
-    void aRefusedCommitThatIsApplied() {
-        requireSeen(Mutations::applyARefusedCommit, NOT_MONOTONE, NONE);
+    void aRejectedCommitThatIsApplied() {
+        requireSeen(Mutations::applyARejectedCommit, NOT_MONOTONE, NONE);
     }
 
     @Test
@@ -135,7 +135,7 @@ class MutatedHistoriesTest {
         }
 
         @Test
-        void aRefusedCommitThatWasAppliedAndThatNobodyRead() {
+        void aRejectedCommitThatWasAppliedAndThatNobodyRead() {
             requireUnseen(
                     "w@n1  0..1  commit a=1  refused", "w@n1  2..3  commit a=2  ok 2", "r@n2  4..5  query a=2   ok 2");
         }

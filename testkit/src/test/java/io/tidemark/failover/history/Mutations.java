@@ -83,11 +83,11 @@ final class Mutations {
     }
 
     /** A commit that was read is said to have been refused. */
-    static Stream<LegalHistory> applyARefusedCommit(LegalHistory history) {
+    static Stream<LegalHistory> applyARejectedCommit(LegalHistory history) {
         return history.sights()
                 .map(Sight::value)
                 .filter(value -> value.commit() != null)
-                .map(value -> history.refusing(Objects.requireNonNull(value.commit())));
+                .map(value -> history.rejecting(Objects.requireNonNull(value.commit())));
     }
 
     /** A stale read that missed what was acknowledged before it began is said to be linearizable. */

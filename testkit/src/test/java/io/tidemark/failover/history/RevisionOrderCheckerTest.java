@@ -155,13 +155,13 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aRefusedCommitThatIsRead() {
+        void aRejectedCommitThatIsRead() {
             requireViolation(
                     Rule.REFUSED_APPLIED, lines(0, 1), "0..1  commit a=1 b=1  refused", "2..3  query b=1  ok 4");
         }
 
         @Test
-        void aRefusedCommitThatAStaleReadSawBeforeTheRefusal() {
+        void aRejectedCommitThatAStaleReadSawBeforeTheRejection() {
             requireViolation(Rule.REFUSED_APPLIED, lines(0, 1), "0..9  commit a=1  refused", "2..3  stale a=1  ok 4");
         }
 

@@ -94,7 +94,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void aRefusedCommitThatIsRead() {
+        void aRejectedCommitThatIsRead() {
             requireViolation(Rule.REFUSED_APPLIED, lines(0, 1), "0..1  commit a=1  refused", "2..3  query a=1  ok 1");
         }
 

@@ -24,29 +24,29 @@ class RepeatedAnswersTest {
     }
 
     @Test
-    void aRefusedCopyDidNothingWhenAnotherOneWasCarriedOut() {
+    void aRejectedCopyDidNothingWhenAnotherOneWasCarriedOut() {
         Frame carriedOut = committed(12);
-        assertThat(RepeatedAnswers.choose(List.of(refused(), carriedOut))).isSameAs(carriedOut);
+        assertThat(RepeatedAnswers.choose(List.of(rejected(), carriedOut))).isSameAs(carriedOut);
     }
 
     @Test
     void nobodyKnowsTheWholeWhenOneOutcomeIsUnknown() {
         Frame unknown = answer(ResponseCode.OUTCOME_UNKNOWN, AnswerHeader.error(ErrorKind.OUTCOME_UNKNOWN));
-        assertThat(RepeatedAnswers.choose(List.of(refused(), committed(12), unknown)))
+        assertThat(RepeatedAnswers.choose(List.of(rejected(), committed(12), unknown)))
                 .isSameAs(unknown);
     }
 
     @Test
-    void nothingWasDoneWhenAllCopiesWereRefused() {
-        Frame refused = refused();
-        assertThat(RepeatedAnswers.choose(List.of(refused, refused()))).isSameAs(refused);
+    void nothingWasDoneWhenAllCopiesWereRejected() {
+        Frame rejected = rejected();
+        assertThat(RepeatedAnswers.choose(List.of(rejected, rejected()))).isSameAs(rejected);
     }
 
     private static Frame committed(long revision) {
         return answer(ResponseCode.SUCCESS, AnswerHeader.success(revision));
     }
 
-    private static Frame refused() {
+    private static Frame rejected() {
         return answer(ResponseCode.SERVICE_NOT_AVAILABLE, AnswerHeader.error(ErrorKind.UNAVAILABLE));
     }
 

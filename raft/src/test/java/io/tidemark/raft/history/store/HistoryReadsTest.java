@@ -166,15 +166,15 @@ class HistoryReadsTest extends HistoryFixture {
         node.awaitRecording();
 
         for (String cursor : List.of("x", "1:2:3", "1:2:3:no row", "9".repeat(30) + ":0:0:")) {
-            assertRefused(
+            assertRejected(
                     node.<HistoryPage<HistoryEvent>>outcome(
                             (history, listener) -> history.events(ALL, cursor, 1, listener)),
                     "cursor is invalid");
-            assertRefused(
+            assertRejected(
                     node.<ExportPart>outcome((history, listener) -> history.export(cursor, listener)),
                     "cursor is invalid");
         }
-        assertRefused(
+        assertRejected(
                 node.<HistoryPage<KnownOffset>>outcome(
                         (history, listener) -> history.asOf(GROUP, "", AsOf.revision(2), "", 1, listener)),
                 "revision 2 does not exist yet");
@@ -187,12 +187,12 @@ class HistoryReadsTest extends HistoryFixture {
         node.settings = new HistorySettings(Duration.ZERO, 1 << 30);
         replay(node);
 
-        assertRefused(
+        assertRejected(
                 node.<ExportPart>outcome((history, listener) -> history.export("", listener)), "historyRetentionHours");
         assertThat(node.root).doesNotExist();
     }
 
-    private static void assertRefused(Object outcome, String remark) {
+    private static void assertRejected(Object outcome, String remark) {
         assertThat(outcome).isInstanceOfSatisfying(StoreFailure.class, failure -> {
             assertThat(failure.kind()).isEqualTo(FailureKind.REFUSED);
             assertThat(failure.remark()).contains(remark);

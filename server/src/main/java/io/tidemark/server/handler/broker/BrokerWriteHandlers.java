@@ -77,7 +77,7 @@ public final class BrokerWriteHandlers {
 
     private void propose(RemotingCommand request, RequestExchange exchange, Function<BrokerRows, TableChange> change) {
         String broker = NameFields.requireBroker(request.extFields(), brokers);
-        if (BatchBounds.refuseTooLarge(request, exchange)) {
+        if (BatchBounds.rejectTooLarge(request, exchange)) {
             return;
         }
         boolean mayWait = request.extFields().flag(FieldName.MAY_WAIT);
@@ -88,7 +88,7 @@ public final class BrokerWriteHandlers {
         }
         AdmittedRows admitted = new AdmittedRows(broker, BrokerRowsBody.decodeRequest(request.body()));
         admitted.leaveOut(exchange.excess(admitted.rows(), store));
-        if (!exchange.refuseBeyondRate(admitted.rows())) {
+        if (!exchange.rejectBeyondRate(admitted.rows())) {
             TableChange write = change.apply(admitted.rows());
             store.change(
                     mayWait ? write.waitingForOthers() : write,

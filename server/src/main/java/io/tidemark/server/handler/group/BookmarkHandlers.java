@@ -51,7 +51,7 @@ public final class BookmarkHandlers {
     public void create(RemotingCommand request, RequestExchange exchange) {
         TableChange create = TableChange.createBookmark(name(request), NameFields.optionalGroup(request.extFields()))
                 .by(Authors.of(ChangeKind.BOOKMARK, request, exchange));
-        if (!exchange.refuseBeyondRate(1)) {
+        if (!exchange.rejectBeyondRate(1)) {
             store.change(create, new ChangeResponder(exchange));
         }
     }
@@ -60,7 +60,7 @@ public final class BookmarkHandlers {
         String name = name(request);
         String group = NameFields.optionalGroup(request.extFields());
         Author author = Authors.of(ChangeKind.BOOKMARK, request, exchange);
-        if (exchange.refuseBeyondRate(1)) {
+        if (exchange.rejectBeyondRate(1)) {
             return;
         }
         store.read(view -> find(view.bookmarks(), name, group), new ReadResponder<>(exchange, (revision, found) -> {

@@ -31,14 +31,14 @@ public final class ResetOffsetsHandler implements RequestHandler {
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        if (BatchBounds.refuseTooLarge(request, exchange)) {
+        if (BatchBounds.rejectTooLarge(request, exchange)) {
             return;
         }
         CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
         List<Position> positions = new BatchRows(body.positions(), brokers).positions(body);
         TableChange reset = TableChange.reset(positions).by(Authors.of(ChangeKind.RESET, request, exchange));
-        if (!observers.refuse(positions.stream().map(position -> position.key().row()), exchange)
-                && !exchange.refuseBeyondRate(body.positions().size())) {
+        if (!observers.reject(positions.stream().map(position -> position.key().row()), exchange)
+                && !exchange.rejectBeyondRate(body.positions().size())) {
             store.change(reset, new ChangeResponder(exchange));
         }
     }

@@ -37,14 +37,14 @@ public final class RestoreOffsetsHandler implements RequestHandler {
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        if (BatchBounds.refuseTooLarge(request, exchange)) {
+        if (BatchBounds.rejectTooLarge(request, exchange)) {
             return;
         }
         CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
         Map<PositionKey, Long> offsets = offsets(body);
         TableChange restore = TableChange.restore(offsets).by(Authors.of(ChangeKind.UNDO, request, exchange));
-        if (!observers.refuse(offsets.keySet().stream().map(PositionKey::row), exchange)
-                && !exchange.refuseBeyondRate(body.positions().size())) {
+        if (!observers.reject(offsets.keySet().stream().map(PositionKey::row), exchange)
+                && !exchange.rejectBeyondRate(body.positions().size())) {
             store.change(restore, new ChangeResponder(exchange));
         }
     }

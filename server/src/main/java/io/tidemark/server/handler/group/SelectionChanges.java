@@ -57,7 +57,7 @@ final class SelectionChanges {
             @Override
             public void answer(TableAnswer table) {
                 affected.retainAll(observers.names());
-                if (!observers.refuseFor(affected, exchange)) {
+                if (!observers.rejectFor(affected, exchange)) {
                     store.change(change, new ChangeResponder(exchange));
                 }
             }

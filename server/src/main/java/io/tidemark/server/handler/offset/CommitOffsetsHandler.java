@@ -33,14 +33,14 @@ public final class CommitOffsetsHandler implements RequestHandler {
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        if (BatchBounds.refuseTooLarge(request, exchange)) {
+        if (BatchBounds.rejectTooLarge(request, exchange)) {
             return;
         }
         CommitOffsetsBody body = CommitOffsetsBody.decode(request.body());
         OffsetCommit commit = new OffsetCommit(new BatchRows(body.positions(), brokers).positions(body));
         if (request.extFields().flag(FieldName.BY_OPERATOR)) {
             set(commit, AuthorHeader.from(request.extFields()), exchange);
-        } else if (!exchange.refuseBeyondQuota(commit)) {
+        } else if (!exchange.rejectBeyondQuota(commit)) {
             store.commit(commit, new CommitResponder(exchange));
         }
     }
@@ -48,11 +48,11 @@ public final class CommitOffsetsHandler implements RequestHandler {
     /** Proposes an operator's commit in an entry of its own, so that history can attribute and undo it. */
     private void set(OffsetCommit commit, AuthorHeader header, RequestExchange exchange) {
         Author author = Authors.of(header.imported() ? ChangeKind.IMPORT : ChangeKind.SET, header, exchange);
-        if (!observers.refuse(
+        if (!observers.reject(
                         commit.positions().stream()
                                 .map(position -> position.key().row()),
                         exchange)
-                && !exchange.refuseBeyondQuota(commit)) {
+                && !exchange.rejectBeyondQuota(commit)) {
             store.change(TableChange.set(commit.positions()).by(author), new WriteResponder(exchange));
         }
     }

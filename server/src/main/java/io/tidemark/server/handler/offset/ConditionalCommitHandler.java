@@ -38,7 +38,7 @@ public final class ConditionalCommitHandler implements RequestHandler {
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        if (BatchBounds.refuseTooLarge(request, exchange)) {
+        if (BatchBounds.rejectTooLarge(request, exchange)) {
             return;
         }
         ConditionalCommitBody body = ConditionalCommitBody.decode(request.body());
@@ -54,7 +54,7 @@ public final class ConditionalCommitHandler implements RequestHandler {
         } catch (IllegalArgumentException e) {
             throw WireNames.invalid(FieldName.POSITIONS, e);
         }
-        if (!exchange.refuseBeyondQuota(new OffsetCommit(positions))) {
+        if (!exchange.rejectBeyondQuota(new OffsetCommit(positions))) {
             store.change(commit, new WriteResponder(exchange));
         }
     }

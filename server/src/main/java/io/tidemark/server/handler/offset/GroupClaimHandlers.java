@@ -57,7 +57,7 @@ public final class GroupClaimHandlers {
     }
 
     private void propose(TableChange change, RequestExchange exchange) {
-        if (!exchange.refuseBeyondCommitRate()) {
+        if (!exchange.rejectBeyondCommitRate()) {
             store.change(change, new WriteResponder(exchange));
         }
     }

@@ -37,7 +37,7 @@ public final class QueryOffsetsHandler implements RequestHandler {
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        if (BatchBounds.refuseTooLarge(request, exchange)) {
+        if (BatchBounds.rejectTooLarge(request, exchange)) {
             return;
         }
         Consistency consistency = Consistency.from(request.extFields());

@@ -31,7 +31,7 @@ public final class UpdateConsumerOffsetHandler implements RequestHandler {
     public void handle(RemotingCommand request, RequestExchange exchange) {
         UpdateConsumerOffsetRequestHeader header = UpdateConsumerOffsetRequestHeader.from(request.extFields());
         OffsetCommit commit = new OffsetCommit(List.of(position(header)));
-        if (!exchange.refuseBeyondQuota(commit)) {
+        if (!exchange.rejectBeyondQuota(commit)) {
             store.commit(commit, new UpdateConsumerOffsetResponder(exchange));
         }
     }

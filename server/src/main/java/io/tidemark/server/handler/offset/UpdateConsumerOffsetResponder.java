@@ -26,7 +26,7 @@ record UpdateConsumerOffsetResponder(RequestExchange exchange) implements Commit
     @Override
     public void failed(StoreFailure failure) {
         if (failure.kind() == FailureKind.HELD) {
-            exchange.refuseAsSuccess(ErrorKind.HELD, RESET_BEFORE);
+            exchange.rejectAsSuccess(ErrorKind.HELD, RESET_BEFORE);
         } else {
             StoreFailures.answer(exchange, failure);
         }

@@ -37,7 +37,7 @@ final class BrokerAddresses {
     }
 
     /** Rejects a request when no address is known, because RocketMQ's tools cannot handle a broker without one. */
-    static void refuse(RequestExchange exchange) {
+    static void reject(RequestExchange exchange) {
         exchange.fail(ErrorKind.UNAVAILABLE, "the node knows no member addresses yet; try again or use another node");
     }
 

@@ -73,7 +73,7 @@ public final class BrokerConsumeStatsHandler implements RequestHandler {
         @Override
         public void answer(TableAnswer answer) {
             if (bytes > answer.bodyBytesMax()) {
-                answer.refuseTooLarge();
+                answer.rejectTooLarge();
                 return;
             }
             RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();

@@ -29,7 +29,7 @@ public final class ClusterInfoHandler implements RequestHandler {
     public void handle(RemotingCommand request, RequestExchange exchange) {
         SortedMap<Integer, String> addresses = BrokerAddresses.of(store.status());
         if (addresses.isEmpty()) {
-            BrokerAddresses.refuse(exchange);
+            BrokerAddresses.reject(exchange);
             return;
         }
         String name = brokers.told("");

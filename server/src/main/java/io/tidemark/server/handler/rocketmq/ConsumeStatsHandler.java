@@ -101,7 +101,7 @@ public final class ConsumeStatsHandler implements RequestHandler {
         @Override
         public void answer(TableAnswer answer) {
             if (oldTool && scope.all() && rows.keySet().stream().anyMatch(row -> !RowKey.isOfBroker(row, ""))) {
-                answer.refuse(OLD_TOOL);
+                answer.reject(OLD_TOOL);
                 return;
             }
             RocketMqJson json = new RocketMqJson(answer.bodyBytesMax());

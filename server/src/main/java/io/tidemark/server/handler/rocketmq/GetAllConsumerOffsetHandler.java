@@ -45,14 +45,14 @@ public final class GetAllConsumerOffsetHandler implements RequestHandler {
         public void answer(TableAnswer answer) throws IOException {
             if (!hasDefaultRow) {
                 // RocketMQ's exact remark and code.
-                answer.refuse("No consumer offset in this broker");
+                answer.reject("No consumer offset in this broker");
                 return;
             }
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             try {
                 new OffsetSnapshotWriter().writeOffsetTable(answer.table(), body, answer.bodyBytesMax());
             } catch (OffsetTableTooLargeException e) {
-                answer.refuse("the table does not fit in one frame: positions="
+                answer.reject("the table does not fit in one frame: positions="
                         + answer.table().summary().positions() + " bodyBytesMax=" + answer.bodyBytesMax()
                         + "; read consumerOffset.json, or query positions");
                 return;

@@ -59,7 +59,7 @@ final class NamesScan implements TableScan {
     @Override
     public void answer(TableAnswer answer) {
         if (bytes > bytesMax) {
-            answer.refuseTooLarge();
+            answer.rejectTooLarge();
         } else {
             listed.accept(answer, names);
         }

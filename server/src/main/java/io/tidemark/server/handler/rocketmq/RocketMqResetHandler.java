@@ -76,7 +76,7 @@ public final class RocketMqResetHandler implements RequestHandler {
                 Authors.of(ChangeKind.RESET, request, exchange),
                 brokers.told(brokers.resolve(broker)),
                 scans.bodyBytesMax());
-        if (observers.refuse(Stream.of(row), exchange)) {
+        if (observers.reject(Stream.of(row), exchange)) {
             return;
         }
         if (fields.get(FieldName.SHIFT) != null) {
@@ -140,7 +140,7 @@ public final class RocketMqResetHandler implements RequestHandler {
         @Override
         public void answer(TableAnswer table) {
             if (positions.isEmpty()) {
-                table.refuse("No queues to reset.");
+                table.reject("No queues to reset.");
             } else {
                 answer.resetWithinRate(store, positions);
             }
@@ -164,7 +164,7 @@ public final class RocketMqResetHandler implements RequestHandler {
     private record Answer(RequestExchange exchange, Author author, String broker, int bodyBytesMax) {
 
         void resetWithinRate(OffsetStore store, List<Position> positions) {
-            if (!exchange.refuseBeyondRate(positions.size())) {
+            if (!exchange.rejectBeyondRate(positions.size())) {
                 reset(store, positions);
             }
         }

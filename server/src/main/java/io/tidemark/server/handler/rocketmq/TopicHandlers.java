@@ -40,7 +40,7 @@ public final class TopicHandlers {
         handle(request, exchange, (topic, queues, answer) -> {
             SortedMap<Integer, String> addresses = BrokerAddresses.of(store.status());
             if (addresses.isEmpty()) {
-                BrokerAddresses.refuse(answer.exchange());
+                BrokerAddresses.reject(answer.exchange());
                 return;
             }
             RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();

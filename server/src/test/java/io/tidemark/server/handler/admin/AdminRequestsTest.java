@@ -85,12 +85,12 @@ class AdminRequestsTest {
     }
 
     @Test
-    void aNameThatNoNodeCanHaveIsRefusedBeforeItReachesTheStore() throws Exception {
+    void aNameThatNoNodeCanHaveIsRejectedBeforeItReachesTheStore() throws Exception {
         for (int code : new int[] {REPLACE_MEMBER, TRANSFER_LEADERSHIP, ADD_MEMBER, PROMOTE_MEMBER, REMOVE_MEMBER}) {
-            RemotingCommand refused = client.call(served.request(code, ExtFields.of("node", "n".repeat(100_000))));
+            RemotingCommand rejected = client.call(served.request(code, ExtFields.of("node", "n".repeat(100_000))));
 
-            assertThat(refused.code()).isEqualTo(29);
-            assertThat(refused.remark()).contains("node=").hasSizeLessThan(1_000);
+            assertThat(rejected.code()).isEqualTo(29);
+            assertThat(rejected.remark()).contains("node=").hasSizeLessThan(1_000);
         }
         assertThat(served.store.adminRequests()).isEmpty();
     }
@@ -108,13 +108,13 @@ class AdminRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "h", "h:", ":1", "h:0", "h:65536", "h:1,x:2", "a b:1", "::1:7", "[h]:7"})
-    void anAddressThatNoNodeCanHaveIsRefusedBeforeItReachesTheStore(String raft) throws Exception {
-        RemotingCommand refused = client.call(served.request(
+    void anAddressThatNoNodeCanHaveIsRejectedBeforeItReachesTheStore(String raft) throws Exception {
+        RemotingCommand rejected = client.call(served.request(
                 ADD_MEMBER,
                 ExtFields.builder().add("node", "n4").add("raft", raft).build()));
 
-        assertThat(refused.code()).isEqualTo(29);
-        assertThat(refused.remark()).contains("raft");
+        assertThat(rejected.code()).isEqualTo(29);
+        assertThat(rejected.remark()).contains("raft");
         assertThat(served.store.adminRequests()).isEmpty();
     }
 }

@@ -32,9 +32,9 @@ class ReadSnapshotTest {
             assertThat(last.body()).asString(US_ASCII).isEqualTo("ets");
 
             served.store.failWith(new StoreFailure(FailureKind.REFUSED, "begin with a new one"));
-            RemotingCommand refused = client.call(served.request(READ_SNAPSHOT, ExtFields.EMPTY));
-            assertThat(refused.extFields().get("errorKind")).isEqualTo("REFUSED");
-            assertThat(refused.remark()).contains("begin with a new one");
+            RemotingCommand rejected = client.call(served.request(READ_SNAPSHOT, ExtFields.EMPTY));
+            assertThat(rejected.extFields().get("errorKind")).isEqualTo("REFUSED");
+            assertThat(rejected.remark()).contains("begin with a new one");
         }
     }
 

@@ -181,7 +181,7 @@ class TableChangeRequestsTest {
                 "topic=topic,group=group,queueId=2,timestamp=-1",
                 "topic=topic,group=group,queueId=-1,offset=5",
             })
-    void aResetByTimeIsRefusedWithTheReason(String fields) throws Exception {
+    void aResetByTimeIsRejectedWithTheReason(String fields) throws Exception {
         RemotingCommand answer = ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
 
         assertThat(answer.code()).isEqualTo(1);
@@ -192,7 +192,7 @@ class TableChangeRequestsTest {
 
     /** The answer names each queue; that it cannot has to be found before the reset. */
     @Test
-    void aShiftWhoseAnswerFitsNoFrameIsRefusedAndNothingIsReset() throws Exception {
+    void aShiftWhoseAnswerFitsNoFrameIsRejectedAndNothingIsReset() throws Exception {
         String topic = "t".repeat(127);
         CommitOffsetsBody.Builder queues = CommitOffsetsBody.builder();
         for (int queueId = 0; queueId <= PositionKey.QUEUE_ID_MAX; queueId++) {
@@ -209,7 +209,7 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void aShiftOfWhatIsNotThereIsRefused() throws Exception {
+    void aShiftOfWhatIsNotThereIsRejected() throws Exception {
         assertThat(ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=nobody,shift=1")
                         .remark())
                 .isEqualTo("No queues to reset.");
@@ -315,7 +315,7 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void whatTheStoreRefusesIsToldByKind() throws Exception {
+    void whatTheStoreRejectsIsToldByKind() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.OUTCOME_UNKNOWN, "nobody knows"));
 
         RemotingCommand answer = ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true");

@@ -75,7 +75,7 @@ class BatchRequestsTest {
     }
 
     @Test
-    void aBatchBeyondItsBoundsIsRefusedWholeByName() throws Exception {
+    void aBatchBeyondItsBoundsIsRejectedWholeByName() throws Exception {
         RemotingCommand tooManyBytes = client.call(served.request(COMMIT_OFFSETS, ExtFields.EMPTY, new byte[2 << 20]));
         RemotingCommand tooMany =
                 client.call(served.request(COMMIT_OFFSETS, ExtFields.EMPTY, CountedBatch.of(100_000)));

@@ -143,7 +143,7 @@ class ConsumerOffsetRequestsTest {
     }
 
     @Test
-    void anEmptyTableIsRefusedInRocketMqsWords() throws Exception {
+    void anEmptyTableIsRejectedInRocketMqsWords() throws Exception {
         client.call(served.commit("broker-b", 0, 9));
 
         RemotingCommand all = client.call(served.request(GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY));
@@ -180,7 +180,7 @@ class ConsumerOffsetRequestsTest {
     }
 
     @Test
-    void aNameOf64KibibytesIsRefusedByName() throws Exception {
+    void aNameOf64KibibytesIsRejectedByName() throws Exception {
         for (String field : new String[] {"topic", "consumerGroup", "bname"}) {
             for (SerializeType type : SerializeType.values()) {
                 RemotingCommand response =

@@ -250,7 +250,7 @@ class ToolQueriesTest {
     }
 
     @Test
-    void statsThatDoNotFitAFrameAreRefusedAndNeverCut() throws Exception {
+    void statsThatDoNotFitAFrameAreRejectedAndNeverCut() throws Exception {
         ListenSettings small = new ListenSettings(
                 "127.0.0.1",
                 0,

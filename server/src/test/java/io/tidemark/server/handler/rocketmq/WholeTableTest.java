@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class WholeTableTest {
 
     @Test
-    void aTableBeyondOneFrameIsRefusedAndNeverCut() throws Exception {
+    void aTableBeyondOneFrameIsRejectedAndNeverCut() throws Exception {
         ListenSettings small = new ListenSettings(
                 "127.0.0.1",
                 0,

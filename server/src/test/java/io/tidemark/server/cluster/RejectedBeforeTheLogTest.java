@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Requests beyond the bounds, to every node of a cluster: the field is named, and nothing comes into the log. */
 @Tag("slow")
-class RefusedBeforeTheLogTest {
+class RejectedBeforeTheLogTest {
 
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
 
@@ -38,7 +38,7 @@ class RefusedBeforeTheLogTest {
     private final WireRequests requests = new WireRequests();
 
     @Test
-    void whatIsBeyondTheBoundsIsRefusedByNameAndTheLogDoesNotGrow() throws Exception {
+    void whatIsBeyondTheBoundsIsRejectedByNameAndTheLogDoesNotGrow() throws Exception {
         LocalCluster cluster = clusters.formed(directory);
         await("a commit")
                 .atMost(ClusterNode.PATIENCE)

@@ -1,9 +1,9 @@
 package io.tidemark.client;
 
 /** Makes the client's exceptions, which only its own package can. */
-public final class Refusals {
+public final class Rejections {
 
-    private Refusals() {}
+    private Rejections() {}
 
     public static TidemarkException busy() {
         return new BusyException("full");
@@ -21,7 +21,7 @@ public final class Refusals {
         return new OutcomeUnknownException("leader lost");
     }
 
-    public static TidemarkException refused() {
+    public static TidemarkException rejected() {
         return new RefusedException("no more positions");
     }
 }

@@ -20,11 +20,11 @@ import javax.net.ssl.SSLException;
  * the TLS alert, so it cannot know that none of its requests was processed. This handler therefore shuts down only its
  * output, and discards input until the client closes the connection or {@link #LINGER_MILLIS_MAX} has passed.
  */
-final class RefusingSslHandler extends SslHandler {
+final class RejectingSslHandler extends SslHandler {
 
     private static final long LINGER_MILLIS_MAX = 1_000;
 
-    RefusingSslHandler(SSLEngine engine) {
+    RejectingSslHandler(SSLEngine engine) {
         super(engine);
     }
 
@@ -35,7 +35,7 @@ final class RefusingSslHandler extends SslHandler {
     }
 
     /** Returns whether the handshake failed with an alert. No alert is sent if the client disconnected or timed out. */
-    private boolean hasRefused() {
+    private boolean hasRejected() {
         Throwable cause = handshakeFuture().cause();
         return cause instanceof SSLException && !(cause instanceof SslHandshakeTimeoutException);
     }
@@ -48,7 +48,7 @@ final class RefusingSslHandler extends SslHandler {
 
         @Override
         public void close(ChannelHandlerContext context, ChannelPromise promise) {
-            if (!hasRefused() || !(context.channel() instanceof DuplexChannel channel)) {
+            if (!hasRejected() || !(context.channel() instanceof DuplexChannel channel)) {
                 context.close(promise);
                 return;
             }

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /** A voter that must not start with what it has, from its refusal until it votes again. */
-final class RefusingVoter {
+final class UnstartableVoter {
 
     /** What the others must go on with while it is away. */
     private static final int COMMITS_WITHOUT = 50;
@@ -22,23 +22,23 @@ final class RefusingVoter {
     private final ClusterNode node;
 
     /** @param node dead, and with something lost or damaged */
-    RefusingVoter(Round round, ClusterNode node) {
+    UnstartableVoter(Round round, ClusterNode node) {
         this.round = round;
         this.node = node;
     }
 
     /** Starts it, and requires that it ends as wiped, without having served anything. */
     void requireWiped() {
-        requireThatItRefuses(5, "node was wiped: nodeId=" + node, "member replace " + node);
+        requireFailedStart(5, "node was wiped: nodeId=" + node, "member replace " + node);
     }
 
     /** Starts it, and requires that it ends because of this file, without having served anything. */
     void requireCorrupt(Path file) {
-        requireThatItRefuses(4, file.toString(), "member replace");
+        requireFailedStart(4, file.toString(), "member replace");
     }
 
     /** @param code as {@code scripts/server} documents it */
-    private void requireThatItRefuses(int code, String... told) {
+    private void requireFailedStart(int code, String... told) {
         node.start();
         int tried = requireThatItServesNothing();
         int ended = node.awaitExit();
