@@ -86,7 +86,7 @@ public final class BackupFounding {
             throws StoreStartException {
         Optional<String> cluster;
         try {
-            cluster = node.founder().presentCluster();
+            cluster = node.bootstrapper().presentCluster();
         } catch (DamagedStorageException e) {
             LOG.debug("the identity file is corrupt; the backup will replace it", e);
             return Standing.USED;
@@ -94,10 +94,10 @@ public final class BackupFounding {
         if (cluster.isEmpty()) {
             return Standing.EMPTY;
         }
-        boolean founded = !cluster.get().equals(origin)
+        boolean bootstrapped = !cluster.get().equals(origin)
                 && present.filter(last -> last.table().summary().equals(backup)
                                 && last.voters().equals(List.of(node.address())))
                         .isPresent();
-        return founded ? Standing.FOUNDED : Standing.USED;
+        return bootstrapped ? Standing.FOUNDED : Standing.USED;
     }
 }

@@ -16,8 +16,8 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.history.History;
-import io.tidemark.raft.identity.FoundingFile;
-import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.BootstrapFile;
+import io.tidemark.raft.identity.BootstrapRecord;
 import io.tidemark.raft.read.PendingRead;
 import io.tidemark.raft.read.ReadIndexGate;
 import io.tidemark.raft.read.SmallRead;
@@ -109,8 +109,8 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
      * Reports a restore or recovery that ran while this node was stopped, unless it was already reported. The record
      * counts as reported once the listener returns.
      */
-    public void tellFounding(Consumer<FoundingRecord> listener) {
-        new FoundingFile(parts.directory).tell(listener);
+    public void reportBootstrap(Consumer<BootstrapRecord> listener) {
+        new BootstrapFile(parts.directory).tell(listener);
     }
 
     @Override

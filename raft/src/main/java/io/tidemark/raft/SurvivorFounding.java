@@ -27,12 +27,12 @@ public final class SurvivorFounding {
     }
 
     private static SingleNodeBootstrap prepare(StoppedNode node) throws StoreStartException, IOException {
-        String cluster = node.founder()
+        String cluster = node.bootstrapper()
                 .presentCluster()
                 .orElseThrow(() -> new IOException(node.directory().root()
                         + " belongs to no cluster, so there is nothing to recover. Restore a backup"
                         + " instead."));
-        LastTable offsets = LastTable.read(node.directory(), node.founder().initialFormatLevel());
+        LastTable offsets = LastTable.read(node.directory(), node.bootstrapper().initialFormatLevel());
         if (offsets.voters().isEmpty()) {
             throw new IOException(node.directory().root() + " knows of no voter of cluster " + cluster
                     + ": the node was never added to it, or lost its data. Nothing was changed. Recover a"

@@ -89,10 +89,10 @@ public final class Main {
      */
     private static void auditBootstrap(ReplicatedOffsetStore store, LogFileWatch logFiles) {
         try {
-            store.tellFounding(founding -> {
-                LOG.info("the cluster was bootstrapped while this node was stopped: {}", founding);
+            store.reportBootstrap(bootstrap -> {
+                LOG.info("the cluster was bootstrapped while this node was stopped: {}", bootstrap);
                 try (AuditLog audit = new AuditLog(store)) {
-                    audit.tellFounding(founding);
+                    audit.reportBootstrap(bootstrap);
                 }
                 logFiles.requireWritten(AuditLog.LOGGER);
             });

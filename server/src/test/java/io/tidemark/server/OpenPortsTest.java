@@ -53,7 +53,7 @@ class OpenPortsTest {
     @Test
     void whoReachesHttpCanReadUnlessCertificatesAreAskedFor() throws Exception {
         TlsFiles node =
-                CertificateAuthority.found(directory.resolve("authority")).issue("node");
+                CertificateAuthority.create(directory.resolve("authority")).issue("node");
         String encrypted = """
                 httpAddress=0.0.0.0
                 tls.http.enable=true
@@ -98,8 +98,8 @@ class OpenPortsTest {
     }
 
     private String tls(String mode, String clientAuth) throws IOException {
-        TlsFiles node =
-                CertificateAuthority.found(directory.resolve(mode + clientAuth)).issue("node", "IP:192.0.2.1");
+        TlsFiles node = CertificateAuthority.create(directory.resolve(mode + clientAuth))
+                .issue("node", "IP:192.0.2.1");
         return """
                 tls.server.mode=%1$s
                 tls.server.certPath=%2$s

@@ -11,7 +11,7 @@ import io.tidemark.failover.cluster.EndedProgram;
 import io.tidemark.failover.cluster.LocalCluster;
 import io.tidemark.failover.cluster.ScriptLauncher;
 import io.tidemark.failover.report.Machine;
-import io.tidemark.raft.identity.FoundingFile;
+import io.tidemark.raft.identity.BootstrapFile;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.testkit.table.Table;
 import java.io.IOException;
@@ -79,7 +79,7 @@ final class WeekReads {
         if (!restore.isGood()) {
             throw new IOException("cannot restore the table: " + restore.said());
         }
-        return new FoundingFile(DataDirectory.at(node.data()))
+        return new BootstrapFile(DataDirectory.at(node.data()))
                 .peek()
                 .orElseThrow()
                 .clusterId();

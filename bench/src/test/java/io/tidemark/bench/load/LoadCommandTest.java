@@ -63,7 +63,7 @@ class LoadCommandTest {
         Path tree = Path.of("..").toAbsolutePath().normalize();
         cluster = new LocalCluster(
                 directory, Collections.nCopies(3, "127.0.0.1"), new ScriptLauncher(tree, "256m", List.of()));
-        authority = CertificateAuthority.found(directory.resolve("authority"));
+        authority = CertificateAuthority.create(directory.resolve("authority"));
         TlsFiles certificate = authority.issue("nodes", "IP:127.0.0.1");
         cluster.set("tls.server.mode", "permissive");
         cluster.set("tls.server.certPath", certificate.own().certificate().toString());

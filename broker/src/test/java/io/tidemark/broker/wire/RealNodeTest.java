@@ -29,7 +29,7 @@ class RealNodeTest {
     @ValueSource(strings = {MockNode.HOST, "::1"})
     void sendsEveryRequestWithMutualTlsAndAnAccount(String host) throws IOException {
         assumeTrue(FreePorts.isLocal(host), "this machine lacks the address " + host);
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("ca"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("ca"));
         IdentityFiles own = authority.issue("broker").own();
         Path secret = Files.writeString(directory.resolve("secret"), "not-the-secret-key\n");
         try (LocalCluster cluster = startNode(host, authority);

@@ -29,7 +29,7 @@ class TlsConnectionTest {
 
     @BeforeAll
     static void issueCertificates() throws IOException {
-        authority = CertificateAuthority.found(directory.resolve("ca"));
+        authority = CertificateAuthority.create(directory.resolve("ca"));
         nodeIdentity = authority.issue("node", "IP:" + MockNode.HOST).own();
         brokerIdentity = authority.issue("broker").own();
         trust = "tidemarkTlsTrust=" + authority.certificate();
@@ -51,7 +51,7 @@ class TlsConnectionTest {
 
     @Test
     void trustsOnlyTheTrustFileAndReadsItAgainAtEachConnect() throws IOException {
-        Path other = CertificateAuthority.found(directory.resolve("other")).certificate();
+        Path other = CertificateAuthority.create(directory.resolve("other")).certificate();
         try (MockNode node = node(nodeIdentity, false);
                 Tidemark tidemark = MockNode.connect(node.address(), "tidemarkTlsTrust=" + other)) {
             assertThatIOException().isThrownBy(tidemark::describeClaim).withMessageContaining("PKIX");

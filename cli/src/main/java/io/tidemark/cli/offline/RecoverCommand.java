@@ -35,7 +35,7 @@ public final class RecoverCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
-    private final FoundingSteps steps = new FoundingSteps();
+    private final BootstrapSteps steps = new BootstrapSteps();
 
     @Option(names = AGREEMENT, description = "Accept that acknowledged commits may be lost permanently.")
     private boolean agreed;
@@ -57,7 +57,7 @@ public final class RecoverCommand implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailedException {
         return steps.take(
                 terminal,
-                (founder, settings, execute) -> founder.withRemains(settings, execute),
+                (bootstrapper, settings, execute) -> bootstrapper.withRemains(settings, execute),
                 this::missing,
                 plan -> {});
     }

@@ -34,7 +34,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private String backup = "";
 
     @Mixin
-    private final FoundingSteps steps = new FoundingSteps();
+    private final BootstrapSteps steps = new BootstrapSteps();
 
     @Option(
             names = "--replace",
@@ -56,7 +56,7 @@ public final class RestoreCommand implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailedException {
         return steps.take(
                 terminal,
-                (founder, settings, execute) -> founder.withBackup(settings, backup, execute),
+                (bootstrapper, settings, execute) -> bootstrapper.withBackup(settings, backup, execute),
                 this::missing,
                 this::installHistory);
     }

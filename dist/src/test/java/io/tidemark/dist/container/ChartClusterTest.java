@@ -289,7 +289,7 @@ class ChartClusterTest {
 
     private void createTlsSecret(String name) throws IOException {
         Path secret = directory.resolve(name);
-        CertificateAuthority.found(secret)
+        CertificateAuthority.create(secret)
                 .issue(
                         "tls",
                         PODS.stream().map(pod -> "DNS:" + release.hostOf(pod)).toArray(String[]::new));

@@ -34,9 +34,9 @@ public final class AddressRecord {
             Optional<StoredIdentity> identity = new IdentityFile(directory).read();
             incarnation = identity.map(StoredIdentity::incarnation).orElse("");
             last = readFile()
-                    .or(() -> identity.filter(StoredIdentity::isFounder)
-                            .map(own -> own.founders().get(own.nodeId()))
-                            .map(Founder::address));
+                    .or(() -> identity.filter(StoredIdentity::isBootstrapMember)
+                            .map(own -> own.bootstrapMembers().get(own.nodeId()))
+                            .map(BootstrapMember::address));
         } catch (IOException e) {
             LOG.warn("cannot determine this node's last address from {}", file.path(), e);
         }

@@ -33,14 +33,14 @@ final class ClusterEnquiry {
     record Answer(
             String leaderId,
             String clusterId,
-            SortedMap<String, Founder> founders,
+            SortedMap<String, BootstrapMember> bootstrapMembers,
             String replaced,
             int initialFormatLevel,
             Standing standing) {
 
         /** The identity of a node that joins the cluster. */
         StoredIdentity identity(String nodeId, String incarnation) {
-            return new StoredIdentity(clusterId, nodeId, incarnation, founders, replaced, initialFormatLevel);
+            return new StoredIdentity(clusterId, nodeId, incarnation, bootstrapMembers, replaced, initialFormatLevel);
         }
 
         /** Whether this node is a voter. */
@@ -93,11 +93,11 @@ final class ClusterEnquiry {
     }
 
     private Answer answer(HelloReply reply) {
-        SortedMap<String, Founder> founders = Founder.parse(reply.founders());
+        SortedMap<String, BootstrapMember> bootstrapMembers = BootstrapMember.parse(reply.founders());
         return new Answer(
                 reply.nodeId(),
                 reply.clusterId(),
-                founders == null ? new TreeMap<>() : founders,
+                bootstrapMembers == null ? new TreeMap<>() : bootstrapMembers,
                 reply.replaced(),
                 reply.formatLevel(),
                 isAmong(reply.voters())

@@ -66,7 +66,7 @@ final class ClusterForming {
             if (requested
                     && allReady(replies)
                     && settings.nodeId().equals(settings.members().firstKey())) {
-                return Optional.of(found(replies));
+                return Optional.of(bootstrap(replies));
             }
             String obstacles = obstacles(replies);
             bootstrap.accept(
@@ -77,13 +77,14 @@ final class ClusterForming {
 
     private Optional<StoredIdentity> adopt(List<HelloReply> formed) {
         for (HelloReply reply : formed) {
-            SortedMap<String, Founder> founders = Founder.parse(reply.founders());
-            if (founders != null && Founder.isListed(founders, settings.nodeId(), incarnation)) {
+            SortedMap<String, BootstrapMember> bootstrapMembers = BootstrapMember.parse(reply.founders());
+            if (bootstrapMembers != null
+                    && BootstrapMember.isListed(bootstrapMembers, settings.nodeId(), incarnation)) {
                 return Optional.of(new StoredIdentity(
                         reply.clusterId(),
                         settings.nodeId(),
                         incarnation,
-                        founders,
+                        bootstrapMembers,
                         reply.replaced(),
                         reply.formatLevel()));
             }
@@ -94,16 +95,17 @@ final class ClusterForming {
         return Optional.empty();
     }
 
-    private StoredIdentity found(Map<String, HelloReply> replies) {
-        TreeMap<String, Founder> founders = new TreeMap<>();
+    private StoredIdentity bootstrap(Map<String, HelloReply> replies) {
+        TreeMap<String, BootstrapMember> bootstrapMembers = new TreeMap<>();
         settings.members().forEach((nodeId, address) -> {
             HelloReply reply = replies.get(nodeId);
-            founders.put(nodeId, new Founder(reply == null ? incarnation : reply.incarnation(), address));
+            bootstrapMembers.put(
+                    nodeId, new BootstrapMember(reply == null ? incarnation : reply.incarnation(), address));
         });
         int formatLevel =
                 replies.values().stream().mapToInt(HelloReply::formatLevel).reduce(FormatLevel.NEWEST, Math::min);
         return new StoredIdentity(
-                UUID.randomUUID().toString(), settings.nodeId(), incarnation, founders, "", formatLevel);
+                UUID.randomUUID().toString(), settings.nodeId(), incarnation, bootstrapMembers, "", formatLevel);
     }
 
     private boolean allReady(Map<String, HelloReply> replies) {

@@ -42,7 +42,7 @@ final class HelloResponder {
                 settings.nodeId(),
                 identity.incarnation(),
                 identity.clusterId(),
-                Founder.text(identity.founders()),
+                BootstrapMember.text(identity.bootstrapMembers()),
                 identity.replaced(),
                 identity.initialFormatLevel());
     }

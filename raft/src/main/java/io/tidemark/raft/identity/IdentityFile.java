@@ -30,15 +30,16 @@ final class IdentityFile {
     Optional<StoredIdentity> read() throws IOException {
         try {
             Map<String, String> fields = file.read();
-            SortedMap<String, Founder> founders = Founder.parse(fields.getOrDefault("founders", "?"));
-            if (founders == null) {
+            SortedMap<String, BootstrapMember> bootstrapMembers =
+                    BootstrapMember.parse(fields.getOrDefault("founders", "?"));
+            if (bootstrapMembers == null) {
                 throw new IOException("file=" + file.path() + " has an invalid list of founders");
             }
             return Optional.of(new StoredIdentity(
                     fields.getOrDefault("clusterId", ""),
                     fields.getOrDefault("nodeId", ""),
                     fields.getOrDefault("incarnation", ""),
-                    founders,
+                    bootstrapMembers,
                     fields.getOrDefault(REPLACED, ""),
                     fields.containsKey(INITIAL_FORMAT_LEVEL)
                             ? Integer.parseInt(fields.get(INITIAL_FORMAT_LEVEL))
@@ -56,7 +57,7 @@ final class IdentityFile {
         fields.put("clusterId", identity.clusterId());
         fields.put("nodeId", identity.nodeId());
         fields.put("incarnation", identity.incarnation());
-        fields.put("founders", Founder.text(identity.founders()));
+        fields.put("founders", BootstrapMember.text(identity.bootstrapMembers()));
         if (!identity.replaced().isEmpty()) {
             fields.put(REPLACED, identity.replaced());
         }

@@ -119,7 +119,7 @@ public final class NodeIdentity implements AutoCloseable {
                 identity.nodeId(),
                 identity.clusterId(),
                 identity.incarnation(),
-                identity.isFounder());
+                identity.isBootstrapMember());
         return new EstablishedIdentity(
                 identity.clusterId(), identity.nodeId(), identity.initialVoters(), identity.initialFormatLevel());
     }
@@ -206,9 +206,9 @@ public final class NodeIdentity implements AutoCloseable {
             return awaitCluster(incarnation);
         }
         if (settings.form()) {
-            Optional<StoredIdentity> founded = form(incarnation);
-            if (founded.isPresent()) {
-                return record(founded.get());
+            Optional<StoredIdentity> bootstrapped = form(incarnation);
+            if (bootstrapped.isPresent()) {
+                return record(bootstrapped.get());
             }
         } else {
             bootstrap.reject(
@@ -216,7 +216,7 @@ public final class NodeIdentity implements AutoCloseable {
                             + " waits to join an existing cluster; to bootstrap a new one, start every member with waitWhenEmpty=true or with --form");
         }
         ClusterEnquiry.Answer answer = enquiry().askLeader("to find a cluster to join");
-        if (Founder.isListed(answer.founders(), settings.nodeId(), incarnation)) {
+        if (BootstrapMember.isListed(answer.bootstrapMembers(), settings.nodeId(), incarnation)) {
             // This node took part in the bootstrap, but stopped before it learned the result.
             return record(answer.identity(settings.nodeId(), incarnation));
         }
@@ -227,20 +227,20 @@ public final class NodeIdentity implements AutoCloseable {
     /** Waits until a cluster exists; empty if this directory did not take part in its bootstrap. */
     private Optional<StoredIdentity> form(String incarnation) throws StartCancelledException {
         responder.free(incarnation);
-        Optional<StoredIdentity> founded = new ClusterForming(settings, incarnation, peers, bootstrap).form();
-        if (founded.isEmpty()) {
+        Optional<StoredIdentity> bootstrapped = new ClusterForming(settings, incarnation, peers, bootstrap).form();
+        if (bootstrapped.isEmpty()) {
             responder.waiting();
         }
-        return founded;
+        return bootstrapped;
     }
 
     /** Waits with an empty directory until a cluster is bootstrapped, or until an existing one does not count on its vote. */
     private StoredIdentity awaitCluster(String incarnation) throws StoreStartException {
         String loss = "its data directory is empty";
         while (true) {
-            Optional<StoredIdentity> founded = form(incarnation);
-            if (founded.isPresent()) {
-                return record(founded.get());
+            Optional<StoredIdentity> bootstrapped = form(incarnation);
+            if (bootstrapped.isPresent()) {
+                return record(bootstrapped.get());
             }
             // The other nodes may lose their data too, so a bootstrap can become possible again.
             Optional<ClusterEnquiry.Answer> answer = enquiry().askLeaderWhileClusterExists(loss);

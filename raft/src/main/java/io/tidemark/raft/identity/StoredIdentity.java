@@ -10,7 +10,7 @@ import java.util.SortedMap;
  *
  * @param clusterId the cluster's UUID
  * @param incarnation the directory's random id; a node that loses its directory gets a new one
- * @param founders the nodes that bootstrapped the cluster; empty if this node joined and the leader did not know them
+ * @param bootstrapMembers the nodes that bootstrapped the cluster; empty if this node joined and the leader did not know them
  * @param replaced the ids of the clusters that this one replaced, comma separated; their remaining nodes must not serve
  * @param initialFormatLevel the format level of the cluster's table before its first log entry
  */
@@ -18,13 +18,13 @@ record StoredIdentity(
         String clusterId,
         String nodeId,
         String incarnation,
-        SortedMap<String, Founder> founders,
+        SortedMap<String, BootstrapMember> bootstrapMembers,
         String replaced,
         int initialFormatLevel) {
 
     /** Whether this directory took part in the bootstrap, and is therefore one of the initial voters. */
-    boolean isFounder() {
-        return Founder.isListed(founders, nodeId, incarnation);
+    boolean isBootstrapMember() {
+        return BootstrapMember.isListed(bootstrapMembers, nodeId, incarnation);
     }
 
     /** Whether a cluster is among those that were replaced. */
@@ -34,6 +34,10 @@ record StoredIdentity(
 
     /** Returns the initial configuration for an empty log: the founders, or none for a node that joined. */
     List<Endpoint> initialVoters() {
-        return isFounder() ? founders.values().stream().map(Founder::address).toList() : List.of();
+        return isBootstrapMember()
+                ? bootstrapMembers.values().stream()
+                        .map(BootstrapMember::address)
+                        .toList()
+                : List.of();
     }
 }

@@ -27,7 +27,7 @@ public final class SingleNodeBootstrap implements Founding {
     /**
      * Creates the plan without changing anything.
      *
-     * @param command the command's name, for the {@link io.tidemark.raft.identity.FoundingRecord}
+     * @param command the command's name, for the {@link io.tidemark.raft.identity.BootstrapRecord}
      * @param clusterId the cluster that the offsets came from
      * @param address the node's address in that cluster
      * @param otherVoters that cluster's other voters
@@ -58,7 +58,7 @@ public final class SingleNodeBootstrap implements Founding {
                 otherVoters.stream().map(Endpoint::toString).toList(),
                 standing,
                 objection,
-                node.finishedFounding(),
+                node.finishedBootstrap(),
                 address.toString());
     }
 
@@ -99,8 +99,8 @@ public final class SingleNodeBootstrap implements Founding {
     public String carryOut(String reason) throws IOException {
         try {
             return command.equals(RECOVER)
-                    ? node.founder().foundFromOwnLog(offsets, plan.clusterId(), command, reason)
-                    : node.founder().found(offsets, plan.clusterId(), command, reason);
+                    ? node.bootstrapper().bootstrapFromOwnLog(offsets, plan.clusterId(), command, reason)
+                    : node.bootstrapper().bootstrap(offsets, plan.clusterId(), command, reason);
         } catch (StoreStartException e) {
             throw new IOException(e.getMessage(), e);
         }

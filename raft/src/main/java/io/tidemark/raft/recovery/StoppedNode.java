@@ -3,7 +3,7 @@ package io.tidemark.raft.recovery;
 import com.alipay.sofa.jraft.util.Endpoint;
 import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.identity.IdentitySettings;
-import io.tidemark.raft.identity.LoneFounder;
+import io.tidemark.raft.identity.OfflineBootstrapper;
 import io.tidemark.raft.identity.RollCall;
 import io.tidemark.raft.identity.RollCall.Present;
 import io.tidemark.raft.rpc.PeerTls;
@@ -26,7 +26,7 @@ public final class StoppedNode implements AutoCloseable {
     private final IdentitySettings identity;
     private final DataDirectory directory;
     private final ResourceStack closing = new ResourceStack();
-    private final boolean finishedFounding;
+    private final boolean finishedBootstrap;
 
     /**
      * Locks the node's directory, and finishes a bootstrap that was interrupted while its storage was moved into place.
@@ -43,10 +43,10 @@ public final class StoppedNode implements AutoCloseable {
         } else {
             DirectoryLock.share(directory).ifPresent(closing::add);
         }
-        this.finishedFounding = directory.hasSuccessor();
-        if (finishedFounding) {
+        this.finishedBootstrap = directory.hasSuccessor();
+        if (finishedBootstrap) {
             try {
-                finishFounding(change);
+                finishBootstrap(change);
             } catch (Throwable e) {
                 closing.close();
                 throw e;
@@ -54,7 +54,7 @@ public final class StoppedNode implements AutoCloseable {
         }
     }
 
-    private void finishFounding(boolean change) throws StoreStartException, IOException {
+    private void finishBootstrap(boolean change) throws StoreStartException, IOException {
         if (!change) {
             throw new IOException("a cluster bootstrap in " + directory.root()
                     + " was interrupted. To finish it, start the node or run the command with"
@@ -64,8 +64,8 @@ public final class StoppedNode implements AutoCloseable {
     }
 
     /** Whether an interrupted bootstrap was finished. */
-    boolean finishedFounding() {
-        return finishedFounding;
+    boolean finishedBootstrap() {
+        return finishedBootstrap;
     }
 
     String nodeId() {
@@ -80,8 +80,8 @@ public final class StoppedNode implements AutoCloseable {
         return identity.address();
     }
 
-    public LoneFounder founder() {
-        return new LoneFounder(identity, directory);
+    public OfflineBootstrapper bootstrapper() {
+        return new OfflineBootstrapper(identity, directory);
     }
 
     /** Returns the running cluster members among these voters and the configured peers. */

@@ -71,7 +71,7 @@ public record DataDirectory(Path root, Path logPath) {
         return root.resolve("address");
     }
 
-    public Path foundingFile() {
+    public Path bootstrapFile() {
         return root.resolve("founding");
     }
 
@@ -220,7 +220,7 @@ public record DataDirectory(Path root, Path logPath) {
                 DurableFiles.moveIfThere(next.log(), log());
             }
             DurableFiles.moveIfThere(next.raft(), raft());
-            DurableFiles.moveIfThere(next.foundingFile(), foundingFile());
+            DurableFiles.moveIfThere(next.bootstrapFile(), bootstrapFile());
             DurableFiles.moveIfThere(next.identityFile(), identityFile());
         } catch (IOException e) {
             throw new DirectoryFailedException("move into place", next.root(), e);

@@ -48,7 +48,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void threeNodesFoundOneClusterAndOneOfThemIsLate() throws Exception {
+    void threeNodesBootstrapOneClusterAndOneOfThemIsLate() throws Exception {
         TestNode first = cluster.start("n1", true);
         TestNode third = cluster.start("n3", true);
         assertThat(first.directory.identityFile()).doesNotExist();
@@ -76,7 +76,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void noneIsFoundedBeforeAllAreThere() throws Exception {
+    void noneIsBootstrappedBeforeAllAreThere() throws Exception {
         TestNode first = cluster.start("n1", true);
         TestNode second = cluster.start("n2", true);
         // A node that was started without --form is not one of the founders.
@@ -118,8 +118,8 @@ class ClusterFormingTest {
         String incarnation = incarnation("n2");
         cluster.form();
         assertThat(cluster.identity("n2").incarnation()).isEqualTo(incarnation);
-        assertThat(cluster.identity("n1").founders())
-                .containsEntry("n2", new Founder(incarnation, cluster.address("n2")));
+        assertThat(cluster.identity("n1").bootstrapMembers())
+                .containsEntry("n2", new BootstrapMember(incarnation, cluster.address("n2")));
     }
 
     @Test
@@ -157,7 +157,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void aFounderThatNeverHeardTheOutcomeAdoptsIt() throws Exception {
+    void aBootstrapMemberThatNeverHeardTheOutcomeAdoptsIt() throws Exception {
         for (boolean form : new boolean[] {true, false}) {
             cluster.formAnew();
             // As if n2 had stopped after it answered hellos, and before it recorded the identity.

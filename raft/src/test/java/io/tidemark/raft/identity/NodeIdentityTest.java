@@ -115,18 +115,19 @@ class NodeIdentityTest {
     @Test
     void aClusterWhosePlaceWasTakenDoesNotComeBack() throws Exception {
         String old = cluster.form();
-        String founded = found("n1");
-        assertThat(founded).isNotEqualTo(old);
+        String bootstrapped = bootstrap("n1");
+        assertThat(bootstrapped).isNotEqualTo(old);
         TestNode survivor = cluster.start("n1", false);
         assertThat(survivor.await())
-                .isEqualTo(new EstablishedIdentity(founded, "n1", List.of(cluster.address("n1")), FormatLevel.OLDEST));
+                .isEqualTo(new EstablishedIdentity(
+                        bootstrapped, "n1", List.of(cluster.address("n1")), FormatLevel.OLDEST));
         // They agree with each other, and have a majority of their cluster.
         TestNode second = cluster.start("n2", false);
         TestNode third = cluster.start("n3", false);
         for (TestNode back : List.of(second, third)) {
             assertThatThrownBy(back::await)
                     .isInstanceOf(ForeignClusterException.class)
-                    .hasMessageContainingAll(old, founded, "replaced this node's cluster", "member add");
+                    .hasMessageContainingAll(old, bootstrapped, "replaced this node's cluster", "member add");
             cluster.stop(back);
         }
 
@@ -134,7 +135,7 @@ class NodeIdentityTest {
         survivor.lead(List.of(cluster.address("n1")), List.of());
         cluster.wipe("n2");
         TestNode joined = cluster.start("n2", false);
-        assertThat(joined.await().clusterId()).isEqualTo(founded);
+        assertThat(joined.await().clusterId()).isEqualTo(bootstrapped);
         cluster.stop(survivor);
         assertThatThrownBy(cluster.start("n3", false)::await).isInstanceOf(ForeignClusterException.class);
     }
@@ -142,7 +143,7 @@ class NodeIdentityTest {
     @Test
     void aNodeTellsItsClusterWhileItStillReadsItsData() throws Exception {
         String old = cluster.form();
-        String founded = found("n1");
+        String bootstrapped = bootstrap("n1");
         Path vote = cluster.directory("n1").raftMetaFile();
         byte[] content = Files.readAllBytes(vote);
         Files.delete(vote);
@@ -152,39 +153,40 @@ class NodeIdentityTest {
 
         await().untilAsserted(() -> assertThat(cluster.rollCall("n3", "n1"))
                 .extracting(RollCall.Present::clusterId)
-                .containsExactly(founded));
+                .containsExactly(bootstrapped));
         assertThatThrownBy(cluster.start("n2", false)::await)
                 .isInstanceOf(ForeignClusterException.class)
-                .hasMessageContainingAll(old, founded, "replaced this node's cluster");
+                .hasMessageContainingAll(old, bootstrapped, "replaced this node's cluster");
 
         assertThat(reading.established).isNotDone();
         Files.write(vote, content);
-        assertThat(reading.await().clusterId()).isEqualTo(founded);
+        assertThat(reading.await().clusterId()).isEqualTo(bootstrapped);
     }
 
     @Test
     void whatIsLeftOfTheOldClusterKeepsTheNewOneFromStartingOnlyWhenItHasALeader() throws Exception {
         String old = cluster.form();
-        String founded = found("n1");
+        String bootstrapped = bootstrap("n1");
         TestNode left = cluster.start("n2", false);
         left.await();
         TestNode survivor = cluster.start("n1", false);
-        assertThat(survivor.await().clusterId()).isEqualTo(founded);
+        assertThat(survivor.await().clusterId()).isEqualTo(bootstrapped);
         cluster.stop(survivor);
 
         left.lead(List.copyOf(cluster.members.values()), List.of());
         assertThatThrownBy(cluster.start("n1", false)::await)
                 .isInstanceOf(ForeignClusterException.class)
-                .hasMessageContainingAll(old, founded, "is its leader", "Decide which");
+                .hasMessageContainingAll(old, bootstrapped, "is its leader", "Decide which");
     }
 
     /** Has a stopped node found a cluster with what it has. */
-    private String found(String nodeId) throws Exception {
+    private String bootstrap(String nodeId) throws Exception {
         DataDirectory directory = cluster.directory(nodeId);
-        LoneFounder founder = new LoneFounder(new IdentitySettings(nodeId, cluster.members, false), directory);
-        return founder.found(
+        OfflineBootstrapper bootstrapper =
+                new OfflineBootstrapper(new IdentitySettings(nodeId, cluster.members, false), directory);
+        return bootstrapper.bootstrap(
                 LastTable.read(directory, FormatLevel.OLDEST),
-                founder.presentCluster().orElseThrow(),
+                bootstrapper.presentCluster().orElseThrow(),
                 "recover",
                 "");
     }

@@ -17,10 +17,10 @@ import io.tidemark.raft.StoreSettings;
 import io.tidemark.raft.StoreSettings.MemberAddress;
 import io.tidemark.raft.SurvivorFounding;
 import io.tidemark.raft.TestSettings;
-import io.tidemark.raft.identity.FoundingFile;
-import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.BootstrapFile;
+import io.tidemark.raft.identity.BootstrapRecord;
 import io.tidemark.raft.identity.IdentitySettings;
-import io.tidemark.raft.identity.LoneFounder;
+import io.tidemark.raft.identity.OfflineBootstrapper;
 import io.tidemark.raft.rpc.HelloReply;
 import io.tidemark.raft.rpc.HelloRequest;
 import io.tidemark.raft.rpc.Ports;
@@ -109,9 +109,9 @@ class SingleNodeBootstrapTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("identity", "restore any node's consumerOffset.json as a backup");
 
-        try (Founding founding = BackupFounding.prepare(settings(), backup(), true)) {
-            assertThat(founding.plan().standing()).isEqualTo(Standing.USED);
-            assertThat(founding.carryOut("")).isNotEqualTo(cluster);
+        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), true)) {
+            assertThat(bootstrap.plan().standing()).isEqualTo(Standing.USED);
+            assertThat(bootstrap.carryOut("")).isNotEqualTo(cluster);
         }
         assertThat(restoration().standing()).isEqualTo(Standing.FOUNDED);
     }
@@ -120,8 +120,8 @@ class SingleNodeBootstrapTest {
     void aRestoreKeepsClaimsAndTheirUnseenChanges() throws Exception {
         table.apply(2, 1, 1_000, editor -> editor.putClaim("", new Claimant(1, "host:10911", 9, false), 1_000));
         table.apply(3, 1, 1_000, editor -> editor.putHeld("orders@billing", 0, 2));
-        try (Founding founding = BackupFounding.prepare(settings(), backup(), true)) {
-            assertThat(founding.carryOut("")).isNotEmpty();
+        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), true)) {
+            assertThat(bootstrap.carryOut("")).isNotEmpty();
         }
 
         OffsetTable restored = LastTable.read(directory, FormatLevel.OLDEST).table();
@@ -131,32 +131,32 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void theNodeIsToldWhoFoundedItsClusterAndWithWhat() throws Exception {
+    void theNodeIsToldWhoBootstrappedItsClusterAndWithWhat() throws Exception {
         String cluster = joinCluster();
         Instant before = Instant.now();
-        String founded;
-        try (Founding founding = BackupFounding.prepare(settings(), backup(), true)) {
-            founded = founding.carryOut("drill");
+        String bootstrapped;
+        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), true)) {
+            bootstrapped = bootstrap.carryOut("drill");
         }
 
-        List<FoundingRecord> told = new ArrayList<>();
-        new FoundingFile(directory).tell(told::add);
-        assertThat(told).singleElement().satisfies(founding -> {
-            assertThat(founding.time()).isBetween(before, Instant.now());
-            assertThat(founding.user()).isEqualTo(System.getProperty("user.name"));
-            assertThat(founding.command()).isEqualTo("restore");
-            assertThat(founding.reason()).isEqualTo("drill");
-            assertThat(founding.index()).isEqualTo(1);
-            assertThat(founding.clusterId()).isEqualTo(founded);
-            assertThat(founding.replaced().split(",", -1)).containsExactly("older", cluster);
+        List<BootstrapRecord> told = new ArrayList<>();
+        new BootstrapFile(directory).tell(told::add);
+        assertThat(told).singleElement().satisfies(bootstrap -> {
+            assertThat(bootstrap.time()).isBetween(before, Instant.now());
+            assertThat(bootstrap.user()).isEqualTo(System.getProperty("user.name"));
+            assertThat(bootstrap.command()).isEqualTo("restore");
+            assertThat(bootstrap.reason()).isEqualTo("drill");
+            assertThat(bootstrap.index()).isEqualTo(1);
+            assertThat(bootstrap.clusterId()).isEqualTo(bootstrapped);
+            assertThat(bootstrap.replaced().split(",", -1)).containsExactly("older", cluster);
         });
     }
 
     @Test
     void anExportOfSomePositionsIsNoBackup() throws Exception {
         Path all = written(SnapshotOrigin.export("older", true));
-        try (Founding founding = BackupFounding.prepare(settings(), all, false)) {
-            assertThat(founding.plan().positions()).isEqualTo(1);
+        try (Founding bootstrap = BackupFounding.prepare(settings(), all, false)) {
+            assertThat(bootstrap.plan().positions()).isEqualTo(1);
         }
         Path some = written(SnapshotOrigin.export("older", false));
         assertThatThrownBy(() -> BackupFounding.prepare(settings(), some, false))
@@ -165,7 +165,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void aBackupIsNotFoundedWhileAnotherVotes() throws Exception {
+    void aBackupIsNotBootstrappedWhileAnotherVotes() throws Exception {
         String cluster = joinCluster();
         storeWithVoter(unnamed);
 
@@ -176,8 +176,8 @@ class SingleNodeBootstrapTest {
     }
 
     private FoundingPlan restoration() throws IOException {
-        try (Founding founding = BackupFounding.prepare(settings(), backup(), false)) {
-            return founding.plan();
+        try (Founding bootstrap = BackupFounding.prepare(settings(), backup(), false)) {
+            return bootstrap.plan();
         }
     }
 
@@ -195,15 +195,15 @@ class SingleNodeBootstrapTest {
     }
 
     private FoundingPlan recovery() throws IOException {
-        try (Founding founding = SurvivorFounding.prepare(settings(), false)) {
-            return founding.plan();
+        try (Founding bootstrap = SurvivorFounding.prepare(settings(), false)) {
+            return bootstrap.plan();
         }
     }
 
     /** Leaves the directory with an identity and without a storage. */
     private String joinCluster() throws Exception {
-        String cluster = new LoneFounder(IdentitySettings.of(settings()), directory)
-                .found(new LastTable(table, 1, 1, List.of()), "", "recover", "");
+        String cluster = new OfflineBootstrapper(IdentitySettings.of(settings()), directory)
+                .bootstrap(new LastTable(table, 1, 1, List.of()), "", "recover", "");
         Files.move(directory.raft(), temporary.resolve("unused"));
         return cluster;
     }

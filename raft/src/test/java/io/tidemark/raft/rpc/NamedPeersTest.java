@@ -84,7 +84,7 @@ class NamedPeersTest {
 
     @Test
     void certificateIsCheckedAgainstTheMembersNameInsteadOfItsListenAddress(@TempDir Path directory) throws Exception {
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         TlsFiles named = authority.issue("named", "DNS:" + member.getIp());
         serve("named", "127.0.0.1", tls(named));
         serve("unnamed", "127.0.0.2", tls(authority.issue("unnamed", "IP:127.0.0.2")));

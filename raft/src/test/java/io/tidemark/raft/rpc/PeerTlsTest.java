@@ -43,9 +43,9 @@ class PeerTlsTest {
     private final AtomicInteger served = new AtomicInteger();
 
     @BeforeAll
-    static void foundAuthorities() throws IOException {
-        authority = CertificateAuthority.found(directory.resolve("authority"));
-        stranger = CertificateAuthority.found(directory.resolve("stranger"));
+    static void createAuthorities() throws IOException {
+        authority = CertificateAuthority.create(directory.resolve("authority"));
+        stranger = CertificateAuthority.create(directory.resolve("stranger"));
     }
 
     @AfterEach

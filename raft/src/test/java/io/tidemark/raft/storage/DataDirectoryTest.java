@@ -118,7 +118,7 @@ class DataDirectoryTest {
         Files.writeString(directory.identityFile(), "old");
         DataDirectory next = directory.successor();
         NewStorage.create(next, new LogEnd.Place(7, 3));
-        Files.writeString(next.foundingFile(), "by whom");
+        Files.writeString(next.bootstrapFile(), "by whom");
         Files.writeString(next.identityFile(), "new");
         List<Path[]> moves = new ArrayList<>();
         moves.add(new Path[] {directory.identityFile(), root.resolve("identity.lost-1")});
@@ -128,7 +128,7 @@ class DataDirectoryTest {
             moves.add(new Path[] {next.log(), directory.log()});
         }
         moves.add(new Path[] {next.raft(), directory.raft()});
-        moves.add(new Path[] {next.foundingFile(), directory.foundingFile()});
+        moves.add(new Path[] {next.bootstrapFile(), directory.bootstrapFile()});
         for (Path[] move : moves.subList(0, steps)) {
             Files.move(move[0], move[1]);
         }
@@ -136,7 +136,7 @@ class DataDirectoryTest {
         directory.adoptSuccessor();
 
         assertThat(directory.identityFile()).hasContent("new");
-        assertThat(directory.foundingFile()).hasContent("by whom");
+        assertThat(directory.bootstrapFile()).hasContent("by whom");
         assertThat(new RaftMetaFile(directory).read().term()).isEqualTo(3);
         assertThat(LogEnd.open(directory).recorded().index()).isEqualTo(7);
         try (RocksLog log = RocksLog.open(directory.log(), true)) {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.tidemark.core.protocol.AnswerHeader;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreStatus;
-import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.BootstrapRecord;
 import io.tidemark.raft.thread.Threads;
 import io.tidemark.server.access.Caller;
 import java.time.Instant;
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes the audit log, one JSON object per line, to the logger {@value #LOGGER}. Thread-safe. A dedicated thread
- * writes the lines, so callers never block, except in {@link #tellFounding}.
+ * writes the lines, so callers never block, except in {@link #reportBootstrap}.
  *
  * <p>Each change gets its own line. An event that changed nothing, such as a commit that is rejected every few seconds,
  * gets one line immediately and one with a repeat count at the end of the minute. This keeps clients from rotating
@@ -97,17 +97,17 @@ public final class AuditLog implements AutoCloseable {
      * Logs who bootstrapped the cluster while the node was stopped. The line is written before this method returns, so
      * the node can then delete its record.
      */
-    public void tellFounding(FoundingRecord founding) {
+    public void reportBootstrap(BootstrapRecord bootstrap) {
         Map<String, Object> about = new LinkedHashMap<>();
-        about.put("user", founding.user());
-        about.put("clusterId", founding.clusterId());
-        about.put("replaced", founding.replaced());
-        if (!founding.reason().isEmpty()) {
-            about.put("reason", founding.reason());
+        about.put("user", bootstrap.user());
+        about.put("clusterId", bootstrap.clusterId());
+        about.put("replaced", bootstrap.replaced());
+        if (!bootstrap.reason().isEmpty()) {
+            about.put("reason", bootstrap.reason());
         }
         Caller nobody = new Caller(Caller.ANONYMOUS, "", ""); // an offline command has no account or address
-        AuditEvent event = new AuditEvent(nobody, founding.command(), about, AuditEvent.SUCCESS, Map.of());
-        write(founding.time(), event, founding.index(), 0);
+        AuditEvent event = new AuditEvent(nobody, bootstrap.command(), about, AuditEvent.SUCCESS, Map.of());
+        write(bootstrap.time(), event, bootstrap.index(), 0);
     }
 
     private void writeMissingCount() {

@@ -10,7 +10,7 @@ import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.AppenderBase;
-import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.BootstrapRecord;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.remoting.CapturedLog;
 import io.tidemark.server.remoting.FakeOffsetStore;
@@ -141,11 +141,11 @@ class AuditLogTest {
     }
 
     @Test
-    void whoFoundedAClusterWhileTheNodeWasStoppedIsWrittenBeforeTheNodeMayForgetIt() {
+    void whoBootstrappedAClusterWhileTheNodeWasStoppedIsWrittenBeforeTheNodeMayForgetIt() {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO);
                 FakeOffsetStore store = new FakeOffsetStore();
                 AuditLog log = new AuditLog(store)) {
-            log.tellFounding(new FoundingRecord(
+            log.reportBootstrap(new BootstrapRecord(
                     Instant.parse("2026-12-17T09:30:15Z"), "ops", "restore", 4_711, "new", "old,older", "disks lost"));
 
             String line = "{\"time\":\"2026-12-17T09:30:15Z\",\"node\":\"n1\","

@@ -91,12 +91,12 @@ class BackupAndRecoveryTest {
                     .contains("Bootstrapped cluster");
             survivor.start();
             cluster.awaitFollows(survivor);
-            requireTheFoundingIsInTheAuditLog(survivor, "recover");
+            requireTheBootstrapIsInTheAuditLog(survivor, "recover");
             before.requireKept(survivor);
             assertThat(offset(survivor, WITHOUT_THE_SURVIVOR)).isEmpty();
         }
         requireTheOldClusterDoesNotComeBackAndItsNodesCan(cluster, lost.get(0));
-        requireTheBackupFoundsACluster(cluster, lost.get(1), backup);
+        requireTheBackupBootstrapsACluster(cluster, lost.get(1), backup);
     }
 
     private static void fill(LocalCluster cluster) throws Exception {
@@ -155,7 +155,7 @@ class BackupAndRecoveryTest {
         cluster.awaitEqualReplicas();
     }
 
-    private static void requireTheBackupFoundsACluster(LocalCluster cluster, ClusterNode node, Path backup)
+    private static void requireTheBackupBootstrapsACluster(LocalCluster cluster, ClusterNode node, Path backup)
             throws Exception {
         String settings = settings(node);
         assertThat(run(1, "restore", backup.toString(), "--config", settings, "--replace", "--execute"))
@@ -172,7 +172,7 @@ class BackupAndRecoveryTest {
 
         node.start();
         cluster.awaitFollows(node);
-        requireTheFoundingIsInTheAuditLog(node, "restore");
+        requireTheBootstrapIsInTheAuditLog(node, "restore");
         LoadedSnapshot expected = new OffsetSnapshotLoader().load(backup);
         NodeStatusBody status = node.awaitStatus();
         assertThat(status.tableHash())
@@ -188,7 +188,7 @@ class BackupAndRecoveryTest {
     }
 
     /** The command wrote nothing there itself: the node told of it when it was started. */
-    private static void requireTheFoundingIsInTheAuditLog(ClusterNode node, String command) throws IOException {
+    private static void requireTheBootstrapIsInTheAuditLog(ClusterNode node, String command) throws IOException {
         String clusterId = node.awaitStatus().clusterId();
         assertThat(Files.readAllLines(node.logs().resolve("audit.log")))
                 .filteredOn(line -> line.contains("\"request\":\"" + command + "\""))

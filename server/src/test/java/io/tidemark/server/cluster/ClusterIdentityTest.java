@@ -63,7 +63,7 @@ class ClusterIdentityTest {
     private final WireRequests requests = new WireRequests();
 
     @BeforeAll
-    static void startTwoFounders(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directoryOfTheWaiting) {
+    static void startTwoBootstrapMembers(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directoryOfTheWaiting) {
         waiting = new LocalCluster(directoryOfTheWaiting, Collections.nCopies(3, "127.0.0.1"), NodeJvm.prepared());
         waiting.others(waiting.node("n3")).forEach(ClusterNode::startForming);
         waitingSinceNanos = System.nanoTime();
@@ -149,11 +149,11 @@ class ClusterIdentityTest {
         await("a minute has passed")
                 .atMost(LATE.multipliedBy(2))
                 .until(() -> System.nanoTime() - waitingSinceNanos >= LATE.toNanos());
-        for (ClusterNode founder : waiting.others(waiting.node("n3"))) {
-            founder.awaitOutput("to bootstrap a cluster, no response yet from [n3]");
-            assertThat(founder.isRunning()).isTrue();
-            assertThat(identity(founder)).as("the identity of %s", founder).doesNotExist();
-            try (RawClient client = WireRequests.connect(founder)) {
+        for (ClusterNode member : waiting.others(waiting.node("n3"))) {
+            member.awaitOutput("to bootstrap a cluster, no response yet from [n3]");
+            assertThat(member.isRunning()).isTrue();
+            assertThat(identity(member)).as("the identity of %s", member).doesNotExist();
+            try (RawClient client = WireRequests.connect(member)) {
                 assertThat(client.call(requests.query(KEY)).code()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
             }
         }

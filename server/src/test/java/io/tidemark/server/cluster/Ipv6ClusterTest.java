@@ -39,7 +39,7 @@ class Ipv6ClusterTest {
     @Test
     void clientAndCommandLineFindTheClusterThroughOneFollower() throws Exception {
         assumeTrue(FreePorts.isLocal(HOST), "this machine has no IPv6 loopback address");
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         IdentityFiles identity = authority.issue("nodes", "IP:" + HOST).own();
         LocalCluster cluster = clusters.create(directory, Collections.nCopies(2, HOST));
         cluster.set("electionTimeoutMillis", "3000");

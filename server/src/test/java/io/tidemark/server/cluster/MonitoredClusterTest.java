@@ -124,7 +124,7 @@ class MonitoredClusterTest {
     void aKilledLeaderIsSeenOnTheWebPageAndFiresAnAlertAlsoOverTls() throws Exception {
         assumeTrue(new InstalledProgram("prometheus").isThere(), "Prometheus is not on the PATH: no alert is tried");
         assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         TlsFiles certificate = authority.issue("nodes", "IP:127.0.0.1");
         LocalCluster cluster = clusters.create(directory, 3);
         cluster.set("tls.http.enable", "true");

@@ -34,8 +34,8 @@ class RaftTlsTest {
 
     @Test
     void nodesWithCertificatesFailOverAndNobodyElseIsTakenForOne() throws Exception {
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
-        CertificateAuthority stranger = CertificateAuthority.found(directory.resolve("stranger"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
+        CertificateAuthority stranger = CertificateAuthority.create(directory.resolve("stranger"));
         LocalCluster cluster = clusters.create(directory, 3);
         cluster.set("tls.server.mode", "permissive");
         cluster.set("tls.http.enable", "true");
@@ -70,7 +70,7 @@ class RaftTlsTest {
 
     @Test
     void whoWasRemovedIsRejectedAndWhoWasAwayLetsTheNewLeaderIn() throws Exception {
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         LocalCluster cluster = clusters.create(directory, List.of("127.0.0.1", "127.0.0.2", "127.0.0.3"));
         for (ClusterNode node : cluster.nodes()) {
             certify(node, authority);

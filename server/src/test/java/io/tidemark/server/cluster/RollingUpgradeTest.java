@@ -143,7 +143,7 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void clusterWithOneFounderOfThePreviousReleaseStartsAtItsLevel() {
+    void clusterWithOneBootstrapMemberOfThePreviousReleaseStartsAtItsLevel() {
         LocalCluster cluster = clusters.create(directory, 3, launcher());
         upgraded.addAll(List.of("n1", "n2"));
         cluster.form();

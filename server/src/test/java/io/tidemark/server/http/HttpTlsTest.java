@@ -38,7 +38,7 @@ class HttpTlsTest {
 
     @BeforeEach
     void listen() throws Exception {
-        authority = CertificateAuthority.found(directory.resolve("authority"));
+        authority = CertificateAuthority.create(directory.resolve("authority"));
         listener = HttpListener.start(
                 new HttpSettings(
                         "127.0.0.1",
@@ -72,7 +72,7 @@ class HttpTlsTest {
     void whoHasACertificateIsAnsweredAndNobodyElse() throws Exception {
         TlsFiles prometheus = authority.issue("prometheus");
         TlsFiles stranger =
-                CertificateAuthority.found(directory.resolve("stranger")).issue("prometheus");
+                CertificateAuthority.create(directory.resolve("stranger")).issue("prometheus");
         try (CapturedLog log = new CapturedLog(HttpListener.class)) {
             assertThat(client(Optional.of(prometheus)).get("/metrics").body()).isEqualTo("tidemark_leader 1");
             assertThat(log.lines()).isEmpty();

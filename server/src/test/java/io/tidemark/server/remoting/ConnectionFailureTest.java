@@ -59,7 +59,7 @@ class ConnectionFailureTest {
 
     @BeforeAll
     static void issueCertificates() throws IOException {
-        authority = CertificateAuthority.found(directory.resolve("authority"));
+        authority = CertificateAuthority.create(directory.resolve("authority"));
         node = authority.issue("node", "IP:" + HOST);
         withTls = Optional.of(authority.certificate());
     }
@@ -88,7 +88,7 @@ class ConnectionFailureTest {
 
     @Test
     void wrongCa() throws Exception {
-        Path other = CertificateAuthority.found(directory.resolve("other")).certificate();
+        Path other = CertificateAuthority.create(directory.resolve("other")).certificate();
         try (ServedStore served = serve(node, ClientAuth.NONE)) {
             assertCause(
                     port(served), Optional.of(other), "not from a trusted CA; pass the CA that issued it (--tls-ca");

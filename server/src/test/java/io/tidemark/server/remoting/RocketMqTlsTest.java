@@ -48,12 +48,12 @@ class RocketMqTlsTest {
 
     @BeforeAll
     static void startClients() throws Exception {
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         node = authority.issue("node", "IP:127.0.0.1");
         plain = start(false);
         encrypted = start(true);
         certified = startWith(authority.issue("billing"));
-        forged = startWith(CertificateAuthority.found(directory.resolve("another/authority"))
+        forged = startWith(CertificateAuthority.create(directory.resolve("another/authority"))
                 .issue("billing"));
     }
 

@@ -49,7 +49,7 @@ class ServerTlsTest {
 
     @BeforeEach
     void issueCertificate() throws Exception {
-        authority = CertificateAuthority.found(directory.resolve("authority"));
+        authority = CertificateAuthority.create(directory.resolve("authority"));
         files = authority.issue("node", "IP:127.0.0.1");
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);

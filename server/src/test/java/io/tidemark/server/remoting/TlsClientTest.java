@@ -49,8 +49,8 @@ class TlsClientTest {
 
     @BeforeAll
     static void issueCertificates() throws IOException {
-        authority = CertificateAuthority.found(directory.resolve("authority"));
-        stranger = CertificateAuthority.found(directory.resolve("stranger"));
+        authority = CertificateAuthority.create(directory.resolve("authority"));
+        stranger = CertificateAuthority.create(directory.resolve("stranger"));
         node = authority.issue("node", "IP:127.0.0.1");
         client = authority.issue("billing").own();
     }

@@ -36,7 +36,7 @@ class TlsSettingsTest {
 
     @BeforeAll
     static void issueCertificates() throws IOException {
-        CertificateAuthority authority = CertificateAuthority.found(directory.resolve("authority"));
+        CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         node = authority.issue("node");
         other = authority.issue("other");
     }

@@ -27,7 +27,7 @@ public final class CertificateAuthority {
     }
 
     /** Founds one in a new directory. */
-    public static CertificateAuthority found(Path directory) throws IOException {
+    public static CertificateAuthority create(Path directory) throws IOException {
         CertificateAuthority authority = new CertificateAuthority(Files.createDirectories(directory));
         List<String> request =
                 new ArrayList<>(List.of("req", "-x509", "-days", DAYS, "-subj", "/CN=" + directory.getFileName()));

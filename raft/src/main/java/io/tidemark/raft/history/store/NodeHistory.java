@@ -20,8 +20,8 @@ import io.tidemark.raft.history.HistorySample;
 import io.tidemark.raft.history.HistorySettings;
 import io.tidemark.raft.history.HistoryStatus;
 import io.tidemark.raft.history.KnownOffset;
-import io.tidemark.raft.identity.FoundingFile;
-import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.BootstrapFile;
+import io.tidemark.raft.identity.BootstrapRecord;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.storage.DataDirectory;
 import java.io.IOException;
@@ -53,10 +53,10 @@ public final class NodeHistory implements History, AutoCloseable {
      * Where a node keeps its history.
      *
      * @param root the node's data directory
-     * @param founding the restore or recovery that created the cluster, if this is the first start after it
+     * @param bootstrap the restore or recovery that created the cluster, if this is the first start after it
      * @param spareBytes the free space on the history's disk that the log and the snapshots do not need
      */
-    public record Site(Path root, String clusterId, Optional<FoundingRecord> founding, LongSupplier spareBytes) {
+    public record Site(Path root, String clusterId, Optional<BootstrapRecord> bootstrap, LongSupplier spareBytes) {
 
         /** Describes a node. Call it before the node reports its founding, which deletes the record. */
         public static Site of(StoreSettings settings, String clusterId, OffsetTable table) {
@@ -64,7 +64,7 @@ public final class NodeHistory implements History, AutoCloseable {
             return new Site(
                     directory.root(),
                     clusterId,
-                    new FoundingFile(directory).peek(),
+                    new BootstrapFile(directory).peek(),
                     new SpareSpace(directory, settings, table));
         }
     }
@@ -85,12 +85,12 @@ public final class NodeHistory implements History, AutoCloseable {
         this.table = table;
         this.peers = peers;
         DataDirectory directory = DataDirectory.at(site.root());
-        Lineage lineage = site.founding()
-                .map(founding ->
-                        new Lineage(site.clusterId(), founding.replaced().split(",", -1)[0], founding.index()))
+        Lineage lineage = site.bootstrap()
+                .map(bootstrap ->
+                        new Lineage(site.clusterId(), bootstrap.replaced().split(",", -1)[0], bootstrap.index()))
                 .orElseGet(() -> new Lineage(site.clusterId(), "", 0));
-        boolean recovered = site.founding()
-                .filter(founding -> founding.command().equals("recover"))
+        boolean recovered = site.bootstrap()
+                .filter(bootstrap -> bootstrap.command().equals("recover"))
                 .isPresent();
         this.writer = new HistoryWriter(
                 directory.history(), settings, lineage, recovered, table, site.spareBytes(), troubles);

@@ -13,7 +13,7 @@ import io.tidemark.raft.history.HistorySample;
 import io.tidemark.raft.history.HistorySettings;
 import io.tidemark.raft.history.HistoryStatus;
 import io.tidemark.raft.history.KnownOffset;
-import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.BootstrapRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -267,13 +267,13 @@ class HistoryRecoveryTest extends HistoryFixture {
     /** Starts a new cluster from a backup of the log, with a file to import. */
     private SimulatedNode restore(SimulatedNode node, String origin, byte[] export) throws IOException {
         Files.write(Files.createDirectories(node.root).resolve("history.import"), export);
-        return found(node, "restore", origin);
+        return bootstrap(node, "restore", origin);
     }
 
-    private SimulatedNode found(SimulatedNode node, String command, String origin) {
+    private SimulatedNode bootstrap(SimulatedNode node, String command, String origin) {
         node.clusterId = "successor";
-        node.founding =
-                Optional.of(new FoundingRecord(Instant.EPOCH, "", command, log.size(), "successor", origin, ""));
+        node.bootstrap =
+                Optional.of(new BootstrapRecord(Instant.EPOCH, "", command, log.size(), "successor", origin, ""));
         node.start(log).awaitRecording();
         return node;
     }
@@ -314,9 +314,10 @@ class HistoryRecoveryTest extends HistoryFixture {
         recovered.close();
         restored.close();
 
-        assertThat(revisions(found(recovered, "recover", "cluster").events(ALL)))
+        assertThat(revisions(bootstrap(recovered, "recover", "cluster").events(ALL)))
                 .containsExactly(reset);
-        assertThat(found(restored, "restore", "cluster").events(ALL).items()).isEmpty();
+        assertThat(bootstrap(restored, "restore", "cluster").events(ALL).items())
+                .isEmpty();
     }
 
     @Test
@@ -327,7 +328,7 @@ class HistoryRecoveryTest extends HistoryFixture {
         node.close();
         log.remove(1);
 
-        found(node, "recover", "cluster");
+        bootstrap(node, "recover", "cluster");
         commit(2 * SECOND, 0, 101);
         commit(10 * SECOND, 0, 102);
         node.catchUp(log);

@@ -25,7 +25,7 @@ import io.tidemark.raft.history.HistorySample;
 import io.tidemark.raft.history.HistorySettings;
 import io.tidemark.raft.history.HistoryStatus;
 import io.tidemark.raft.history.KnownOffset;
-import io.tidemark.raft.identity.FoundingRecord;
+import io.tidemark.raft.identity.BootstrapRecord;
 import io.tidemark.raft.start.Troubles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -52,7 +52,7 @@ final class SimulatedNode implements AutoCloseable {
 
     HistorySettings settings = HistorySettings.DEFAULT;
     String clusterId = "cluster";
-    Optional<FoundingRecord> founding = Optional.empty();
+    Optional<BootstrapRecord> bootstrap = Optional.empty();
 
     /** The nodes that this node can reach. */
     volatile List<SimulatedNode> reachable = List.of();
@@ -85,7 +85,7 @@ final class SimulatedNode implements AutoCloseable {
         table = OffsetTable.empty(FormatLevel.HISTORY);
         NodeHistory started = new NodeHistory(
                 settings,
-                new NodeHistory.Site(root, clusterId, founding, () -> spareBytes.getAsLong()),
+                new NodeHistory.Site(root, clusterId, bootstrap, () -> spareBytes.getAsLong()),
                 table,
                 this::read,
                 new Peers(),

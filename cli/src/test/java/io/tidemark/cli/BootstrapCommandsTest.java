@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code restore} and {@code recover}, as far as they know nothing of a node's files. */
-class FoundingCommandsTest {
+class BootstrapCommandsTest {
 
     private static final String AGREED = " --lose-acknowledged-commits";
 
@@ -79,7 +79,7 @@ class FoundingCommandsTest {
     }
 
     @Test
-    void anEarlierFoundingThatWasFinishedIsTold() {
+    void anEarlierBootstrapThatWasFinishedIsTold() {
         assertThat(run("restore b.json --config finished --execute").err())
                 .contains("An earlier bootstrap was interrupted in /data. It is finished now.")
                 .contains("Nothing else was changed: ");

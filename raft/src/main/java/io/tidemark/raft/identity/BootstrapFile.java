@@ -21,31 +21,31 @@ import org.slf4j.LoggerFactory;
  * deletes the file, so the record is reported at least once. A second bootstrap before that start replaces the file,
  * because the first cluster never ran.
  */
-public final class FoundingFile {
+public final class BootstrapFile {
 
-    private static final Logger LOG = LoggerFactory.getLogger(FoundingFile.class);
+    private static final Logger LOG = LoggerFactory.getLogger(BootstrapFile.class);
 
     private final ChecksummedFile file;
 
-    public FoundingFile(DataDirectory directory) {
-        this.file = new ChecksummedFile(directory.foundingFile(), "founding");
+    public BootstrapFile(DataDirectory directory) {
+        this.file = new ChecksummedFile(directory.bootstrapFile(), "founding");
     }
 
-    void write(FoundingRecord founding) throws IOException {
+    void write(BootstrapRecord bootstrap) throws IOException {
         Map<String, String> fields = new LinkedHashMap<>();
-        fields.put("time", founding.time().toString());
-        fields.put("user", founding.user());
-        fields.put("command", founding.command());
-        fields.put("index", Long.toString(founding.index()));
-        fields.put("clusterId", founding.clusterId());
-        fields.put("replaced", founding.replaced());
+        fields.put("time", bootstrap.time().toString());
+        fields.put("user", bootstrap.user());
+        fields.put("command", bootstrap.command());
+        fields.put("index", Long.toString(bootstrap.index()));
+        fields.put("clusterId", bootstrap.clusterId());
+        fields.put("replaced", bootstrap.replaced());
         // A reason may contain line breaks, which the file cannot hold.
-        fields.put("reason", URLEncoder.encode(founding.reason(), StandardCharsets.UTF_8));
+        fields.put("reason", URLEncoder.encode(bootstrap.reason(), StandardCharsets.UTF_8));
         file.write(fields);
     }
 
     /** Passes the record to the listener if the file exists, and deletes the file after the listener returns. */
-    public void tell(Consumer<FoundingRecord> listener) {
+    public void tell(Consumer<BootstrapRecord> listener) {
         if (!file.exists()) {
             return;
         }
@@ -58,7 +58,7 @@ public final class FoundingFile {
     }
 
     /** Returns the record and keeps the file. Returns empty if the file is missing or unreadable. */
-    public Optional<FoundingRecord> peek() {
+    public Optional<BootstrapRecord> peek() {
         try {
             return file.exists() ? Optional.of(read()) : Optional.empty();
         } catch (IOException e) {
@@ -67,10 +67,10 @@ public final class FoundingFile {
         }
     }
 
-    private FoundingRecord read() throws IOException {
+    private BootstrapRecord read() throws IOException {
         Map<String, String> fields = file.read();
         try {
-            return new FoundingRecord(
+            return new BootstrapRecord(
                     Instant.parse(fields.getOrDefault("time", "")),
                     fields.getOrDefault("user", ""),
                     fields.getOrDefault("command", ""),

@@ -30,14 +30,14 @@ import org.slf4j.LoggerFactory;
  * records the old cluster's id, and old nodes that see this refuse to start; see {@link ForeignCheck}. Used by one
  * thread, which holds the directory's lock.
  */
-public final class LoneFounder {
+public final class OfflineBootstrapper {
 
-    private static final Logger LOG = LoggerFactory.getLogger(LoneFounder.class);
+    private static final Logger LOG = LoggerFactory.getLogger(OfflineBootstrapper.class);
 
     private final IdentitySettings settings;
     private final DataDirectory directory;
 
-    public LoneFounder(IdentitySettings settings, DataDirectory directory) {
+    public OfflineBootstrapper(IdentitySettings settings, DataDirectory directory) {
         this.settings = settings;
         this.directory = directory;
     }
@@ -70,13 +70,13 @@ public final class LoneFounder {
      * deletes the staging directory.
      *
      * @param origin the cluster that the offsets came from, or "" if it is unknown
-     * @param command the command's name, for the {@link FoundingRecord}
+     * @param command the command's name, for the {@link BootstrapRecord}
      * @param reason the operator's reason, or ""
      * @return the new cluster's id
      */
-    public String found(LastTable offsets, String origin, String command, String reason)
+    public String bootstrap(LastTable offsets, String origin, String command, String reason)
             throws StoreStartException, IOException {
-        return found(
+        return bootstrap(
                 offsets,
                 origin,
                 command,
@@ -91,10 +91,10 @@ public final class LoneFounder {
                         settings.address()));
     }
 
-    /** Like {@link #found}, for offsets that were read from this directory. Keeps the log entries after the snapshot. */
-    public String foundFromOwnLog(LastTable offsets, String origin, String command, String reason)
+    /** Like {@link #bootstrap}, for offsets that were read from this directory. Keeps the log entries after the snapshot. */
+    public String bootstrapFromOwnLog(LastTable offsets, String origin, String command, String reason)
             throws StoreStartException, IOException {
-        return found(
+        return bootstrap(
                 offsets,
                 origin,
                 command,
@@ -109,7 +109,7 @@ public final class LoneFounder {
         void write(DataDirectory next, SnapshotOrigin owner) throws StoreStartException, IOException;
     }
 
-    private String found(
+    private String bootstrap(
             LastTable offsets,
             String origin,
             String command,
@@ -119,8 +119,8 @@ public final class LoneFounder {
             throws StoreStartException, IOException {
         String clusterId = UUID.randomUUID().toString();
         String incarnation = UUID.randomUUID().toString();
-        TreeMap<String, Founder> founders = new TreeMap<>();
-        founders.put(settings.nodeId(), new Founder(incarnation, settings.address()));
+        TreeMap<String, BootstrapMember> bootstrapMembers = new TreeMap<>();
+        bootstrapMembers.put(settings.nodeId(), new BootstrapMember(incarnation, settings.address()));
         String replaced = replaced(origin);
         long index = Math.max(1, offsets.index()); // a table with no applied entries has index 0
 
@@ -135,12 +135,12 @@ public final class LoneFounder {
                 throw new IOException("the disk returned different data than was written: wrote " + expected + " to "
                         + next.root() + ", read " + found + ". Nothing was changed.");
             }
-            FoundingRecord founding = new FoundingRecord(
+            BootstrapRecord bootstrap = new BootstrapRecord(
                     Instant.now(), System.getProperty("user.name", ""), command, index, clusterId, replaced, reason);
-            new FoundingFile(next).write(founding);
+            new BootstrapFile(next).write(bootstrap);
             new IdentityFile(next)
                     .write(new StoredIdentity(
-                            clusterId, settings.nodeId(), incarnation, founders, replaced, initialFormatLevel));
+                            clusterId, settings.nodeId(), incarnation, bootstrapMembers, replaced, initialFormatLevel));
         } catch (Throwable e) {
             dropUnfinished(e);
             throw e;

@@ -13,39 +13,39 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class FoundingFileTest {
+class BootstrapFileTest {
 
-    private static final FoundingRecord FOUNDING = new FoundingRecord(
+    private static final BootstrapRecord BOOTSTRAP = new BootstrapRecord(
             Instant.ofEpochMilli(1_234), "ops", "restore", 4_711, "new", "old,older", "磁盘 100%\na=b+c");
 
     @TempDir
     Path root;
 
-    private final List<FoundingRecord> heard = new ArrayList<>();
+    private final List<BootstrapRecord> heard = new ArrayList<>();
 
     @Test
     void isToldUntilItWasHeardAndThenNoMore() throws IOException {
-        FoundingFile file = new FoundingFile(DataDirectory.at(root));
-        file.write(FOUNDING);
+        BootstrapFile file = new BootstrapFile(DataDirectory.at(root));
+        file.write(BOOTSTRAP);
 
-        assertThatThrownBy(() -> file.tell(founding -> {
+        assertThatThrownBy(() -> file.tell(bootstrap -> {
                     throw new IllegalStateException("the process ends");
                 }))
                 .hasMessage("the process ends");
         file.tell(heard::add);
         file.tell(heard::add);
 
-        assertThat(heard).containsExactly(FOUNDING);
+        assertThat(heard).containsExactly(BOOTSTRAP);
     }
 
     @Test
     void aCorruptOneIsNotBelievedAndStaysForAPerson() throws IOException {
         DataDirectory directory = DataDirectory.at(root);
-        Files.writeString(directory.foundingFile(), "damaged");
+        Files.writeString(directory.bootstrapFile(), "damaged");
 
-        new FoundingFile(directory).tell(heard::add);
+        new BootstrapFile(directory).tell(heard::add);
 
         assertThat(heard).isEmpty();
-        assertThat(directory.foundingFile()).hasContent("damaged");
+        assertThat(directory.bootstrapFile()).hasContent("damaged");
     }
 }

@@ -13,22 +13,22 @@ import java.util.Locale;
  * founded}, {@code opposed} when something speaks against it, or {@code finished} when an earlier founding had been
  * interrupted there. The new cluster is called after what it was founded with, and after the reason.
  */
-public final class ScriptedFounder implements ClusterFounder {
+public final class ScriptedBootstrapper implements ClusterFounder {
 
     @Override
     public Founding withBackup(String settings, String backup, boolean execute) throws IOException {
         if (backup.equals("damaged")) {
             throw new IOException("damaged: it is cut off. Nothing was changed.");
         }
-        return founding(settings, "of-" + backup, execute);
+        return bootstrap(settings, "of-" + backup, execute);
     }
 
     @Override
     public Founding withRemains(String settings, boolean execute) {
-        return founding(settings, "of-remains", execute);
+        return bootstrap(settings, "of-remains", execute);
     }
 
-    private static Founding founding(String settings, String clusterId, boolean execute) {
+    private static Founding bootstrap(String settings, String clusterId, boolean execute) {
         boolean opposed = settings.equals("opposed");
         boolean finished = settings.equals("finished");
         Standing standing = opposed

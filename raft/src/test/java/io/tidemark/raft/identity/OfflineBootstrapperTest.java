@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class LoneFounderTest {
+class OfflineBootstrapperTest {
 
     @TempDir
     Path temporary;
 
     @Test
-    void aFoundingThatFailsLeavesNothingOnTheDisks() {
+    void aBootstrapThatFailsLeavesNothingOnTheDisks() {
         DataDirectory directory = new DataDirectory(temporary.resolve("n1"), temporary.resolve("disk"));
         IdentitySettings settings =
                 new IdentitySettings("n1", new TreeMap<>(Map.of("n1", new Endpoint("127.0.0.1", 1))), false);
@@ -30,7 +30,7 @@ class LoneFounderTest {
         LastTable offsets = new LastTable(table, 1, 1, List.of());
 
         // The last file but one has no place for a second line.
-        assertThatThrownBy(() -> new LoneFounder(settings, directory).found(offsets, "", "two\nlines", ""))
+        assertThatThrownBy(() -> new OfflineBootstrapper(settings, directory).bootstrap(offsets, "", "two\nlines", ""))
                 .isInstanceOf(IllegalArgumentException.class);
 
         assertThat(directory.successor().root()).doesNotExist();

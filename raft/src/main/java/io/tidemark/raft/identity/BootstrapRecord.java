@@ -13,5 +13,5 @@ import java.time.Instant;
  * @param replaced the ids of the clusters that it replaced, comma separated; the first is the offsets' cluster
  * @param reason the reason that the user gave, or ""
  */
-public record FoundingRecord(
+public record BootstrapRecord(
         Instant time, String user, String command, long index, String clusterId, String replaced, String reason) {}

@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The steps shared by the commands that bootstrap a cluster: select the node, print the plan, execute it. */
-final class FoundingSteps {
+final class BootstrapSteps {
 
     private static final List<String> COLUMNS =
             List.of("node", "directory", "clusterId", "index", "term", "time", "positions", "tableHash");
@@ -38,7 +38,7 @@ final class FoundingSteps {
 
     /** Prepares the bootstrap on a node. */
     interface Preparation {
-        Founding prepare(ClusterFounder founder, String settings, boolean execute) throws IOException;
+        Founding prepare(ClusterFounder bootstrapper, String settings, boolean execute) throws IOException;
     }
 
     /** Explains the plan and checks that the user has given the options that it requires. */
@@ -61,9 +61,9 @@ final class FoundingSteps {
                     ExitCode.USAGE,
                     "--config is missing, and TIDEMARK_NODE_ID is not set. Name the node's settings file.");
         }
-        ClusterFounder founder = NodeClasses.find(ClusterFounder.class, "the bootstrap code");
-        try (Founding founding = preparation.prepare(founder, config, plans.execute())) {
-            FoundingPlan plan = founding.plan();
+        ClusterFounder bootstrapper = NodeClasses.find(ClusterFounder.class, "the bootstrap code");
+        try (Founding bootstrap = preparation.prepare(bootstrapper, config, plans.execute())) {
+            FoundingPlan plan = bootstrap.plan();
             if (plan.finished()) {
                 terminal.say("An earlier bootstrap was interrupted in " + plan.directory() + ". It is finished now.");
             }
@@ -78,7 +78,7 @@ final class FoundingSteps {
             String objection = plan.objection().isEmpty() ? condition.missing(plan) : plan.objection();
             String nothing = plan.finished() ? "Nothing else" : "Nothing";
             if (plans.admits(terminal, objection, nothing) && plans.approves(terminal)) {
-                String clusterId = founding.carryOut(reason.text());
+                String clusterId = bootstrap.carryOut(reason.text());
                 terminal.say("Bootstrapped cluster " + clusterId + " with "
                         + ChangePlan.count(plan.positions(), "position") + " and verified the table hash "
                         + plan.tableHash() + ".");
