@@ -142,7 +142,7 @@ class BackupCommandTest {
 
         private final String name;
         private final String role;
-        private final ScriptedNode node = new ScriptedNode(this::answer);
+        private final ScriptedNode node = new ScriptedNode(this::respond);
         private volatile byte[] file = new byte[0];
         private volatile long endsBefore = Long.MAX_VALUE;
 
@@ -157,7 +157,7 @@ class BackupCommandTest {
                     .count();
         }
 
-        private void answer(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
+        private void respond(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
             if (request.code() == RequestCode.NODE_STATUS) {
                 peer.send(RemotingCommand.response(request, 0, null, ExtFields.EMPTY, status()));
                 return;

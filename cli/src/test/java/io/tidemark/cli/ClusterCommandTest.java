@@ -24,7 +24,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void statusShowsNodesThatAnswerThatDoNotAndThatWereNotAsked() {
+    void statusShowsNodesThatRespondThatDoNotAndThatWereNotAsked() {
         CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);
 
         assertThat(result.exitCode()).isZero();
@@ -84,7 +84,7 @@ class ClusterCommandTest {
 
     /** The delay is above the client's default limits for a status (1 s) and for silence (2 s). */
     @Test
-    void statusWaitsForASlowNodeAsLongAsTheAnswerTimeoutAllows() {
+    void statusWaitsForASlowNodeAsLongAsTheResponseTimeoutAllows() {
         node.reportsStatusAfter(Duration.ofMillis(2_500));
 
         assertThat(run("cluster status --answer-timeout 60 --server " + node.address())
@@ -96,7 +96,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void longAnswerTimeoutLetsOtherCommandsFindASlowNode() {
+    void longResponseTimeoutLetsOtherCommandsFindASlowNode() {
         node.reportsStatusAfter(Duration.ofMillis(1_200));
 
         assertThat(run("groups list --answer-timeout 30 --server " + node.address())

@@ -38,7 +38,7 @@ class MemberCommandTest {
 
     @Test
     void listAsksTheLeaderThatAFollowerNames() throws IOException {
-        try (ScriptedNode follower = new ScriptedNode(leader::answer)) {
+        try (ScriptedNode follower = new ScriptedNode(leader::respond)) {
             CommandRun result = run("member list --server " + follower.address());
 
             assertThat(result.exitCode()).isZero();
@@ -248,7 +248,7 @@ class MemberCommandTest {
     private static final class Leader implements AutoCloseable {
 
         private final Queue<Behaviour> steps = new ArrayDeque<>();
-        private final ScriptedNode node = new ScriptedNode(this::answer);
+        private final ScriptedNode node = new ScriptedNode(this::respond);
         private volatile String leaderClient = address();
         private volatile String clusterId = "uuid";
 
@@ -268,7 +268,7 @@ class MemberCommandTest {
             node.close();
         }
 
-        private void answer(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
+        private void respond(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
             if (request.code() != RequestCode.NODE_STATUS) {
                 steps.remove().on(request, peer);
                 return;

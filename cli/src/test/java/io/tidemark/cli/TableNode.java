@@ -50,7 +50,7 @@ public final class TableNode implements AutoCloseable {
     /** When an offset of all groups last changed, 2026-01-01T00:00:00Z. */
     private static final long MOVED_MILLIS = 1_767_225_600_000L;
 
-    private final ScriptedNode node = new ScriptedNode(this::answer);
+    private final ScriptedNode node = new ScriptedNode(this::respond);
     private final Map<PositionKey, Long> offsets =
             new TreeMap<>(Comparator.comparing(PositionKey::row).thenComparing(PositionKey::queueId));
     private final Set<PositionKey> held = new HashSet<>();
@@ -176,7 +176,7 @@ public final class TableNode implements AutoCloseable {
         node.close();
     }
 
-    private synchronized void answer(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
+    private synchronized void respond(RemotingCommand request, ScriptedNode.Peer peer) throws IOException {
         ErrorKind kind = failure;
         if (kind != null && request.code() == failingCode && successesBefore-- <= 0) {
             reject(peer, request, kind, "as the test wants");
@@ -217,14 +217,14 @@ public final class TableNode implements AutoCloseable {
             case RequestCode.LIST_OFFSETS -> send(peer, request, page(), describe(row -> true));
             case RequestCode.DELETE_OFFSETS -> sendChanged(peer, request, delete(request));
             case RequestCode.CLONE_GROUP -> sendChanged(peer, request, cloneGroup(request));
-            case RequestCode.LIST_BROKERS, RequestCode.FORGET_BROKER -> answerAboutBrokers(peer, request);
+            case RequestCode.LIST_BROKERS, RequestCode.FORGET_BROKER -> respondAboutBrokers(peer, request);
             case RequestCode.WRITE_SNAPSHOT ->
                 send(peer, request, AnswerHeader.success(revision).toFields());
             default -> reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());
         }
     }
 
-    private void answerAboutBrokers(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
+    private void respondAboutBrokers(ScriptedNode.Peer peer, RemotingCommand request) throws IOException {
         BrokerListBody list = brokers;
         if (list == null) {
             reject(peer, request, ErrorKind.UNSUPPORTED, "code " + request.code());

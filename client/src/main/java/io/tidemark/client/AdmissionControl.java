@@ -10,20 +10,20 @@ import java.util.concurrent.ExecutionException;
 final class AdmissionControl {
 
     private final WaitingPositions waiting;
-    private final AnswerThread answers;
+    private final ResponseThread responseThread;
 
-    AdmissionControl(WaitingPositions waiting, AnswerThread answers) {
+    AdmissionControl(WaitingPositions waiting, ResponseThread responseThread) {
         this.waiting = waiting;
-        this.answers = answers;
+        this.responseThread = responseThread;
     }
 
     /** Starts a request without blocking. The future fails at once if the request is invalid or the client is full. */
     <T> CompletableFuture<T> start(Call.Maker<T> maker) {
         try {
             Call<T> call = maker.make();
-            answers.requireCapacity();
+            responseThread.requireCapacity();
             waiting.take(call.positions());
-            return answers.handOut(
+            return responseThread.handOut(
                     call.positions(),
                     run(call, System.nanoTime() + call.deadline().toNanos()));
         } catch (TidemarkException e) {
@@ -48,8 +48,8 @@ final class AdmissionControl {
         try {
             return result.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof TidemarkException answered) {
-                throw answered.thrownHere();
+            if (e.getCause() instanceof TidemarkException reported) {
+                throw reported.thrownHere();
             }
             throw new IllegalStateException("a request ended unexpectedly", e);
         } catch (InterruptedException e) {
@@ -69,6 +69,6 @@ final class AdmissionControl {
             waiting.release(call.positions());
             throw e;
         }
-        return begun.whenComplete((answer, failure) -> waiting.release(call.positions()));
+        return begun.whenComplete((response, failure) -> waiting.release(call.positions()));
     }
 }

@@ -62,7 +62,7 @@ public final class Bookmarks {
         return admission.await(calls.single(
                 1,
                 Request.read(RequestCode.LIST_BOOKMARKS, fields),
-                answer -> BookmarkListBody.decode(answer.body()).bookmarks().stream()
+                response -> BookmarkListBody.decode(response.body()).bookmarks().stream()
                         .map(Bookmarks::bookmark)
                         .toList()));
     }
@@ -79,7 +79,8 @@ public final class Bookmarks {
         GroupPage<GroupPosition> page;
         do {
             ExtFields fields = new BookmarkRequestHeader(name, named(group), after).toFields();
-            page = admission.await(calls.single(1, Request.read(RequestCode.READ_BOOKMARK, fields), Answer::positions));
+            page = admission.await(
+                    calls.single(1, Request.read(RequestCode.READ_BOOKMARK, fields), NodeResponse::positions));
             for (GroupPosition position : page.items()) {
                 taker.accept(new Position(position.key(), position.offset()));
                 after = position.key().row();
@@ -89,7 +90,7 @@ public final class Bookmarks {
 
     private ChangeAnswer change(int code, String name, Optional<String> group, String reason) throws TidemarkException {
         Request request = Request.change(code, new BookmarkRequestHeader(name, named(group), "").toFields());
-        return admission.await(calls.single(1, request.by(Operation.author(reason, 0)), Answer::changed));
+        return admission.await(calls.single(1, request.by(Operation.author(reason, 0)), NodeResponse::changed));
     }
 
     /** Rejects an empty name, which a node would treat as all groups. */

@@ -89,8 +89,8 @@ public final class BrokerQueues implements AutoCloseable {
             }
             topics = connection.ask(
                     Request.read(GET_ALL_TOPIC_CONFIG, ExtFields.EMPTY),
-                    answer -> Objects.requireNonNullElse(
-                            JsonBody.decode(answer.body(), TopicTable.class, "not a table of topics")
+                    response -> Objects.requireNonNullElse(
+                            JsonBody.decode(response.body(), TopicTable.class, "not a table of topics")
                                     .topicConfigTable(),
                             Map.of()));
             allTopics = topics;
@@ -99,13 +99,13 @@ public final class BrokerQueues implements AutoCloseable {
     }
 
     /** Returns empty if the broker does not support the request. */
-    private static Optional<Integer> readableQueuesIn(Answer answer) throws TidemarkException {
-        if (answer.is(ErrorKind.UNSUPPORTED)) {
+    private static Optional<Integer> readableQueuesIn(NodeResponse response) throws TidemarkException {
+        if (response.is(ErrorKind.UNSUPPORTED)) {
             return Optional.empty();
-        } else if (answer.hasCode(ResponseCode.TOPIC_NOT_EXIST)) {
+        } else if (response.hasCode(ResponseCode.TOPIC_NOT_EXIST)) {
             return Optional.of(0);
         }
-        return Optional.of(JsonBody.decode(answer.body(), TopicConfig.class, "not a topic's configuration")
+        return Optional.of(JsonBody.decode(response.body(), TopicConfig.class, "not a topic's configuration")
                 .readQueueNums());
     }
 
@@ -152,12 +152,13 @@ public final class BrokerQueues implements AutoCloseable {
                 queue(topic, queueId).add("index", offset).add("count", 1).build();
         Matcher position = connection.ask(
                 Request.read(QUERY_CONSUME_QUEUE, entry),
-                answer -> LOG_POSITION.matcher(new String(answer.body(), UTF_8)));
+                response -> LOG_POSITION.matcher(new String(response.body(), UTF_8)));
         if (!position.find()) {
             return false;
         }
         ExtFields message = ExtFields.of(FieldName.OFFSET, position.group(1));
-        return connection.ask(Request.read(VIEW_MESSAGE_BY_ID, message), answer -> storeMillis(answer.body()) < millis);
+        return connection.ask(
+                Request.read(VIEW_MESSAGE_BY_ID, message), response -> storeMillis(response.body()) < millis);
     }
 
     private static long storeMillis(byte[] message) {
@@ -181,6 +182,7 @@ public final class BrokerQueues implements AutoCloseable {
 
     private long offset(int code, ExtFields.Builder fields) throws TidemarkException {
         return connection.ask(
-                Request.read(code, fields.build()), answer -> answer.fields().requireLong(FieldName.OFFSET));
+                Request.read(code, fields.build()),
+                response -> response.fields().requireLong(FieldName.OFFSET));
     }
 }

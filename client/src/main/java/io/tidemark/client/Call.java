@@ -16,9 +16,9 @@ import java.util.function.LongFunction;
 record Call<T>(int positions, Duration deadline, boolean changes, LongFunction<CompletableFuture<T>> work) {
 
     /** Returns this call with its result transformed. */
-    <U> Call<U> map(Function<T, U> answer) {
+    <U> Call<U> map(Function<T, U> result) {
         return new Call<>(
-                positions, deadline, changes, until -> work.apply(until).thenApply(answer));
+                positions, deadline, changes, until -> work.apply(until).thenApply(result));
     }
 
     /** Creates a call, or throws if the request is invalid. */

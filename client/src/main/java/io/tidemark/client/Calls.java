@@ -49,11 +49,11 @@ final class Calls {
 
     Call<Long> commitByOperator(List<Position> positions, AuthorHeader author) throws InvalidRequestException {
         return single(
-                positions.size(), Request.commitByOperator(checked(positions)).by(author), Answer::revision);
+                positions.size(), Request.commitByOperator(checked(positions)).by(author), NodeResponse::revision);
     }
 
     Call<ChangeAnswer> reset(List<Position> positions, AuthorHeader author) throws InvalidRequestException {
-        return single(positions.size(), Request.reset(checked(positions)).by(author), Answer::changed);
+        return single(positions.size(), Request.reset(checked(positions)).by(author), NodeResponse::changed);
     }
 
     Call<ChangeAnswer> restore(List<Position> positions, List<PositionKey> removals, AuthorHeader author)
@@ -63,37 +63,37 @@ final class Calls {
         return single(
                 positions.size() + removals.size(),
                 Request.restore(positions, removals).by(author),
-                Answer::changed);
+                NodeResponse::changed);
     }
 
     Call<ChangeAnswer> delete(OffsetSelection selection, AuthorHeader author) {
         return single(
-                1, Request.delete(selection.toHeader(options.brokerName())).by(author), Answer::changed);
+                1, Request.delete(selection.toHeader(options.brokerName())).by(author), NodeResponse::changed);
     }
 
     Call<ChangeAnswer> cloneGroup(GroupClone clone, AuthorHeader author) {
         return single(
-                1, Request.cloneGroup(clone.toHeader(options.brokerName())).by(author), Answer::changed);
+                1, Request.cloneGroup(clone.toHeader(options.brokerName())).by(author), NodeResponse::changed);
     }
 
     Call<ChangeAnswer> forgetBroker(String name, AuthorHeader author) {
-        return single(1, Request.forgetBroker(name).by(author), Answer::changed);
+        return single(1, Request.forgetBroker(name).by(author), NodeResponse::changed);
     }
 
     /** Creates the call of one request, with the client's deadline. */
-    <T> Call<T> single(int positions, Request request, Answer.Reader<T> reader) {
+    <T> Call<T> single(int positions, Request request, NodeResponse.Reader<T> reader) {
         return new Call<>(
                 positions, options.deadline(), request.changes(), until -> requests.ask(request, reader, until));
     }
 
     /** As {@link #single}, at one node and without retries. */
-    <T> Call<T> singleAt(ServerAddress node, Request request, Answer.Reader<T> reader) {
+    <T> Call<T> singleAt(ServerAddress node, Request request, NodeResponse.Reader<T> reader) {
         return new Call<>(
                 1, options.deadline(), request.changes(), until -> requests.askAt(node, request, reader, until));
     }
 
     /** Creates the call that reads one page, with the options' deadline. */
-    <T> Call<T> page(Request request, Answer.Reader<T> reader, ReadOptions how) {
+    <T> Call<T> page(Request request, NodeResponse.Reader<T> reader, ReadOptions how) {
         return new Call<>(1, deadlineOf(how), false, until -> requests.ask(request, reader, until));
     }
 
@@ -112,19 +112,19 @@ final class Calls {
     Call<TimedOffset> fetchTimed(PositionKey key, ReadOptions how) throws InvalidRequestException {
         requireValid(key);
         Request request = Request.query(List.of(key), how.consistency(), how.takeOver(), true);
-        return read(1, how, until -> requests.ask(request, Answer::timedOffset, until));
+        return read(1, how, until -> requests.ask(request, NodeResponse::timedOffset, until));
     }
 
     Call<OffsetAnswer> fetch(PositionKey key, ReadOptions how) throws InvalidRequestException {
         return fetchAll(List.of(key), how)
-                .map(answer -> new OffsetAnswer(answer.offsets().get(0), answer.revision(), answer.stale()));
+                .map(response -> new OffsetAnswer(response.offsets().get(0), response.revision(), response.stale()));
     }
 
     Call<OffsetsAnswer> fetchAll(List<PositionKey> keys, ReadOptions how) throws InvalidRequestException {
         List<PositionKey> copy = List.copyOf(keys);
         requireValid(copy, key -> key);
         Request request = Request.query(copy, how.consistency(), how.takeOver(), false);
-        return read(copy.size(), how, until -> requests.ask(request, answer -> answer.offsets(copy.size()), until));
+        return read(copy.size(), how, until -> requests.ask(request, response -> response.offsets(copy.size()), until));
     }
 
     Call<List<GroupSummary>> listGroups(ReadOptions how) {
@@ -132,7 +132,8 @@ final class Calls {
                 1,
                 how,
                 until -> new GroupPages<GroupSummary>(
-                                after -> askForPage(Request.listGroups(after, how.consistency()), Answer::groups, how),
+                                after -> askForPage(
+                                        Request.listGroups(after, how.consistency()), NodeResponse::groups, how),
                                 GroupSummary::group)
                         .all()
                         .thenApply(GroupPages::items));
@@ -145,7 +146,7 @@ final class Calls {
                 until -> new GroupPages<GroupPosition>(
                                 after -> askForPage(
                                         Request.describeGroup(group, after, how.consistency()),
-                                        Answer::groupPositions,
+                                        NodeResponse::groupPositions,
                                         how),
                                 position -> position.key().row())
                         .all()
@@ -159,26 +160,28 @@ final class Calls {
     /** Reads the page of positions after a row, or the first page for "". */
     Call<GroupPage<GroupPosition>> positionsAfter(String row) {
         Request request = Request.listOffsets(row);
-        return read(1, ReadOptions.linearizable(), until -> requests.ask(request, Answer::groupPositions, until));
+        return read(1, ReadOptions.linearizable(), until -> requests.ask(request, NodeResponse::groupPositions, until));
     }
 
     Call<BrokerList> listBrokers() {
         return read(
-                1, ReadOptions.linearizable(), until -> requests.ask(Request.listBrokers(), Answer::brokers, until));
+                1,
+                ReadOptions.linearizable(),
+                until -> requests.ask(Request.listBrokers(), NodeResponse::brokers, until));
     }
 
     Call<List<BrokerStatus>> listObservingBrokers() {
         return read(
                 1,
                 ReadOptions.linearizable(),
-                until -> requests.ask(Request.listBrokers(), Answer::observingBrokers, until));
+                until -> requests.ask(Request.listBrokers(), NodeResponse::observingBrokers, until));
     }
 
     Call<List<BrokerNotice>> listBrokerNotices() {
         return read(
                 1,
                 ReadOptions.linearizable(),
-                until -> requests.ask(Request.listBrokers(), Answer::brokerNotices, until));
+                until -> requests.ask(Request.listBrokers(), NodeResponse::brokerNotices, until));
     }
 
     private <T> Call<T> read(int positions, ReadOptions how, LongFunction<CompletableFuture<T>> work) {
@@ -186,7 +189,7 @@ final class Calls {
     }
 
     /** Requests one page with its own deadline, so that a listing cannot time out only because it is long. */
-    private <T> CompletableFuture<T> askForPage(Request request, Answer.Reader<T> reader, ReadOptions how) {
+    private <T> CompletableFuture<T> askForPage(Request request, NodeResponse.Reader<T> reader, ReadOptions how) {
         return requests.ask(request, reader, System.nanoTime() + deadlineOf(how).toNanos());
     }
 
@@ -212,11 +215,14 @@ final class Calls {
 
     Call<Long> writeSnapshot(ServerAddress node, Duration deadline) {
         return new Call<>(
-                1, deadline, true, until -> requests.askAt(node, Request.writeSnapshot(), Answer::revision, until));
+                1,
+                deadline,
+                true,
+                until -> requests.askAt(node, Request.writeSnapshot(), NodeResponse::revision, until));
     }
 
     Call<SnapshotPart> readSnapshot(ServerAddress node, ReadSnapshotRequestHeader header, Duration deadline) {
-        Answer.Reader<SnapshotPart> reader = answer -> answer.snapshotPart(header.from());
+        NodeResponse.Reader<SnapshotPart> reader = response -> response.snapshotPart(header.from());
         return new Call<>(
                 1, deadline, false, until -> requests.askAt(node, Request.readSnapshot(header), reader, until));
     }

@@ -104,17 +104,17 @@ public final class ClaimedGroup {
         admission.await(inOrder(
                 1,
                 Request.change(RequestCode.RELEASE_GROUP_CLAIM, fields).repeatable(),
-                answer -> answer.is(ErrorKind.FENCED) ? token : answer.revision()));
+                response -> response.is(ErrorKind.FENCED) ? token : response.revision()));
     }
 
     private Call<Long> unconditional(List<Position> positions) throws InvalidRequestException {
         Request request =
                 fenced(positions.stream().map(ConditionalOffset::always).toList());
-        return inOrder(positions.size(), request.repeatable(), Answer::revision);
+        return inOrder(positions.size(), request.repeatable(), NodeResponse::revision);
     }
 
     private Call<Long> conditional(List<ConditionalOffset> offsets) throws InvalidRequestException {
-        return inOrder(offsets.size(), fenced(offsets), Answer::revision);
+        return inOrder(offsets.size(), fenced(offsets), NodeResponse::revision);
     }
 
     private Request fenced(List<ConditionalOffset> offsets) throws InvalidRequestException {
@@ -124,7 +124,7 @@ public final class ClaimedGroup {
                         () -> new FenceHeader(group, scope, token, sequence.incrementAndGet()).toFields());
     }
 
-    private Call<Long> inOrder(int positions, Request request, Answer.Reader<Long> reader) {
+    private Call<Long> inOrder(int positions, Request request, NodeResponse.Reader<Long> reader) {
         return new Call<>(positions, options.deadline(), true, until -> {
             CompletableFuture<Boolean> ended = new CompletableFuture<>();
             return last.getAndSet(ended)

@@ -33,7 +33,7 @@ final class CommitSender {
     private record Submission(
             List<Position> positions,
             @Nullable Request conditional,
-            CompletableFuture<Long> answer,
+            CompletableFuture<Long> result,
             long deadlineNanos) {}
 
     private final ClientOptions options;
@@ -69,8 +69,8 @@ final class CommitSender {
      * @param conditional the request of a conditional commit, or null for an ordinary one
      */
     CompletableFuture<Long> submit(List<Position> positions, @Nullable Request conditional, long deadlineNanos) {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
-        submitted.add(new Submission(positions, conditional, answer, deadlineNanos));
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        submitted.add(new Submission(positions, conditional, result, deadlineNanos));
         if (drainScheduled.compareAndSet(false, true)) {
             try {
                 loop.execute(this::drain);
@@ -78,7 +78,7 @@ final class CommitSender {
                 failSubmitted(e);
             }
         }
-        return answer;
+        return result;
     }
 
     /**
@@ -87,7 +87,7 @@ final class CommitSender {
     private void failSubmitted(RejectedExecutionException closing) {
         drainScheduled.set(false);
         for (Submission next = submitted.poll(); next != null; next = submitted.poll()) {
-            next.answer().completeExceptionally(new UnavailableException(CLOSED, closing));
+            next.result().completeExceptionally(new UnavailableException(CLOSED, closing));
         }
     }
 
@@ -114,10 +114,10 @@ final class CommitSender {
 
     private void enqueue(Submission submission) {
         if (closed) {
-            submission.answer().completeExceptionally(new UnavailableException(CLOSED));
+            submission.result().completeExceptionally(new UnavailableException(CLOSED));
             return;
         }
-        CommitWaiter waiter = new CommitWaiter(submission.positions(), submission.answer());
+        CommitWaiter waiter = new CommitWaiter(submission.positions(), submission.result());
         ScheduledFuture<?> deadline = loop.schedule(
                 () -> {
                     if (!waiter.wasRejected()) {
@@ -130,7 +130,7 @@ final class CommitSender {
                 submission.deadlineNanos() - System.nanoTime(),
                 TimeUnit.NANOSECONDS);
         CompletableFuture<Long> unused =
-                submission.answer().whenComplete((revision, failure) -> deadline.cancel(false));
+                submission.result().whenComplete((revision, failure) -> deadline.cancel(false));
         queue.add(new QueuedCommit(waiter, submission.conditional()));
     }
 
@@ -150,18 +150,18 @@ final class CommitSender {
     }
 
     private void send(CommitFrame frame, RemotingChannel connection) {
-        CompletableFuture<Long> answer;
+        CompletableFuture<Long> result;
         try {
             Request conditional = frame.commits().get(0).conditional();
-            answer = connection.ask(
+            result = connection.ask(
                     conditional == null ? Request.commit(frame.positions()) : conditional,
-                    Answer::revision,
+                    NodeResponse::revision,
                     options.answerWait().toNanos());
         } catch (InvalidRequestException e) {
-            answer = CompletableFuture.failedFuture(e);
+            result = CompletableFuture.failedFuture(e);
         }
         framesInFlight++;
-        CompletableFuture<Long> unused = answer.whenComplete(FaultLog.logging((revision, failure) -> {
+        CompletableFuture<Long> unused = result.whenComplete(FaultLog.logging((revision, failure) -> {
             framesInFlight--;
             if (failure == null) {
                 backoff.reset();

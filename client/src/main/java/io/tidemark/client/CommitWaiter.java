@@ -14,7 +14,7 @@ final class CommitWaiter {
     /** The caller's offsets in the given order. For a duplicate position, the last offset wins. */
     private final Map<PositionKey, Long> offsets;
 
-    private final CompletableFuture<Long> answer;
+    private final CompletableFuture<Long> result;
     private @Nullable QueuedCommit commit;
 
     /**
@@ -26,10 +26,10 @@ final class CommitWaiter {
     /** The latest rejection, reported if the deadline passes. */
     private @Nullable TidemarkException rejection;
 
-    CommitWaiter(List<Position> positions, CompletableFuture<Long> answer) {
+    CommitWaiter(List<Position> positions, CompletableFuture<Long> result) {
         this.offsets = new LinkedHashMap<>(2 * positions.size());
         positions.forEach(position -> offsets.put(position.key(), position.offset()));
-        this.answer = answer;
+        this.result = result;
     }
 
     Map<PositionKey, Long> offsets() {
@@ -50,12 +50,12 @@ final class CommitWaiter {
     }
 
     void acknowledge(long revision) {
-        answer.complete(revision);
+        result.complete(revision);
     }
 
     void fail(TidemarkException failure) {
         OutcomeUnknownException before = unknown;
-        answer.completeExceptionally(before == null ? failure : before);
+        result.completeExceptionally(before == null ? failure : before);
     }
 
     /** Records that an attempt ended with an unknown outcome. */

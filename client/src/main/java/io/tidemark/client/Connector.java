@@ -82,7 +82,7 @@ final class Connector {
     /** Connects; the future is completed on the network thread, and fails with an {@link UnavailableException}. */
     CompletableFuture<RemotingChannel> connect(ServerAddress address) {
         CompletableFuture<RemotingChannel> opened = new CompletableFuture<>();
-        PendingAnswers pending = new PendingAnswers();
+        PendingResponses pending = new PendingResponses();
         ChannelFuture connecting = new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
@@ -105,8 +105,8 @@ final class Connector {
                         channel.pipeline()
                                 .addLast(
                                         new RequestEncoder(credentials),
-                                        AnswerHandler.frameDecoder(),
-                                        new AnswerHandler(pending));
+                                        ResponseHandler.frameDecoder(),
+                                        new ResponseHandler(pending));
                     }
                 })
                 .connect(address.host(), address.port());

@@ -13,9 +13,9 @@ final class FaultLog {
 
     /** Wraps a callback so that anything it throws is logged and rethrown. */
     static <T> BiConsumer<T, Throwable> logging(BiConsumer<T, Throwable> action) {
-        return (answer, failure) -> {
+        return (response, failure) -> {
             try {
-                action.accept(answer, failure);
+                action.accept(response, failure);
             } catch (RuntimeException | Error e) {
                 LOG.error("cannot process a response; affected requests may hang until their deadlines", e);
                 throw e;

@@ -37,7 +37,7 @@ final class GroupClaims {
                             return requests.ask(
                                     Request.change(RequestCode.CLAIM_GROUP, fields)
                                             .repeatable(),
-                                    Answer::revision,
+                                    NodeResponse::revision,
                                     until);
                         })
                         .thenCompose(revision -> describe(group, scope, until)
@@ -61,7 +61,7 @@ final class GroupClaims {
                 .build();
         return requests.ask(
                 Request.read(RequestCode.DESCRIBE_GROUP_CLAIM, fields),
-                answer -> GroupClaimResponseHeader.from(answer.fields()),
+                response -> GroupClaimResponseHeader.from(response.fields()),
                 deadlineNanos);
     }
 }

@@ -154,9 +154,9 @@ public final class GroupWatch implements AutoCloseable {
         return calls.single(
                 1,
                 Request.read(RequestCode.WATCH_GROUP, fields),
-                answer -> new Poll(
-                        WatchResponseHeader.from(answer.fields()),
-                        GroupChangesBody.decode(answer.body()).changes().stream()
+                response -> new Poll(
+                        WatchResponseHeader.from(response.fields()),
+                        GroupChangesBody.decode(response.body()).changes().stream()
                                 .map(this::change)
                                 .toList()));
     }

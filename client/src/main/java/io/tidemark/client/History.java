@@ -27,10 +27,10 @@ import java.util.function.Function;
  */
 public final class History {
 
-    private record Part(HistoryPartHeader header, Answer answer) {
+    private record Part(HistoryPartHeader header, NodeResponse response) {
 
-        static Part read(Answer answer) throws TidemarkException {
-            return new Part(HistoryPartHeader.from(answer.fields()), answer);
+        static Part read(NodeResponse response) throws TidemarkException {
+            return new Part(HistoryPartHeader.from(response.fields()), response);
         }
     }
 
@@ -46,35 +46,36 @@ public final class History {
     public HistoryResult<HistoryEvent> events(HistoryQuery query) throws TidemarkException {
         return read(
                 after -> request(query, false, after),
-                answer -> events(answer, query),
+                response -> events(response, query),
                 HistoryPage::appendEvents,
                 query.limit);
     }
 
-    private static HistoryPage<HistoryEvent> events(Answer answer, HistoryQuery query) throws TidemarkException {
+    private static HistoryPage<HistoryEvent> events(NodeResponse response, HistoryQuery query)
+            throws TidemarkException {
         if (query.isOfAllGroups()) {
-            requireAllGroupsSupported(answer);
+            requireAllGroupsSupported(response);
         }
         if (!query.deletions) {
-            return HistoryPage.events(answer, query.group);
+            return HistoryPage.events(response, query.group);
         }
         // An older node ignores the filter, and its events name no group.
-        HistoryPage<HistoryEvent> page = HistoryPage.events(answer, "");
+        HistoryPage<HistoryEvent> page = HistoryPage.events(response, "");
         if (page.items().stream().anyMatch(event -> event.group().isEmpty())) {
-            throw new RefusedException(answer.from()
+            throw new RefusedException(response.from()
                     + " runs an older release of Tidemark that cannot find deleted groups; upgrade all nodes");
         }
         return page;
     }
 
     /** An older node rejects the request because it lacks a group. */
-    private static void requireAllGroupsSupported(Answer answer) throws TidemarkException {
+    private static void requireAllGroupsSupported(NodeResponse response) throws TidemarkException {
         try {
-            ExtFields unused = answer.fields();
+            ExtFields unused = response.fields();
         } catch (InvalidRequestException e) {
             if (String.valueOf(e.getMessage()).contains(FieldName.CONSUMER_GROUP)) {
                 throw new RefusedException(
-                        answer.from()
+                        response.from()
                                 + " runs an older release of Tidemark that reads the history of only one group at a time; name a group, or upgrade all nodes");
             }
             throw e;
@@ -85,7 +86,7 @@ public final class History {
     public HistoryResult<OffsetSample> samples(HistoryQuery query) throws TidemarkException {
         return read(
                 after -> request(query, true, after),
-                answer -> HistoryPage.samples(answer, query.group),
+                response -> HistoryPage.samples(response, query.group),
                 List::addAll,
                 query.limit);
     }
@@ -140,11 +141,11 @@ public final class History {
                 after -> Request.read(
                         RequestCode.READ_AS_OF,
                         new AsOfRequestHeader(group, timeMillis, revision, after, topic).toFields()),
-                answer -> {
+                response -> {
                     if (group.isEmpty()) {
-                        requireAllGroupsSupported(answer);
+                        requireAllGroupsSupported(response);
                     }
-                    return HistoryPage.samples(answer, group);
+                    return HistoryPage.samples(response, group);
                 },
                 List::addAll,
                 Integer.MAX_VALUE);
@@ -161,9 +162,9 @@ public final class History {
         HistoryResult<HistoryEvent> found = read(
                 after -> Request.read(
                         RequestCode.READ_OPERATION, new OperationRequestHeader(revision, after).toFields()),
-                answer -> answer.is(ErrorKind.NOT_FOUND)
+                response -> response.is(ErrorKind.NOT_FOUND)
                         ? new HistoryPage<>(List.of(), 0, 0, false, "")
-                        : HistoryPage.events(answer, ""),
+                        : HistoryPage.events(response, ""),
                 HistoryPage::appendEvents,
                 Integer.MAX_VALUE);
         List<HistoryEvent> events = found.items().stream()
@@ -182,14 +183,14 @@ public final class History {
         Part part =
                 admission.await(calls.single(1, Request.read(RequestCode.EXPORT_HISTORY, ExtFields.EMPTY), Part::read));
         long revision = part.header().revision();
-        out.write(part.answer().body());
+        out.write(part.response().body());
         while (!part.header().next().isEmpty()) {
             // A cursor is valid only on the node that returned it.
             Request next = Request.read(
                     RequestCode.EXPORT_HISTORY,
                     ExtFields.of(FieldName.AFTER, part.header().next()));
-            part = admission.await(calls.singleAt(part.answer().from(), next, Part::read));
-            out.write(part.answer().body());
+            part = admission.await(calls.singleAt(part.response().from(), next, Part::read));
+            out.write(part.response().body());
         }
         return revision;
     }
@@ -214,7 +215,7 @@ public final class History {
     /** Reads past the limit, because only a further item shows that the last one is whole and that more exist. */
     private <T> HistoryResult<T> read(
             Function<String, Request> requestAfter,
-            Answer.Reader<HistoryPage<T>> reader,
+            NodeResponse.Reader<HistoryPage<T>> reader,
             BiConsumer<List<T>, List<T>> append,
             int limit)
             throws TidemarkException {

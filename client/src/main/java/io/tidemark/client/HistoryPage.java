@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 record HistoryPage<T>(List<T> items, long revision, long knownSinceMillis, boolean complete, String next) {
 
     /** @param group the group that was asked for, or "" */
-    static HistoryPage<HistoryEvent> events(Answer answer, String group) throws TidemarkException {
-        EventsBody body = EventsBody.decode(answer.body());
+    static HistoryPage<HistoryEvent> events(NodeResponse response, String group) throws TidemarkException {
+        EventsBody body = EventsBody.decode(response.body());
         List<HistoryEvent> events =
                 body.events().stream().map(event -> event(event, group)).toList();
-        return new HistoryPage<>(events, answer.revision(), body.knownSinceMillis(), body.complete(), body.next());
+        return new HistoryPage<>(events, response.revision(), body.knownSinceMillis(), body.complete(), body.next());
     }
 
     /** @param group the group that was asked for, or "" */
-    static HistoryPage<OffsetSample> samples(Answer answer, String group) throws TidemarkException {
-        SamplesBody body = SamplesBody.decode(answer.body());
+    static HistoryPage<OffsetSample> samples(NodeResponse response, String group) throws TidemarkException {
+        SamplesBody body = SamplesBody.decode(response.body());
         List<OffsetSample> samples = body.samples().stream()
                 .<OffsetSample>map(sample -> new Results.Sample(
                         PositionKey.of(
@@ -37,7 +37,7 @@ record HistoryPage<T>(List<T> items, long revision, long knownSinceMillis, boole
                         Results.offset(sample.offset()),
                         Times.known(sample.timeMillis())))
                 .toList();
-        return new HistoryPage<>(samples, answer.revision(), body.knownSinceMillis(), body.complete(), body.next());
+        return new HistoryPage<>(samples, response.revision(), body.knownSinceMillis(), body.complete(), body.next());
     }
 
     /** Appends events, and joins the parts of an event that continues from the previous page. */

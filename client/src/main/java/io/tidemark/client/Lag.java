@@ -52,7 +52,7 @@ public final class Lag {
                     RequestCode.LIST_GROUP_LAG,
                     filter.toHeader(after, how.consistency()).toFields());
             GroupLagListBody page =
-                    admission.await(calls.page(request, answer -> GroupLagListBody.decode(answer.body()), how));
+                    admission.await(calls.page(request, response -> GroupLagListBody.decode(response.body()), how));
             page.groups().forEach(group -> groups.putIfAbsent(group.group(), summary(group)));
             after = page.next();
         } while (!after.isEmpty() && groups.size() < filter.limit);
@@ -87,12 +87,12 @@ public final class Lag {
                 pages.stream().anyMatch(GroupLagDescription::stale)));
     }
 
-    private static Optional<Page> page(Answer answer) throws TidemarkException {
-        if (answer.is(ErrorKind.NOT_FOUND) || answer.is(ErrorKind.STALE_NOT_FOUND)) {
+    private static Optional<Page> page(NodeResponse response) throws TidemarkException {
+        if (response.is(ErrorKind.NOT_FOUND) || response.is(ErrorKind.STALE_NOT_FOUND)) {
             return Optional.empty();
         }
-        PageResponseHeader header = PageResponseHeader.from(answer.fields());
-        GroupLagBody body = GroupLagBody.decode(answer.body());
+        PageResponseHeader header = PageResponseHeader.from(response.fields());
+        GroupLagBody body = GroupLagBody.decode(response.body());
         return Optional.of(new Page(
                 new Results.GroupPositions(
                         summary(body.summary()),

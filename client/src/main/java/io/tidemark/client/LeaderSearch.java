@@ -2,7 +2,7 @@ package io.tidemark.client;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
-import io.tidemark.client.Answer.VersionedStatus;
+import io.tidemark.client.NodeResponse.VersionedStatus;
 import io.tidemark.core.protocol.NodeStatusBody;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -104,7 +104,7 @@ final class LeaderSearch {
     }
 
     private static CompletableFuture<VersionedStatus> askStatus(RemotingChannel channel, long waitNanos) {
-        return channel.ask(Request.status(), Answer::versionedStatus, waitNanos);
+        return channel.ask(Request.status(), NodeResponse::versionedStatus, waitNanos);
     }
 
     /**

@@ -22,11 +22,11 @@ final class RemotingChannel implements AutoCloseable {
 
     private final ServerAddress address;
     private final Channel channel;
-    private final PendingAnswers pending;
+    private final PendingResponses pending;
     private final boolean encrypted;
     private final AtomicInteger opaques = new AtomicInteger();
 
-    RemotingChannel(ServerAddress address, Channel channel, PendingAnswers pending, boolean encrypted) {
+    RemotingChannel(ServerAddress address, Channel channel, PendingResponses pending, boolean encrypted) {
         this.address = address;
         this.channel = channel;
         this.pending = pending;
@@ -52,7 +52,7 @@ final class RemotingChannel implements AutoCloseable {
         int opaque = opaques.incrementAndGet();
         RemotingCommand command = request.toCommand(opaque);
         requireFits(command);
-        CompletableFuture<RemotingCommand> answer = pending.expect(opaque);
+        CompletableFuture<RemotingCommand> response = pending.expect(opaque);
         // Check after registering: if the connection closes from here on, it fails the registered future.
         if (isClosedWithKnownCause()) {
             pending.forget(opaque);
@@ -61,16 +61,16 @@ final class RemotingChannel implements AutoCloseable {
                     ConnectionFailure.precedesRequests(end) ? lost(end) : "the connection to " + address + " is closed",
                     end);
         }
-        CompletableFuture<RemotingCommand> unused = answer.whenComplete((read, failure) -> pending.forget(opaque));
+        CompletableFuture<RemotingCommand> unused = response.whenComplete((read, failure) -> pending.forget(opaque));
         channel.writeAndFlush(command).addListener(written -> {
             if (written.cause() instanceof IOException) {
                 // The node's last bytes may explain the failure better. Closing fails the request with that cause.
                 ChannelFuture unusedClosing = channel.close();
             } else if (!written.isSuccess()) {
-                answer.completeExceptionally(written.cause());
+                response.completeExceptionally(written.cause());
             }
         });
-        return answer;
+        return response;
     }
 
     /** The TLS handler closes the socket before it reports the cause, and another thread can run in between. */
@@ -82,29 +82,29 @@ final class RemotingChannel implements AutoCloseable {
      * Sends a request and decodes its response, both on the network thread.
      *
      * @return a future that fails with the {@link TidemarkException} for an error response, or with the result of
-     *     {@link Request#unanswered} if no response arrives within {@code limitNanos}
+     *     {@link Request#noResponse} if no response arrives within {@code limitNanos}
      */
-    <T> CompletableFuture<T> ask(Request request, Answer.Reader<T> reader, long limitNanos) {
-        CompletableFuture<RemotingCommand> answer;
+    <T> CompletableFuture<T> ask(Request request, NodeResponse.Reader<T> reader, long limitNanos) {
+        CompletableFuture<RemotingCommand> response;
         try {
-            answer = send(request);
+            response = send(request);
         } catch (TidemarkException e) {
             return CompletableFuture.failedFuture(e);
         }
         ScheduledFuture<?> limit = channel.eventLoop()
                 .schedule(
-                        () -> answer.completeExceptionally(
+                        () -> response.completeExceptionally(
                                 new TimeoutException("no response within " + limitNanos / 1_000_000 + " ms")),
                         limitNanos,
                         TimeUnit.NANOSECONDS);
         CompletableFuture<T> result = new CompletableFuture<>();
-        CompletableFuture<RemotingCommand> unused = answer.whenComplete(FaultLog.logging((command, failure) -> {
+        CompletableFuture<RemotingCommand> unused = response.whenComplete(FaultLog.logging((command, failure) -> {
             limit.cancel(false);
             try {
                 if (failure != null) {
-                    throw request.unanswered(lost(failure), failure);
+                    throw request.noResponse(lost(failure), failure);
                 }
-                result.complete(new Answer(request, command, address).readBy(reader));
+                result.complete(new NodeResponse(request, command, address).readBy(reader));
             } catch (TidemarkException e) {
                 result.completeExceptionally(e);
             }
@@ -115,7 +115,7 @@ final class RemotingChannel implements AutoCloseable {
     private String lost(Throwable failure) {
         return failure instanceof TimeoutException
                 ? failure.getMessage() + " from " + address
-                : ConnectionFailure.broken(address, failure, !encrypted && !pending.hasHadAnswer());
+                : ConnectionFailure.broken(address, failure, !encrypted && !pending.hasHadResponse());
     }
 
     /**
@@ -123,22 +123,22 @@ final class RemotingChannel implements AutoCloseable {
      *
      * @throws UnavailableException when nothing was sent
      * @throws InvalidRequestException when it does not fit a frame; nothing was sent
-     * @throws TidemarkException the result of {@link Request#unanswered}, if the request was at least partly sent and
+     * @throws TidemarkException the result of {@link Request#noResponse}, if the request was at least partly sent and
      *     no response arrived within {@code timeout}
      */
     RemotingCommand exchange(Request request, Duration timeout) throws TidemarkException {
-        CompletableFuture<RemotingCommand> answer = send(request);
+        CompletableFuture<RemotingCommand> response = send(request);
         try {
-            return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
-            throw request.unanswered("no response from " + address + " within " + timeout.toMillis() + " ms", e);
+            throw request.noResponse("no response from " + address + " within " + timeout.toMillis() + " ms", e);
         } catch (ExecutionException e) {
-            throw request.unanswered(lost(Objects.requireNonNullElse(e.getCause(), e)), e);
+            throw request.noResponse(lost(Objects.requireNonNullElse(e.getCause(), e)), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw request.unanswered("interrupted while waiting for the response from " + address, e);
+            throw request.noResponse("interrupted while waiting for the response from " + address, e);
         } finally {
-            answer.cancel(false);
+            response.cancel(false);
         }
     }
 

@@ -295,7 +295,7 @@ final class Request {
     }
 
     /** Returns whether this is a stale read, which any node can serve without a leader. */
-    boolean isAnsweredByAnyNode() {
+    boolean isServedByAnyNode() {
         return !changes && Consistency.from(fields) == Consistency.STALE;
     }
 
@@ -304,14 +304,14 @@ final class Request {
     }
 
     /** Returns the exception for a request that was sent but got no readable response. */
-    TidemarkException unanswered(String message, Throwable cause) {
+    TidemarkException noResponse(String message, Throwable cause) {
         return changes && !ConnectionFailure.precedesRequests(cause)
                 ? new OutcomeUnknownException(message, cause)
                 : new UnavailableException(message, cause);
     }
 
     /** Returns the exception for a request that is abandoned before its response. */
-    TidemarkException unanswered(String message) {
+    TidemarkException noResponse(String message) {
         return changes ? new OutcomeUnknownException(message) : new UnavailableException(message);
     }
 

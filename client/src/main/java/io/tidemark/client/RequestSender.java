@@ -25,7 +25,7 @@ final class RequestSender {
     private final RandomGenerator random;
 
     /** For each unfinished request, a callback that fails it with the given reason. */
-    private final Set<Consumer<String>> unanswered = new HashSet<>();
+    private final Set<Consumer<String>> awaitingResponse = new HashSet<>();
 
     /** Set when the client is closed. Later requests fail at once. */
     private boolean closed;
@@ -37,7 +37,7 @@ final class RequestSender {
         this.random = random;
     }
 
-    <T> CompletableFuture<T> ask(Request request, Answer.Reader<T> reader, long deadlineNanos) {
+    <T> CompletableFuture<T> ask(Request request, NodeResponse.Reader<T> reader, long deadlineNanos) {
         CompletableFuture<T> result = new CompletableFuture<>();
         execute(
                 result,
@@ -57,13 +57,14 @@ final class RequestSender {
     }
 
     /** Sends a request to one specific node, without retries. */
-    <T> CompletableFuture<T> askAt(ServerAddress node, Request request, Answer.Reader<T> reader, long deadlineNanos) {
+    <T> CompletableFuture<T> askAt(
+            ServerAddress node, Request request, NodeResponse.Reader<T> reader, long deadlineNanos) {
         CompletableFuture<T> result = new CompletableFuture<>();
         execute(result, () -> {
             Consumer<String> end =
-                    why -> result.completeExceptionally(request.unanswered(why + " before the response"));
-            unanswered.add(end);
-            CompletableFuture<T> unusedEnd = result.whenComplete((answer, failure) -> unanswered.remove(end));
+                    why -> result.completeExceptionally(request.noResponse(why + " before the response"));
+            awaitingResponse.add(end);
+            CompletableFuture<T> unusedEnd = result.whenComplete((response, failure) -> awaitingResponse.remove(end));
             ServerLink link = route.linkTo(node);
             if (link == null) {
                 result.completeExceptionally(
@@ -79,10 +80,10 @@ final class RequestSender {
                 boolean late = !deadline.cancel(false);
                 return late ? result : connection.ask(request, reader, Math.max(1, deadlineNanos - System.nanoTime()));
             });
-            CompletableFuture<T> unused = asked.whenComplete(FaultLog.logging((answer, failure) -> {
+            CompletableFuture<T> unused = asked.whenComplete(FaultLog.logging((response, failure) -> {
                 deadline.cancel(false);
                 if (failure == null) {
-                    result.complete(answer);
+                    result.complete(response);
                 } else {
                     result.completeExceptionally(failure);
                 }
@@ -113,12 +114,12 @@ final class RequestSender {
             return;
         }
         Consumer<String> end = request::end;
-        unanswered.add(end);
+        awaitingResponse.add(end);
         ScheduledFuture<?> deadline = loop.schedule(
                 () -> end.accept("the deadline passed"), deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
-        CompletableFuture<T> unused = result.whenComplete((answer, failure) -> {
+        CompletableFuture<T> unused = result.whenComplete((response, failure) -> {
             deadline.cancel(false);
-            unanswered.remove(end);
+            awaitingResponse.remove(end);
         });
         request.run();
     }
@@ -126,6 +127,6 @@ final class RequestSender {
     /** Fails every unfinished request when the client is closed. */
     void failAll(String why) {
         closed = true;
-        List.copyOf(unanswered).forEach(end -> end.accept(why));
+        List.copyOf(awaitingResponse).forEach(end -> end.accept(why));
     }
 }

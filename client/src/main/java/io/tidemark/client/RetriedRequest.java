@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class RetriedRequest<T> implements Runnable {
 
     private final Request request;
-    private final Answer.Reader<T> reader;
+    private final NodeResponse.Reader<T> reader;
     private final long deadlineNanos;
     private final long answerWaitNanos;
     private final EventLoop loop;
@@ -26,7 +26,7 @@ final class RetriedRequest<T> implements Runnable {
 
     RetriedRequest(
             Request request,
-            Answer.Reader<T> reader,
+            NodeResponse.Reader<T> reader,
             long deadlineNanos,
             long answerWaitNanos,
             EventLoop loop,
@@ -59,14 +59,14 @@ final class RetriedRequest<T> implements Runnable {
         inFlight = true;
         CompletableFuture<T> unused = connection
                 .ask(request, reader, limit)
-                .whenComplete(FaultLog.logging((answer, failure) -> {
+                .whenComplete(FaultLog.logging((response, failure) -> {
                     inFlight = false;
                     if (failure == null) {
-                        result.complete(answer);
+                        result.complete(response);
                     } else if (failure instanceof BusyException busy) {
                         again(busy);
                     } else if (failure instanceof UnavailableException unavailable) {
-                        if (request.isAnsweredByAnyNode()) {
+                        if (request.isServedByAnyNode()) {
                             route.leave(connection); // another node may serve it, even without a leader
                         } else {
                             route.unavailable(connection, unavailable);

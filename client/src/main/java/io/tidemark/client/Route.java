@@ -99,8 +99,8 @@ final class Route {
      * knows a leader, because it can still serve stale reads.
      */
     void unavailable(RemotingChannel channel, UnavailableException why) {
-        boolean answered = why.getCause() == null && channel.isOpen();
-        if (!answered) {
+        boolean responded = why.getCause() == null && channel.isOpen();
+        if (!responded) {
             leave(channel);
         } else if (channel == current) {
             backOff(channel);
@@ -203,7 +203,7 @@ final class Route {
         }
         checking = true;
         CompletableFuture<NodeStatusBody> unused = LeaderSearch.askForRoute(channel, connector.statusWaitNanos())
-                .thenApply(Answer.VersionedStatus::status)
+                .thenApply(NodeResponse.VersionedStatus::status)
                 .whenComplete(FaultLog.logging((status, failure) -> {
                     checking = false;
                     if (failure != null) {

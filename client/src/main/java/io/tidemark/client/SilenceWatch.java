@@ -22,10 +22,10 @@ final class SilenceWatch extends IdleStateHandler {
     private static final int PROBE_OPAQUE = -1;
 
     private final Duration silenceMax;
-    private final PendingAnswers pending;
+    private final PendingResponses pending;
     private boolean asked;
 
-    SilenceWatch(Duration silenceMax, PendingAnswers pending) {
+    SilenceWatch(Duration silenceMax, PendingResponses pending) {
         super(silenceMax.toNanos() / 2, 0, 0, TimeUnit.NANOSECONDS);
         this.silenceMax = silenceMax;
         this.pending = pending;

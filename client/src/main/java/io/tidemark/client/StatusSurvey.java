@@ -43,7 +43,7 @@ final class StatusSurvey {
         // Start the count at 1, so that an immediate response cannot finish the survey early.
         asked = 1;
         route.links().forEach(this::ask);
-        answered();
+        completed();
     }
 
     /** Thread-safe. */
@@ -70,7 +70,7 @@ final class StatusSurvey {
                             ask(leader);
                         }
                     }
-                    answered();
+                    completed();
                 }));
     }
 
@@ -88,7 +88,7 @@ final class StatusSurvey {
         return new NodeReport(address, Optional.empty(), cause == null ? "" : String.valueOf(cause.getMessage()));
     }
 
-    private void answered() {
+    private void completed() {
         asked--;
         if (asked == 0) {
             end();

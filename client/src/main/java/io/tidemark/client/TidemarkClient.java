@@ -49,7 +49,7 @@ public final class TidemarkClient implements AutoCloseable {
 
     private final ClientOptions options;
     private final NetworkThread thread = new NetworkThread();
-    private final AnswerThread answers;
+    private final ResponseThread responseThread;
     private final HostNames names = new HostNames();
     private final WaitingPositions waiting;
     private final EventLoop loop;
@@ -63,7 +63,7 @@ public final class TidemarkClient implements AutoCloseable {
     TidemarkClient(ClientOptions options) {
         this.options = options;
         this.waiting = new WaitingPositions(options.waitingPositionsMax());
-        this.answers = new AnswerThread(options.waitingPositionsMax());
+        this.responseThread = new ResponseThread(options.waitingPositionsMax());
         this.loop = thread.loop();
         RandomGenerator random = new SplittableRandom(new SecureRandom().nextLong());
         Connector connector = Connector.watched(
@@ -72,7 +72,7 @@ public final class TidemarkClient implements AutoCloseable {
         this.commits = new CommitSender(options, loop, route, random);
         this.requests = new RequestSender(options, loop, route, random);
         this.calls = new Calls(options, loop, route, commits, requests);
-        this.admission = new AdmissionControl(waiting, answers);
+        this.admission = new AdmissionControl(waiting, responseThread);
         this.claims = new GroupClaims(options, requests, admission);
     }
 
@@ -592,7 +592,7 @@ public final class TidemarkClient implements AutoCloseable {
                     .awaitUninterruptibly();
             thread.close();
             names.close();
-            answers.close();
+            responseThread.close();
         }
     }
 }

@@ -99,7 +99,7 @@ public final class TidemarkConnection implements AutoCloseable {
      *     was not and will not be
      */
     public long commit(Position position) throws TidemarkException {
-        return ask(Request.commit(position), Answer::revision);
+        return ask(Request.commit(position), NodeResponse::revision);
     }
 
     /**
@@ -110,12 +110,12 @@ public final class TidemarkConnection implements AutoCloseable {
      * @throws OutcomeUnknownException as {@link #commit(Position)}
      */
     public long commit(List<Position> positions) throws TidemarkException {
-        return ask(Request.commit(positions), Answer::revision);
+        return ask(Request.commit(positions), NodeResponse::revision);
     }
 
     /** Reads one position. */
     public OffsetAnswer query(PositionKey key, Consistency consistency) throws TidemarkException {
-        return ask(Request.query(key, consistency), Answer::offset);
+        return ask(Request.query(key, consistency), NodeResponse::offset);
     }
 
     /**
@@ -124,12 +124,12 @@ public final class TidemarkConnection implements AutoCloseable {
      * @param keys at least one
      */
     public OffsetsAnswer query(List<PositionKey> keys, Consistency consistency) throws TidemarkException {
-        return ask(Request.query(keys, consistency, false, false), answer -> answer.offsets(keys.size()));
+        return ask(Request.query(keys, consistency, false, false), response -> response.offsets(keys.size()));
     }
 
     /** Returns the node's view of itself and its cluster. Works without a leader. */
     public NodeStatusBody status() throws TidemarkException {
-        return ask(Request.status(), Answer::status);
+        return ask(Request.status(), NodeResponse::status);
     }
 
     /**
@@ -214,7 +214,7 @@ public final class TidemarkConnection implements AutoCloseable {
      * @return empty if this node's build supports only level 1
      */
     public Optional<FormatLevelsBody> formatLevels() throws TidemarkException {
-        return ask(Request.formatLevels(), Answer::formatLevels);
+        return ask(Request.formatLevels(), NodeResponse::formatLevels);
     }
 
     /**
@@ -245,10 +245,10 @@ public final class TidemarkConnection implements AutoCloseable {
     }
 
     private StepAnswer step(Request request) throws TidemarkException {
-        return ask(request.by(author), Answer::step);
+        return ask(request.by(author), NodeResponse::step);
     }
 
-    <T> T ask(Request request, Answer.Reader<T> reader) throws TidemarkException {
-        return new Answer(request, channel.exchange(request, timeout), address).readBy(reader);
+    <T> T ask(Request request, NodeResponse.Reader<T> reader) throws TidemarkException {
+        return new NodeResponse(request, channel.exchange(request, timeout), address).readBy(reader);
     }
 }

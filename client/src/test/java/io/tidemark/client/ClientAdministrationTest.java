@@ -67,12 +67,12 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aFetchAnswersTheOffsetOrThatThereIsNone() throws Exception {
-        answerOffsets(7, QueryOffsetsResponseBody.NONE);
+    void aFetchReturnsTheOffsetOrThatThereIsNone() throws Exception {
+        respondWithOffsets(7, QueryOffsetsResponseBody.NONE);
         assertThat(client.fetchAll(List.of(key(0), key(1))))
                 .isEqualTo(new OffsetsAnswer(List.of(Optional.of(7L), Optional.empty()), 9, false));
 
-        answerOffsets(QueryOffsetsResponseBody.NONE);
+        respondWithOffsets(QueryOffsetsResponseBody.NONE);
         assertThat(client.fetchAsync(key(2)).get()).isEqualTo(new OffsetAnswer(Optional.empty(), 9, false));
         RemotingCommand sent = node.requests().get(1);
         assertThat(sent.code()).isEqualTo(RequestCode.QUERY_OFFSETS);
@@ -82,7 +82,7 @@ class ClientAdministrationTest {
 
     @Test
     void optionsOfAReadAreSent() throws Exception {
-        answerOffsets(7);
+        respondWithOffsets(7);
         client.fetch(key(0), ReadOptions.stale());
         client.fetch(key(0), ReadOptions.linearizable().takingOver());
 
@@ -95,7 +95,7 @@ class ClientAdministrationTest {
     void aReadThatTakesOverIsAskedAgainWhenNobodyKnowsWhetherItDid() throws Exception {
         node.does((request, peer) -> {
             ScriptedMember.reject(request, peer, ErrorKind.OUTCOME_UNKNOWN);
-            answerOffsets(7);
+            respondWithOffsets(7);
         });
         assertThat(client.fetch(key(0), ReadOptions.linearizable().takingOver()).offset())
                 .hasValue(7L);
@@ -213,8 +213,8 @@ class ClientAdministrationTest {
                     ListGroupsRequestHeader.from(request.extFields()).after().isEmpty();
             began.compareAndSet(0, System.nanoTime());
             // The second page comes behind the first one's deadline, and well within its own.
-            long answeredAt = began.get() + deadline.toNanos() * (first ? 6 : 11) / 10;
-            await().until(() -> System.nanoTime() - answeredAt > 0);
+            long respondedAt = began.get() + deadline.toNanos() * (first ? 6 : 11) / 10;
+            await().until(() -> System.nanoTime() - respondedAt > 0);
             peer.send(RemotingCommand.response(
                     request,
                     0,
@@ -239,7 +239,7 @@ class ClientAdministrationTest {
 
     @Test
     void aDeleteSaysOfWhichBroker() throws Exception {
-        answerChanged();
+        respondChanged();
         assertThat(client.delete(OffsetSelection.ofGroup("G"))).isEqualTo(new ChangeAnswer(9, 16));
         client.delete(OffsetSelection.ofTopic("T").onBroker(""));
         client.deleteAsync(OffsetSelection.ofGroupAndTopic("G", "T").onAllBrokers())
@@ -254,7 +254,7 @@ class ClientAdministrationTest {
 
     @Test
     void aCloneSaysOfWhichBrokerAndTopic() throws Exception {
-        answerChanged();
+        respondChanged();
         assertThat(client.cloneGroup(GroupClone.of("G", "H"))).isEqualTo(new ChangeAnswer(9, 16));
         client.cloneGroupAsync(GroupClone.of("G", "H").onAllBrokers().ofTopic("T"))
                 .get();
@@ -272,7 +272,7 @@ class ClientAdministrationTest {
 
     @Test
     void aResetSendsThePositions() throws Exception {
-        answerChanged();
+        respondChanged();
         assertThat(client.reset(List.of(at(0, 5), at(1, 6)))).isEqualTo(new ChangeAnswer(9, 16));
 
         RemotingCommand sent = node.requests().get(0);
@@ -281,7 +281,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aChangeWithoutAnAnswerIsUnknownAndNotSentAgain() {
+    void aChangeWithoutAResponseIsUnknownAndNotSentAgain() {
         node.does((request, peer) -> peer.disconnect());
         assertThatThrownBy(() -> client.delete(OffsetSelection.ofGroup("G")))
                 .isInstanceOf(OutcomeUnknownException.class);
@@ -298,7 +298,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void theStatusOfAClusterShowsWhoDoesNotAnswer() throws Exception {
+    void theStatusOfAClusterShowsWhoDoesNotRespond() throws Exception {
         ScriptedMember leader = new ScriptedMember("n2");
         leader.leads();
         node.follows(leader);
@@ -375,13 +375,13 @@ class ClientAdministrationTest {
                 .hasMessageContaining("neither group nor topic");
     }
 
-    private void answerOffsets(long... offsets) {
+    private void respondWithOffsets(long... offsets) {
         byte[] body = QueryOffsetsResponseBody.of(offsets).encode();
         node.does((request, peer) -> peer.send(RemotingCommand.response(
                 request, 0, null, AnswerHeader.read(9, false).toFields(), body)));
     }
 
-    private void answerChanged() {
+    private void respondChanged() {
         node.does((request, peer) ->
                 peer.send(RemotingCommand.response(request, 0, null, new ChangedResponseHeader(9, 16).toFields())));
     }

@@ -98,7 +98,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aLostAnswerLeavesTheOutcomeUnknownAndIsNotSentAgain() throws Exception {
+    void aLostResponseLeavesTheOutcomeUnknownAndIsNotSentAgain() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
         n2.leads();
         try (TidemarkClient client = cluster.client().build()) {
@@ -148,7 +148,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aLostAnswerIsAskedForAgainWhenTheOptionSaysSo() throws Exception {
+    void aLostResponseIsAskedForAgainWhenTheOptionSaysSo() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
         n2.leads();
         try (TidemarkClient client =
@@ -159,7 +159,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aLostAnswerThatCannotBeAskedForAgainInTimeStaysUnknown() throws Exception {
+    void aLostResponseThatCannotBeAskedForAgainInTimeStaysUnknown() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
         n2.rejects(ErrorKind.UNAVAILABLE);
         try (TidemarkClient client =
@@ -172,18 +172,18 @@ class ClientFailuresTest {
     void aNodeThatLivesIsWaitedFor() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().answerWait(LONG).build()) {
-            CompletableFuture<Long> answer = client.commitAsync(at(0, 1));
+            CompletableFuture<Long> result = client.commitAsync(at(0, 1));
             holding.awaitHeld(1);
             int asked = n1.statusesAsked();
             await("signs of life").until(() -> n1.statusesAsked() >= asked + 2);
-            assertThat(answer).isNotDone();
+            assertThat(result).isNotDone();
             holding.release();
-            assertThat(answer.get()).isEqualTo(1);
+            assertThat(result.get()).isEqualTo(1);
         }
     }
 
     @Test
-    void aNodeThatLivesButDoesNotAnswerLeavesTheOutcomeUnknown() throws Exception {
+    void aNodeThatLivesButDoesNotRespondLeavesTheOutcomeUnknown() throws Exception {
         n1.does((request, peer) -> {});
         try (TidemarkClient client = cluster.client().answerWait(SHORT).build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))

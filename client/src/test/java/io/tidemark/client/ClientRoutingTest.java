@@ -159,7 +159,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void withoutALeaderTheNodeThatAnswersIsAskedAllTheSame() throws Exception {
+    void withoutALeaderTheNodeThatRespondsIsAskedAllTheSame() throws Exception {
         n1.knowsNoLeader();
         n2.knowsNoLeader();
         try (TidemarkClient client = cluster.client().build()) {

@@ -69,7 +69,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void theNewestValueThatWaitsIsSentAndAllAreAnsweredTogether() {
+    void theNewestValueThatWaitsIsSentAndAllCompleteTogether() {
         CommitFrame sent = frame("a=1", first);
         CompletableFuture<Long> overtaken = asked("a=2");
         CompletableFuture<Long> newest = asked("a=3");
@@ -308,7 +308,7 @@ class CommitQueueTest {
     /** Random commits of three positions, over two connections, with every outcome. */
     private final class Shuffle {
 
-        private record Asked(long offset, CommitWaiter waiter, CompletableFuture<Long> answer) {}
+        private record Asked(long offset, CommitWaiter waiter, CompletableFuture<Long> result) {}
 
         private record Sent(CommitFrame frame, RemotingChannel connection) {
 
@@ -341,7 +341,7 @@ class CommitQueueTest {
                 switch (random.nextInt(6)) {
                     case 0, 1 -> commit();
                     case 2 -> send();
-                    case 3 -> answer(name);
+                    case 3 -> respond(name);
                     case 4 -> expire();
                     default -> applyLate(name);
                 }
@@ -357,20 +357,20 @@ class CommitQueueTest {
                 }
             }
             if (!positions.isEmpty()) {
-                CompletableFuture<Long> answer = new CompletableFuture<>();
-                CommitWaiter waiter = new CommitWaiter(positions, answer);
-                asked.add(new Asked(offset, waiter, answer));
+                CompletableFuture<Long> result = new CompletableFuture<>();
+                CommitWaiter waiter = new CommitWaiter(positions, result);
+                asked.add(new Asked(offset, waiter, result));
                 shuffled.add(new QueuedCommit(waiter, null));
             }
         }
 
         /** The time of one caller is over, whenever the others came. */
         private void expire() {
-            asked.removeIf(each -> each.answer().isDone());
+            asked.removeIf(each -> each.result().isDone());
             if (!asked.isEmpty()) {
                 Asked over = asked.get(random.nextInt(asked.size()));
                 shuffled.expired(over.waiter());
-                boolean definite = over.answer()
+                boolean definite = over.result()
                         .handle((revision, failure) -> failure instanceof UnavailableException)
                         .join();
                 if (definite) {
@@ -387,7 +387,7 @@ class CommitQueueTest {
             }
         }
 
-        private void answer(String name) {
+        private void respond(String name) {
             if (inFlight.isEmpty()) {
                 return;
             }
@@ -456,18 +456,18 @@ class CommitQueueTest {
     }
 
     private CompletableFuture<Long> asked(String... positions) {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
-        CommitWaiter unused = waiter(answer, positions);
-        return answer;
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        CommitWaiter unused = waiter(result, positions);
+        return result;
     }
 
     private CommitWaiter waiter(String... positions) {
         return waiter(new CompletableFuture<>(), positions);
     }
 
-    private CommitWaiter waiter(CompletableFuture<Long> answer, String... positions) {
+    private CommitWaiter waiter(CompletableFuture<Long> result, String... positions) {
         CommitWaiter waiter = new CommitWaiter(
-                Arrays.stream(positions).map(CommitQueueTest::position).toList(), answer);
+                Arrays.stream(positions).map(CommitQueueTest::position).toList(), result);
         queue.add(new QueuedCommit(waiter, null));
         return waiter;
     }
@@ -498,6 +498,6 @@ class CommitQueueTest {
 
     private static RemotingChannel connection() {
         return new RemotingChannel(
-                new ServerAddress("127.0.0.1", 1), new EmbeddedChannel(), new PendingAnswers(), false);
+                new ServerAddress("127.0.0.1", 1), new EmbeddedChannel(), new PendingResponses(), false);
     }
 }

@@ -20,7 +20,7 @@ class RemotingChannelTest {
     private static final Request COMMIT = Request.commit(new Position(PositionKey.of("", "topic", "group", 0), 1));
 
     private final EventLoopGroup loop = new NioEventLoopGroup(1);
-    private final PendingAnswers pending = new PendingAnswers();
+    private final PendingResponses pending = new PendingResponses();
     private final SSLHandshakeException rejection = new SSLHandshakeException("Received fatal alert: bad_certificate");
 
     @AfterEach

@@ -38,8 +38,8 @@ class RouteTest {
     @Test
     void aNodeThatSaysItCanDoNothingIsUsedWhileNobodyKnowsALeader() throws Exception {
         RemotingChannel connection = found();
-        UnavailableException answer = new UnavailableException("no leader");
-        assertThat(currentAfter(connection, answer)).isSameAs(connection);
+        UnavailableException result = new UnavailableException("no leader");
+        assertThat(currentAfter(connection, result)).isSameAs(connection);
         UnavailableException silence = new UnavailableException("no answer", new TimeoutException());
         assertThat(currentAfter(connection, silence)).isNull();
     }
@@ -52,8 +52,8 @@ class RouteTest {
         thread.close();
         thread.loop().terminationFuture().await();
         for (int i = 0; i < 2; i++) {
-            CompletableFuture<Long> answer = commits.submit(List.of(Orders.at(0, i)), null, System.nanoTime());
-            assertThatThrownBy(answer::get).hasCauseInstanceOf(UnavailableException.class);
+            CompletableFuture<Long> result = commits.submit(List.of(Orders.at(0, i)), null, System.nanoTime());
+            assertThatThrownBy(result::get).hasCauseInstanceOf(UnavailableException.class);
         }
     }
 

@@ -116,8 +116,8 @@ public final class ScriptedNode implements AutoCloseable {
             this.socket = socket;
         }
 
-        public void send(RemotingCommand answer) throws IOException {
-            sendBytes(RemotingFrameCodec.encode(answer));
+        public void send(RemotingCommand response) throws IOException {
+            sendBytes(RemotingFrameCodec.encode(response));
         }
 
         public void sendBytes(byte[] bytes) throws IOException {

@@ -34,7 +34,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void aCommitIsSentAsABatchOfOneAndAnsweredWithItsRevision() throws Exception {
+    void aCommitIsSentAsABatchOfOneAndReturnsItsRevision() throws Exception {
         try (TidemarkClient client = cluster.client().build()) {
             assertThat(client.commit(at(3, 1_000))).isEqualTo(1);
             assertThat(client.commit(at(3, 1_001))).isEqualTo(2);
@@ -84,7 +84,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void closeAnswersWhatIsUnderWayAndLetsNobodyElseIn() throws Exception {
+    void closeCompletesWhatIsUnderWayAndLetsNobodyElseIn() throws Exception {
         Holding holding = new Holding(n1);
         TidemarkClient client = cluster.client().batchesUnderWayMax(1).build();
         CompletableFuture<Long> inFlight = client.commitAsync(at(0, 1));
@@ -108,7 +108,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void closeFailsWhatIsNotAnsweredByTheDeadline() throws Exception {
+    void closeFailsWhatHasNoResponseByTheDeadline() throws Exception {
         n1.does((request, peer) -> {});
         TidemarkClient client = cluster.client().deadline(SHORT).build();
         CompletableFuture<OffsetAnswer> read =
@@ -147,7 +147,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void asyncMethodsAreBusyWhenAStageHoldsUpAsManyAnswersAsMayWait() throws Exception {
+    void asyncMethodsAreBusyWhenAStageHoldsUpAsManyResponsesAsMayWait() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().waitingPositionsMax(1).build()) {
             CountDownLatch blocking = new CountDownLatch(1);

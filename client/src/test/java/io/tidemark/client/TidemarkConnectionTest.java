@@ -51,8 +51,8 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void commitSendsThePositionAndAnswersItsRevision() throws Exception {
-        try (ScriptedNode node = new ScriptedNode(answering(ResponseCode.SUCCESS, AnswerHeader.success(42)));
+    void commitSendsThePositionAndReturnsItsRevision() throws Exception {
+        try (ScriptedNode node = new ScriptedNode(responding(ResponseCode.SUCCESS, AnswerHeader.success(42)));
                 TidemarkConnection connection = connect(node)) {
             assertThat(connection.commit(new Position(PositionKey.of("broker-b", "orders", "billing", 3), 1000)))
                     .isEqualTo(42);
@@ -66,7 +66,7 @@ class TidemarkConnectionTest {
 
     @Test
     void batchCommitSendsEveryPosition() throws Exception {
-        try (ScriptedNode node = new ScriptedNode(answering(ResponseCode.SUCCESS, AnswerHeader.success(43)));
+        try (ScriptedNode node = new ScriptedNode(responding(ResponseCode.SUCCESS, AnswerHeader.success(43)));
                 TidemarkConnection connection = connect(node)) {
             Position other = new Position(PositionKey.of("broker-b", "refunds", "audit", 65_535), Long.MAX_VALUE);
             assertThat(connection.commit(List.of(POSITION, other))).isEqualTo(43);
@@ -84,7 +84,7 @@ class TidemarkConnectionTest {
 
     @Test
     void emptyBatchIsRejectedBeforeItIsSent() throws Exception {
-        try (ScriptedNode node = new ScriptedNode(answering(ResponseCode.SUCCESS, AnswerHeader.success(1)));
+        try (ScriptedNode node = new ScriptedNode(responding(ResponseCode.SUCCESS, AnswerHeader.success(1)));
                 TidemarkConnection connection = connect(node)) {
             assertThatThrownBy(() -> connection.commit(List.of()))
                     .isInstanceOf(InvalidRequestException.class)
@@ -95,7 +95,7 @@ class TidemarkConnectionTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void queryAnswersTheOffsetAndWhetherItIsStale(boolean stale) throws Exception {
+    void queryReturnsTheOffsetAndWhetherItIsStale(boolean stale) throws Exception {
         ExtFields fields = new QueryConsumerOffsetResponseHeader(1000, 44, stale).toFields();
         try (ScriptedNode node = new ScriptedNode(
                         (request, peer) -> peer.send(RemotingCommand.response(request, 0, null, fields)));
@@ -112,7 +112,7 @@ class TidemarkConnectionTest {
     @ParameterizedTest
     @CsvSource({"22, false", "4002, true"})
     void positionThatNobodyCommittedIsEmpty(int code, boolean stale) throws Exception {
-        try (ScriptedNode node = new ScriptedNode(answering(code, AnswerHeader.notFound(45, stale)));
+        try (ScriptedNode node = new ScriptedNode(responding(code, AnswerHeader.notFound(45, stale)));
                 TidemarkConnection connection = connect(node)) {
             assertThat(connection.query(KEY, Consistency.LINEARIZABLE))
                     .isEqualTo(new OffsetAnswer(Optional.empty(), 45, stale));
@@ -120,16 +120,16 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void batchQueryAnswersInTheOrderOfTheKeys() throws Exception {
+    void batchQueryRespondsInTheOrderOfTheKeys() throws Exception {
         byte[] body = QueryOffsetsResponseBody.of(new long[] {QueryOffsetsResponseBody.NONE, 7})
                 .encode();
         try (ScriptedNode node = new ScriptedNode((request, peer) -> peer.send(RemotingCommand.response(
                         request, 0, null, AnswerHeader.read(46, true).toFields(), body)));
                 TidemarkConnection connection = connect(node)) {
-            OffsetsAnswer answer =
+            OffsetsAnswer response =
                     connection.query(List.of(KEY, PositionKey.of("", "orders", "billing", 4)), Consistency.STALE);
 
-            assertThat(answer).isEqualTo(new OffsetsAnswer(List.of(Optional.empty(), Optional.of(7L)), 46, true));
+            assertThat(response).isEqualTo(new OffsetsAnswer(List.of(Optional.empty(), Optional.of(7L)), 46, true));
             RemotingCommand sent = node.requests().get(0);
             assertThat(Consistency.from(sent.extFields())).isEqualTo(Consistency.STALE);
             assertThat(QueryOffsetsBody.decode(sent.body()).positions().queueId(1))
@@ -138,7 +138,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void batchAnswerOfAnotherLengthIsNotBelieved() throws Exception {
+    void batchResponseOfAnotherLengthIsNotBelieved() throws Exception {
         byte[] body = QueryOffsetsResponseBody.of(new long[] {1, 2}).encode();
         try (ScriptedNode node = new ScriptedNode((request, peer) -> peer.send(RemotingCommand.response(
                         request, 0, null, AnswerHeader.success(1).toFields(), body)));
@@ -309,7 +309,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void lateAnswerIsNotTakenForTheNextOne() throws Exception {
+    void lateResponseIsNotTakenForTheNextOne() throws Exception {
         AtomicReference<Optional<RemotingCommand>> held = new AtomicReference<>(Optional.empty());
         Behaviour oneLate = (request, peer) -> {
             Optional<RemotingCommand> first = held.getAndSet(Optional.of(request));
@@ -352,7 +352,7 @@ class TidemarkConnectionTest {
         assertThat(reads).allSatisfy(read -> assertThatThrownBy(read).isInstanceOf(UnavailableException.class));
     }
 
-    private static Behaviour answering(int code, AnswerHeader header) {
+    private static Behaviour responding(int code, AnswerHeader header) {
         return (request, peer) -> peer.send(RemotingCommand.response(request, code, null, header.toFields()));
     }
 

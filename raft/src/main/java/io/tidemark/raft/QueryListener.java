@@ -10,15 +10,15 @@ public interface QueryListener {
      * @param offsets one for each key of the query; {@link io.tidemark.core.offset.OffsetView#NONE} if the key has no
      *     offset
      */
-    void answered(long revision, long[] offsets);
+    void completed(long revision, long[] offsets);
 
     /**
-     * Delivers the result of a query with times, instead of {@link #answered(long, long[])}.
+     * Delivers the result of a query with times, instead of {@link #completed(long, long[])}.
      *
      * @param movedSeconds when each position last moved, in Unix seconds; 0 if that is unknown
      */
-    default void answered(long revision, long[] offsets, long[] movedSeconds) {
-        answered(revision, offsets);
+    default void completed(long revision, long[] offsets, long[] movedSeconds) {
+        completed(revision, offsets);
     }
 
     /** Reports that the query failed. */

@@ -8,7 +8,7 @@ public interface ReadListener<T> {
      *
      * @param revision the log index at which the table was read
      */
-    void answered(long revision, T result);
+    void completed(long revision, T result);
 
     /** Reports that the read failed. */
     void failed(StoreFailure failure);

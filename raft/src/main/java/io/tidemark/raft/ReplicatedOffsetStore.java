@@ -283,7 +283,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
                     read.read(view);
                     return true;
                 });
-                read.answer(table);
+                read.respond(table);
             }
         }
     }
@@ -315,7 +315,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
         // The linearizable read makes this node catch up with every write that any node has acknowledged.
         readAll(ReadConsistency.LINEARIZABLE, new TableListener() {
             @Override
-            public void answered(FrozenOffsets table) {
+            public void completed(FrozenOffsets table) {
                 if (levelFour && table.summary().formatLevel() > FormatLevel.HISTORY) {
                     snapshots.copies().beginAtLevelFour(listener);
                     return;

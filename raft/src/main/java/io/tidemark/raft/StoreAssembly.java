@@ -260,7 +260,7 @@ final class StoreAssembly {
         history.start();
 
         snapshotTables.forget();
-        nodeIdentity.answerWith(replica::confirmedMembership, members::addresses);
+        nodeIdentity.respondWith(replica::confirmedMembership, members::addresses);
         resources
                 .add(new MembershipWatch(
                         members,

@@ -16,7 +16,7 @@ public interface StoreObserver {
      * @param loggedNanos the time from the proposal to the responses; on a follower, this includes the time at the
      *     leader
      */
-    default void answered(boolean applied, int requests, int positions, long queuedNanos, long loggedNanos) {}
+    default void completed(boolean applied, int requests, int positions, long queuedNanos, long loggedNanos) {}
 
     /**
      * Reports that a group of linearizable reads has completed.

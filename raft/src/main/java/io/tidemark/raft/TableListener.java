@@ -6,7 +6,7 @@ import io.tidemark.core.offset.FrozenOffsets;
 public interface TableListener {
 
     /** Delivers the table. The index in its summary is the revision. */
-    void answered(FrozenOffsets table);
+    void completed(FrozenOffsets table);
 
     /** Reports that the read failed. */
     void failed(StoreFailure failure);

@@ -16,7 +16,7 @@ public final class RecordingRead<T> implements ReadListener<T> {
     private volatile long revision;
 
     @Override
-    public void answered(long at, T value) {
+    public void completed(long at, T value) {
         revision = at;
         result = value;
         outcome.complete(Optional.empty());

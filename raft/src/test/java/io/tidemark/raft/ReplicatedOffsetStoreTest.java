@@ -26,24 +26,24 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
     private static String commit(OffsetStore store, long offset) throws Exception {
         RecordingCommit commit = new RecordingCommit("commit", new Position(KEY, offset));
         store.commit(new OffsetCommit(List.of(new Position(KEY, offset))), commit);
-        await().atMost(10, TimeUnit.SECONDS).until(() -> !commit.answer().isEmpty());
-        return commit.answer();
+        await().atMost(10, TimeUnit.SECONDS).until(() -> !commit.result().isEmpty());
+        return commit.result();
     }
 
     private static long query(OffsetStore store) {
-        CompletableFuture<Long> answer = new CompletableFuture<>();
+        CompletableFuture<Long> result = new CompletableFuture<>();
         store.query(new OffsetQuery(List.of(KEY), ReadConsistency.LINEARIZABLE), new QueryListener() {
             @Override
-            public void answered(long revision, long[] offsets) {
-                answer.complete(offsets[0]);
+            public void completed(long revision, long[] offsets) {
+                result.complete(offsets[0]);
             }
 
             @Override
             public void failed(StoreFailure failure) {
-                answer.completeExceptionally(new IllegalStateException(failure.toString()));
+                result.completeExceptionally(new IllegalStateException(failure.toString()));
             }
         });
-        return answer.orTimeout(10, TimeUnit.SECONDS).join();
+        return result.orTimeout(10, TimeUnit.SECONDS).join();
     }
 
     @Test
@@ -74,19 +74,19 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
 
     @Test
     void beforeTheFirstCommitThereIsNothingToBackUp() {
-        CompletableFuture<String> answer = new CompletableFuture<>();
+        CompletableFuture<String> result = new CompletableFuture<>();
         store(leader()).beginCopy(false, new SnapshotPartListener() {
             @Override
             public void read(long revision, long fileBytes, byte[] part) {
-                answer.complete("read revision=" + revision);
+                result.complete("read revision=" + revision);
             }
 
             @Override
             public void failed(StoreFailure failure) {
-                answer.complete(failure.remark());
+                result.complete(failure.remark());
             }
         });
-        assertThat(answer.orTimeout(30, TimeUnit.SECONDS).join()).contains("nothing to back up yet");
+        assertThat(result.orTimeout(30, TimeUnit.SECONDS).join()).contains("nothing to back up yet");
     }
 
     @Test

@@ -94,7 +94,7 @@ abstract class ThreeStores {
         store.change(change, new ChangeListener() {
             @Override
             public void changed(long revision, int positions) {
-                result.answered(revision, positions);
+                result.completed(revision, positions);
             }
 
             @Override

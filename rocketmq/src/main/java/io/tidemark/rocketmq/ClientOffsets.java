@@ -69,10 +69,10 @@ record ClientOffsets(TidemarkClient client) implements ClusterOffsets {
         return offset(key, client.fetch(key, RESUME_READ));
     }
 
-    private static Optional<Long> offset(PositionKey key, OffsetAnswer answer) {
-        if (answer.stale()) {
-            throw new IllegalStateException("a stale response to a linearizable read of " + key + ": " + answer);
+    private static Optional<Long> offset(PositionKey key, OffsetAnswer response) {
+        if (response.stale()) {
+            throw new IllegalStateException("a stale response to a linearizable read of " + key + ": " + response);
         }
-        return answer.offset();
+        return response.offset();
     }
 }

@@ -82,7 +82,7 @@ final class CommitsUnderWay {
     }
 
     /** Returns the queues that have a commit in flight. */
-    List<MessageQueue> unanswered() {
+    List<MessageQueue> pending() {
         return latest.entrySet().stream()
                 .filter(entry -> !entry.getValue().isDone())
                 .map(Map.Entry::getKey)

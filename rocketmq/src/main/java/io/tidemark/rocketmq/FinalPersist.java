@@ -59,7 +59,7 @@ final class FinalPersist {
     }
 
     private void logUncommitted() {
-        for (MessageQueue mq : underWay.unanswered()) {
+        for (MessageQueue mq : underWay.pending()) {
             LOG.warn(
                     "group={} {}: the last offset={} got no response within {}; it may or may not be committed",
                     group,

@@ -109,12 +109,12 @@ final class QueueCommits {
         }
         long begunNanos = System.nanoTime();
         try {
-            boolean answered = underWay.await(mq);
-            if (!answered) {
+            boolean completed = underWay.await(mq);
+            if (!completed) {
                 LOG.warn("group={} {}: the queue was released before its last commit completed", group, mq);
             }
             long endedNanos = System.nanoTime();
-            if (!answered || (queue.failure().isPresent() && endedNanos - begunNanos > OUTAGE_THRESHOLD.toNanos())) {
+            if (!completed || (queue.failure().isPresent() && endedNanos - begunNanos > OUTAGE_THRESHOLD.toNanos())) {
                 outageUntilNanos = endedNanos + OUTAGE_THRESHOLD.toNanos();
             }
         } catch (InterruptedException e) {

@@ -41,7 +41,7 @@ class CommitPastMemoryTest {
         application.start();
         await().until(() -> application.getState() == Thread.State.WAITING);
         assertThat(returned).isNotDone();
-        cluster.answer();
+        cluster.respond();
         returned.get();
         assertThat(cluster.table).containsEntry(KEY0, 10L);
     }
@@ -65,7 +65,7 @@ class CommitPastMemoryTest {
     void theOnewayFormDoesNotWait() throws Exception {
         cluster.keepWaiting();
         store.updateConsumeOffsetToBroker(Q0, 10, true);
-        cluster.answer(Rejections.busy());
+        cluster.respond(Rejections.busy());
         assertThat(log.warnings("offset=10", "was not committed")).hasSize(1);
     }
 
@@ -97,7 +97,7 @@ class CommitPastMemoryTest {
         store.updateConsumeOffsetToBroker(Q0, 25, true);
         store.persist(Q0);
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 25);
-        cluster.answer(Rejections.unavailable());
+        cluster.respond(Rejections.unavailable());
         store.persist(Q0);
         assertThat(cluster.takeAsked()).containsExactly(COMMIT0 + 10);
     }

@@ -35,7 +35,7 @@ class FinalPersistTest {
         store.updateOffset(Q0, 10, false);
         Thread application = shutDown(store, Set.of(Q0));
         await().until(() -> application.getState() == Thread.State.TIMED_WAITING);
-        cluster.answer();
+        cluster.respond();
         application.join();
         assertThat(cluster.table).containsEntry(KEY0, 10L);
         assertThat(log.warnings()).isEmpty();
@@ -50,7 +50,7 @@ class FinalPersistTest {
         store.persistAll(Set.of(Q1));
         Thread application = shutDown(store, Set.of());
         await().until(() -> application.getState() == Thread.State.TIMED_WAITING);
-        cluster.answer();
+        cluster.respond();
         application.join();
         assertThat(cluster.table).containsEntry(KEY0, 10L);
     }
@@ -76,7 +76,7 @@ class FinalPersistTest {
         store.updateOffset(Q0, 11, false);
         Thread application = shutDown(store, Set.of(Q0));
         await().until(() -> application.getState() == Thread.State.TIMED_WAITING);
-        cluster.answer();
+        cluster.respond();
         application.join();
         assertThat(cluster.table).containsEntry(KEY0, 11L);
     }

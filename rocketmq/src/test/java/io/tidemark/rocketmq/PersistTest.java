@@ -82,7 +82,7 @@ class PersistTest {
     }
 
     @Test
-    void persistingDoesNotWaitForAnswers() {
+    void persistingDoesNotWaitForResponses() {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persistAll(Set.of(Q0));
@@ -90,7 +90,7 @@ class PersistTest {
         store.updateOffset(Q0, 11, false);
         store.persist(Q0);
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT0 + 11);
-        cluster.answer();
+        cluster.respond();
         store.persistAll(Set.of(Q0));
         assertThat(cluster.asked()).hasSize(2);
     }
@@ -161,7 +161,7 @@ class PersistTest {
         store.persist(Q0);
         store.updateOffset(Q0, 11, false);
         store.persist(Q0);
-        cluster.answer(Rejections.outcomeUnknown());
+        cluster.respond(Rejections.outcomeUnknown());
         store.persist(Q0);
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT0 + 11, COMMIT0 + 11);
     }
@@ -176,7 +176,7 @@ class PersistTest {
         cluster.reject(Rejections.busy());
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
-        cluster.answer();
+        cluster.respond();
         store.persist(Q0);
         assertThat(cluster.table).containsEntry(KEY0, 10L);
     }

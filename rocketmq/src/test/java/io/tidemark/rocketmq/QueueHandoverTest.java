@@ -71,8 +71,8 @@ class QueueHandoverTest {
         young.updateOffset(Q0, 10, false);
         young.persistAll(Set.of(Q0));
         young.persistAll(Set.of(Q0));
-        cluster.answerFirst(Rejections.outcomeUnknown());
-        cluster.answer();
+        cluster.respondToFirst(Rejections.outcomeUnknown());
+        cluster.respond();
         young.persist(Q0);
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 10, COMMIT0 + 10);
         assertThat(log.warnings()).isEmpty();
@@ -143,13 +143,13 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aQueueIsGivenAwayOnceItsLastCommitIsAnswered() throws Exception {
+    void aQueueIsGivenAwayOnceItsLastCommitCompletes() throws Exception {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         Thread rebalance = onThread(() -> store.removeOffset(Q0));
         await().until(() -> rebalance.getState() == Thread.State.TIMED_WAITING);
-        cluster.answer();
+        cluster.respond();
         rebalance.join();
         assertThat(cluster.table).containsEntry(KEY0, 10L);
     }
@@ -164,7 +164,7 @@ class QueueHandoverTest {
         store.persist(Q0);
         Thread rebalance = onThread(() -> store.removeOffset(Q0));
         await().until(() -> rebalance.getState() == Thread.State.TIMED_WAITING);
-        cluster.answer();
+        cluster.respond();
         rebalance.join();
         assertThat(cluster.table).containsEntry(KEY0, 10L);
     }
@@ -180,7 +180,7 @@ class QueueHandoverTest {
         await().until(() -> giving.getState() == Thread.State.TIMED_WAITING);
         Thread taking = onThread(() -> hasty.readOffset(Q0, READ_FROM_STORE));
         await().until(() -> taking.getState() == Thread.State.TIMED_WAITING);
-        cluster.answer();
+        cluster.respond();
         giving.join();
         taking.join();
         assertThat(hasty.readOffset(Q0, READ_FROM_MEMORY)).isEqualTo(10);
@@ -212,7 +212,7 @@ class QueueHandoverTest {
         store.persist(Q1);
         Thread rebalance = onThread(() -> store.removeOffset(Q1));
         await().until(() -> rebalance.getState() == Thread.State.TIMED_WAITING);
-        cluster.answer();
+        cluster.respond();
         rebalance.join();
     }
 
@@ -224,7 +224,7 @@ class QueueHandoverTest {
         Thread rebalance = onThread(() -> store.removeOffset(Q0));
         await().until(() -> rebalance.getState() == Thread.State.TIMED_WAITING);
         assertThat(log.warnings("queueId=0")).isEmpty();
-        cluster.answer(Rejections.outcomeUnknown());
+        cluster.respond(Rejections.outcomeUnknown());
         rebalance.join();
         assertThat(log.warnings("queueId=0", "last offset=10")).hasSize(1);
 

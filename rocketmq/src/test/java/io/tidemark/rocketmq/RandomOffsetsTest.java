@@ -57,23 +57,23 @@ class RandomOffsetsTest {
 
         @Override
         public CompletableFuture<Long> commit(Position position) {
-            CompletableFuture<Long> answer = new CompletableFuture<>();
+            CompletableFuture<Long> result = new CompletableFuture<>();
             network.execute(() -> {
                 switch (steady ? 9 : random.nextInt(10)) {
-                    case 0 -> answer.completeExceptionally(Rejections.busy());
-                    case 1 -> answer.completeExceptionally(Rejections.unavailable());
-                    case 2 -> answer.completeExceptionally(Rejections.outcomeUnknown());
+                    case 0 -> result.completeExceptionally(Rejections.busy());
+                    case 1 -> result.completeExceptionally(Rejections.unavailable());
+                    case 2 -> result.completeExceptionally(Rejections.outcomeUnknown());
                     case 3 -> {
                         apply(position);
-                        answer.completeExceptionally(Rejections.outcomeUnknown());
+                        result.completeExceptionally(Rejections.outcomeUnknown());
                     }
                     default -> {
                         apply(position);
-                        answer.complete(1L);
+                        result.complete(1L);
                     }
                 }
             });
-            return answer;
+            return result;
         }
 
         private void apply(Position position) {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class ScriptedOffsets implements ClusterOffsets {
 
     /** A commit without an answer. */
-    record Waiting(Position position, CompletableFuture<Long> answer) {}
+    record Waiting(Position position, CompletableFuture<Long> result) {}
 
     final Map<PositionKey, Long> table = new ConcurrentHashMap<>();
 
@@ -42,10 +42,10 @@ final class ScriptedOffsets implements ClusterOffsets {
     @Override
     public CompletableFuture<Long> commit(Position position) {
         beforeNextCommit.getAndSet(() -> {}).run();
-        return answerTo(position);
+        return resultOf(position);
     }
 
-    private synchronized CompletableFuture<Long> answerTo(Position position) {
+    private synchronized CompletableFuture<Long> resultOf(Position position) {
         asked.add("commit " + position.key().row() + " " + position.key().queueId() + " = " + position.offset());
         if (!rejections.isEmpty()) {
             Exception rejection = rejections.remove(0);
@@ -55,9 +55,9 @@ final class ScriptedOffsets implements ClusterOffsets {
             return CompletableFuture.failedFuture(rejection);
         }
         if (keepWaiting) {
-            CompletableFuture<Long> answer = new CompletableFuture<>();
-            waiting.add(new Waiting(position, answer));
-            return answer;
+            CompletableFuture<Long> result = new CompletableFuture<>();
+            waiting.add(new Waiting(position, result));
+            return result;
         }
         table.put(position.key(), position.offset());
         lastMoves.remove(position.key());
@@ -103,21 +103,21 @@ final class ScriptedOffsets implements ClusterOffsets {
     }
 
     /** Answers the commits that wait, and those to come. */
-    void answer() {
+    void respond() {
         for (Waiting each : release()) {
             table.put(each.position().key(), each.position().offset());
-            each.answer().complete(1L);
+            each.result().complete(1L);
         }
     }
 
     /** Refuses the commits that wait, and takes those to come. */
-    void answer(TidemarkException rejection) {
-        release().forEach(each -> each.answer().completeExceptionally(rejection));
+    void respond(TidemarkException rejection) {
+        release().forEach(each -> each.result().completeExceptionally(rejection));
     }
 
     /** Refuses the commit that has waited for longest; the others wait on. */
-    void answerFirst(TidemarkException rejection) {
-        takeFirst().answer().completeExceptionally(rejection);
+    void respondToFirst(TidemarkException rejection) {
+        takeFirst().result().completeExceptionally(rejection);
     }
 
     private synchronized Waiting takeFirst() {

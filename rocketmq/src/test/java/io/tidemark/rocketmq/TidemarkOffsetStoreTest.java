@@ -105,7 +105,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void whatTheStoreAnswersIsInMemoryAndNotSentBack() {
+    void whatTheStoreReturnsIsInMemoryAndNotSentBack() {
         cluster.table.put(KEY0, 40L);
         store.updateOffset(Q0, 55, false);
         assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(40);
@@ -200,7 +200,7 @@ class TidemarkOffsetStoreTest {
         Thread rebalance = onThread(() -> store.readOffset(Q0, READ_FROM_STORE));
         await().until(() -> rebalance.getState() == Thread.State.TIMED_WAITING);
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 3);
-        cluster.answer();
+        cluster.respond();
         rebalance.join();
         assertThat(cluster.asked()).containsExactly(COMMIT0 + 3, READ0);
         assertThat(consumer.memory(Q0)).isEqualTo(3);
@@ -223,7 +223,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void anAnswerCountsThoughTheQueueWasRemovedMeanwhile() {
+    void aResponseCountsThoughTheQueueWasRemovedMeanwhile() {
         cluster.table.put(KEY0, 4L);
         cluster.duringRead(() -> {
             store.removeOffset(Q0);

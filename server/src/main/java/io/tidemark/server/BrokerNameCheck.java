@@ -85,9 +85,9 @@ final class BrokerNameCheck {
 
     /** Runs the check, and returns whether the table could be read. */
     private boolean check(ReadConsistency consistency) throws SettingsException {
-        CompletableFuture<Optional<FrozenOffsets>> answer = table(consistency);
-        Object unused = CompletableFuture.anyOf(answer, ending).join();
-        Optional<FrozenOffsets> table = answer.getNow(Optional.empty());
+        CompletableFuture<Optional<FrozenOffsets>> result = table(consistency);
+        Object unused = CompletableFuture.anyOf(result, ending).join();
+        Optional<FrozenOffsets> table = result.getNow(Optional.empty());
         if (table.isEmpty()) {
             return false;
         }
@@ -112,19 +112,19 @@ final class BrokerNameCheck {
 
     /** Reads the table; the result is empty if the read is rejected. */
     private CompletableFuture<Optional<FrozenOffsets>> table(ReadConsistency consistency) {
-        CompletableFuture<Optional<FrozenOffsets>> answer = new CompletableFuture<>();
+        CompletableFuture<Optional<FrozenOffsets>> result = new CompletableFuture<>();
         store.readAll(consistency, new TableListener() {
             @Override
-            public void answered(FrozenOffsets table) {
-                answer.complete(Optional.of(table));
+            public void completed(FrozenOffsets table) {
+                result.complete(Optional.of(table));
             }
 
             @Override
             public void failed(StoreFailure failure) {
                 lastFailure = failure.remark();
-                answer.complete(Optional.empty());
+                result.complete(Optional.empty());
             }
         });
-        return answer;
+        return result;
     }
 }

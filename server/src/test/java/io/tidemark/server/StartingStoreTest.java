@@ -39,17 +39,17 @@ class StartingStoreTest {
     }
 
     @Test
-    void anOpenStoreAnswersOnlyStaleReadsUntilTheSettingsAreChecked() {
+    void anOpenStoreServesOnlyStaleReadsUntilTheSettingsAreChecked() {
         try (FakeOffsetStore open = new FakeOffsetStore()) {
             StartingStore store = new StartingStore("n1", new Troubles(), Runnable::run);
-            assertThat(answer(store, ReadConsistency.STALE)).startsWith("the node is starting");
+            assertThat(result(store, ReadConsistency.STALE)).startsWith("the node is starting");
 
             store.opened(open, () -> new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
-            assertThat(answer(store, ReadConsistency.STALE)).isEqualTo("a table");
-            assertThat(answer(store, ReadConsistency.LINEARIZABLE)).isEqualTo("no leader");
+            assertThat(result(store, ReadConsistency.STALE)).isEqualTo("a table");
+            assertThat(result(store, ReadConsistency.LINEARIZABLE)).isEqualTo("no leader");
 
             store.checked();
-            assertThat(answer(store, ReadConsistency.LINEARIZABLE)).isEqualTo("a table");
+            assertThat(result(store, ReadConsistency.LINEARIZABLE)).isEqualTo("a table");
         }
     }
 
@@ -80,7 +80,7 @@ class StartingStoreTest {
         }
 
         @Override
-        public void answered(long revision, long[] offsets) {
+        public void completed(long revision, long[] offsets) {
             throw new AssertionError("a starting node returned offsets");
         }
 
@@ -90,19 +90,19 @@ class StartingStoreTest {
         }
     }
 
-    private static String answer(OffsetStore store, ReadConsistency consistency) {
-        CompletableFuture<String> answered = new CompletableFuture<>();
+    private static String result(OffsetStore store, ReadConsistency consistency) {
+        CompletableFuture<String> result = new CompletableFuture<>();
         store.readAll(consistency, new TableListener() {
             @Override
-            public void answered(FrozenOffsets table) {
-                answered.complete("a table");
+            public void completed(FrozenOffsets table) {
+                result.complete("a table");
             }
 
             @Override
             public void failed(StoreFailure failure) {
-                answered.complete(failure.remark());
+                result.complete(failure.remark());
             }
         });
-        return answered.join();
+        return result.join();
     }
 }

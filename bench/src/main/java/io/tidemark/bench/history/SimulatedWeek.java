@@ -120,7 +120,7 @@ final class SimulatedWeek {
         NodeHistory.Site site = new NodeHistory.Site(
                 root, clusterId, Optional.empty(), () -> root.toFile().getUsableSpace());
         Consumer<ReadListener<TableSummary>> read =
-                listener -> listener.answered(table.summary().index(), table.summary());
+                listener -> listener.completed(table.summary().index(), table.summary());
         List<Long> dailyBytes = new ArrayList<>();
         try (NodeHistory history =
                 new NodeHistory(HistorySettings.DEFAULT, site, table, read, new NoPeers(), troubles)) {
@@ -195,7 +195,7 @@ final class SimulatedWeek {
             }
             history.operation(0, "", 1, new ReadListener<>() {
                 @Override
-                public void answered(long revision, HistoryPage<HistoryEvent> page) {
+                public void completed(long revision, HistoryPage<HistoryEvent> page) {
                     caughtUp.add(true);
                 }
 

@@ -35,7 +35,7 @@ final class Latencies {
     }
 
     /** An answer as it was hoped for. */
-    void answered(RequestKind kind, long nanos) {
+    void completed(RequestKind kind, long nanos) {
         recorderOf(kind).recordValue(Math.min(MICROS_MAX, Math.max(0, nanos / NANOS_OF_MICRO)));
     }
 

@@ -28,7 +28,7 @@ final class LoadConnection extends ByteToMessageDecoder {
 
     private static final int CODE_AT = 8;
     private static final int OPAQUE_AT = 13;
-    private static final int ANSWER_BYTES_MIN = 17;
+    private static final int RESPONSE_BYTES_MIN = 17;
 
     /** So that a load of one request at a time does not take minutes to make its positions. */
     private static final int PREPARE_IN_FLIGHT = 512;
@@ -129,7 +129,7 @@ final class LoadConnection extends ByteToMessageDecoder {
 
     @Override
     protected void decode(ChannelHandlerContext unused, ByteBuf in, List<Object> out) throws IOException {
-        while (in.readableBytes() >= ANSWER_BYTES_MIN) {
+        while (in.readableBytes() >= RESPONSE_BYTES_MIN) {
             int start = in.readerIndex();
             int bytes = Integer.BYTES + in.getInt(start);
             if (in.readableBytes() < bytes) {
@@ -138,7 +138,7 @@ final class LoadConnection extends ByteToMessageDecoder {
             if (in.getByte(start + TYPE_AT) != SerializeType.ROCKETMQ.code()) {
                 throw new IOException("a response has no binary header, although its request had one");
             }
-            answered(in.getShort(start + CODE_AT), in.getInt(start + OPAQUE_AT));
+            completed(in.getShort(start + CODE_AT), in.getInt(start + OPAQUE_AT));
             in.skipBytes(bytes);
         }
     }
@@ -162,13 +162,13 @@ final class LoadConnection extends ByteToMessageDecoder {
         var unused = caught.close();
     }
 
-    private void answered(int code, int slot) throws IOException {
+    private void completed(int code, int slot) throws IOException {
         if (slot < 0 || slot >= kinds.length || kinds[slot] == null) {
             throw new IOException("a response to opaque=" + slot + ", which is not in flight");
         }
         RequestKind kind = kinds[slot];
         if (code == ResponseCode.SUCCESS) {
-            latencies.answered(kind, System.nanoTime() - sentNanos[slot]);
+            latencies.completed(kind, System.nanoTime() - sentNanos[slot]);
         } else {
             latencies.failed(code);
         }
@@ -241,7 +241,7 @@ final class LoadConnection extends ByteToMessageDecoder {
     private void tellUnsent() {
         long now = System.nanoTime();
         for (; plan.intervalNanos() > 0 && dueNanos - now <= 0; dueNanos += plan.intervalNanos()) {
-            latencies.answered(plan.mix().kindOf(random.nextInt(OperationMix.ALL)), now - dueNanos);
+            latencies.completed(plan.mix().kindOf(random.nextInt(OperationMix.ALL)), now - dueNanos);
         }
     }
 

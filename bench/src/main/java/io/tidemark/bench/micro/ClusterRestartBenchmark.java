@@ -114,7 +114,7 @@ public class ClusterRestartBenchmark {
     }
 
     @Benchmark
-    public long untilItAnswers(Memory memory) throws InterruptedException, IOException {
+    public long untilItResponds(Memory memory) throws InterruptedException, IOException {
         follower().start();
         while (true) {
             try (TidemarkConnection connection = follower().connect()) {

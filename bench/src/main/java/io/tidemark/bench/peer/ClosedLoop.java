@@ -69,7 +69,7 @@ public final class ClosedLoop {
         while (System.nanoTime() - until < 0) {
             int slot = free();
             long begun = System.nanoTime();
-            var unused = operation.apply(slot).whenComplete((answer, failed) -> ended(slot, begun, failed));
+            var unused = operation.apply(slot).whenComplete((response, failed) -> ended(slot, begun, failed));
         }
     }
 

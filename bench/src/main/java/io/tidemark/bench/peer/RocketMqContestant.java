@@ -38,7 +38,7 @@ final class RocketMqContestant implements Contestant {
 
     private static final int READ_AND_WRITE = 6;
 
-    private static final int ANSWER_MILLIS_MAX = 30_000;
+    private static final int RESPONSE_MILLIS_MAX = 30_000;
 
     private static final List<String> JVM_OPTIONS = List.of(
             // JavaProcess's defaults suit tests. A measured broker gets the JVM's full speed.
@@ -112,7 +112,7 @@ final class RocketMqContestant implements Contestant {
 
     private static void makeTopicAndGroups(ServerAddress address) throws IOException {
         try (Socket socket = new Socket(address.host(), address.port())) {
-            socket.setSoTimeout(ANSWER_MILLIS_MAX);
+            socket.setSoTimeout(RESPONSE_MILLIS_MAX);
             ask(
                     socket,
                     CREATE_TOPIC,
@@ -140,9 +140,9 @@ final class RocketMqContestant implements Contestant {
         byte[] frame = new byte[in.readInt()];
         in.readFully(frame);
         try {
-            RemotingCommand answer = RemotingFrameCodec.decode(ByteBuffer.wrap(frame));
-            if (answer.code() != ResponseCode.SUCCESS) {
-                throw new IOException("RocketMQ's broker refused request %d: %s".formatted(code, answer));
+            RemotingCommand response = RemotingFrameCodec.decode(ByteBuffer.wrap(frame));
+            if (response.code() != ResponseCode.SUCCESS) {
+                throw new IOException("RocketMQ's broker refused request %d: %s".formatted(code, response));
             }
         } catch (MalformedFrameException e) {
             throw new IOException(e);

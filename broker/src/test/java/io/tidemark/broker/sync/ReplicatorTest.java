@@ -131,7 +131,7 @@ class ReplicatorTest {
 
     @ParameterizedTest
     @CsvSource({"false, served 7", "true, rejected"})
-    void anErrorInTheTimerLeavesNoQueryUnansweredAndIsSurvived(boolean strict, String result) {
+    void anErrorInTheTimerLeavesNoQueryWithoutAResponseAndIsSurvived(boolean strict, String result) {
         broker.commit(ROW, 0, 7);
         broker.roleFailure = new OutOfMemoryError("injected");
         Replicator replicator = start(60_000, strict);

@@ -78,9 +78,9 @@ final class BookmarksCreateCommand implements Callable<Integer> {
                 rows.row(new FreeText(name), group.orElse(null), positions.orElse(null));
             }
             if (plans.approves(terminal)) {
-                ChangeAnswer answer = client.bookmarks().create(name, group, reason.text());
+                ChangeAnswer response = client.bookmarks().create(name, group, reason.text());
                 terminal.say("Bookmarked the offsets of " + group.orElse("all groups") + " at revision "
-                        + answer.revision() + ".");
+                        + response.revision() + ".");
                 terminal.say("To return to these offsets: " + command("offsets", "reset", "--to-bookmark", name));
                 terminal.say("To undo: " + command("bookmarks", "delete", name));
             }

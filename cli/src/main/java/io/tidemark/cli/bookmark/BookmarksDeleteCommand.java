@@ -64,8 +64,8 @@ final class BookmarksDeleteCommand implements Callable<Integer> {
             BookmarkRows.print(terminal, plans.output(), List.of(bookmark));
             terminal.say("Deleting a bookmark cannot be undone.");
             if (plans.approves(terminal)) {
-                ChangeAnswer answer = client.bookmarks().delete(name, group, reason.text());
-                terminal.say("Deleted the bookmark " + name + " at revision " + answer.revision() + ".");
+                ChangeAnswer response = client.bookmarks().delete(name, group, reason.text());
+                terminal.say("Deleted the bookmark " + name + " at revision " + response.revision() + ".");
             }
         }
         return ExitCode.DONE;

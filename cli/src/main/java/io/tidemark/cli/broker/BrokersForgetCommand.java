@@ -120,11 +120,11 @@ final class BrokersForgetCommand implements Callable<Integer> {
     }
 
     private void forget(TidemarkClient client) throws TidemarkException {
-        ChangeAnswer answer = client.operation(reason.text()).forgetBroker(name);
+        ChangeAnswer response = client.operation(reason.text()).forgetBroker(name);
         terminal.say(
-                answer.changed() == 0
+                response.changed() == 0
                         ? name + " was already forgotten."
-                        : "Forgot " + name + " at revision " + answer.revision() + ".");
+                        : "Forgot " + name + " at revision " + response.revision() + ".");
     }
 
     private void showPlan(BrokerStatus broker) throws IOException {

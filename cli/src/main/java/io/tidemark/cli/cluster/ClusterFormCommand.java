@@ -121,11 +121,11 @@ final class ClusterFormCommand implements Callable<Integer> {
     /** Requests the bootstrap once, and returns whether a cluster exists. */
     private boolean request() throws TidemarkException {
         try {
-            StepAnswer answer = servers.askAny(
+            StepAnswer response = servers.askAny(
                     connection -> connection.withReason(reason.text()).formCluster());
-            report(answer.remark());
-            requested |= !answer.done();
-            return answer.done();
+            report(response.remark());
+            requested |= !response.done();
+            return response.done();
         } catch (OutcomeUnknownException e) {
             report(Objects.toString(e.getMessage()));
             requested = true;

@@ -67,10 +67,10 @@ final class ClusterUpgradeCommand implements Callable<Integer> {
         if (!plans.admits(terminal, objection(levels, target), "Nothing") || !plans.approves(terminal)) {
             return ExitCode.DONE;
         }
-        StepAnswer answer = servers.askLeader(
+        StepAnswer response = servers.askLeader(
                 connection -> connection.withReason(reason.text()).upgradeCluster());
-        terminal.say(answer.remark());
-        return answer.done() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
+        terminal.say(response.remark());
+        return response.done() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
     }
 
     private void print(FormatLevelsBody levels) throws IOException {

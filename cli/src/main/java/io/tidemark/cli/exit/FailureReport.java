@@ -23,10 +23,10 @@ public final class FailureReport implements IExecutionExceptionHandler, IParamet
 
     @Override
     public int handleExecutionException(Exception failure, CommandLine command, ParseResult parsed) throws Exception {
-        if (failure instanceof TidemarkException answered) {
-            print(command, Objects.toString(answered.getMessage()));
-            print(command, advice(answered));
-            return exitCode(answered);
+        if (failure instanceof TidemarkException reported) {
+            print(command, Objects.toString(reported.getMessage()));
+            print(command, advice(reported));
+            return exitCode(reported);
         }
         if (failure instanceof CommandFailedException failed) {
             print(command, Objects.toString(failed.getMessage()));

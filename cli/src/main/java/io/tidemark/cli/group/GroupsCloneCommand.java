@@ -102,11 +102,11 @@ final class GroupsCloneCommand implements Callable<Integer> {
             brokers.report(terminal, AffectedBrokers.Change.CLONE);
             UndoAdvice undo = UndoAdvice.read(client, terminal, servers, plan);
             if (plans.approves(terminal, plan, brokers)) {
-                ChangeAnswer answer = client.operation(reason.text())
+                ChangeAnswer response = client.operation(reason.text())
                         .cloneGroup(new GroupClone(source, destination, topic, chosenBroker, broker.isEmpty()));
-                terminal.say("Set " + ChangePlan.count(answer.changed(), "position") + " at revision "
-                        + answer.revision() + ".");
-                undo.print(answer.revision());
+                terminal.say("Set " + ChangePlan.count(response.changed(), "position") + " at revision "
+                        + response.revision() + ".");
+                undo.print(response.revision());
             }
         }
         return ExitCode.DONE;

@@ -44,10 +44,10 @@ final class LeaderTransferCommand implements Callable<Integer> {
     @Override
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         if (MemberPlan.approves(terminal, servers, plans, plan -> plan.handOver(node))) {
-            StepAnswer answer = servers.askLeader(
+            StepAnswer response = servers.askLeader(
                     connection -> connection.withReason(reason.text()).transferLeadership(node));
-            terminal.say(answer.remark().isEmpty() ? "The leader is transferring leadership." : answer.remark());
-            return answer.done() ? ExitCode.DONE : ExitCode.FAILED;
+            terminal.say(response.remark().isEmpty() ? "The leader is transferring leadership." : response.remark());
+            return response.done() ? ExitCode.DONE : ExitCode.FAILED;
         }
         return ExitCode.DONE;
     }

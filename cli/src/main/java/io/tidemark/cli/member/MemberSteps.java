@@ -77,11 +77,11 @@ final class MemberSteps {
     private boolean isDone(Terminal terminal, Servers.Question<StepAnswer> step)
             throws TidemarkException, CommandFailedException {
         try {
-            StepAnswer answer = servers.askLeader(connection -> step.ask(connection.withReason(reason.text())));
-            tell(terminal, answer.remark());
+            StepAnswer response = servers.askLeader(connection -> step.ask(connection.withReason(reason.text())));
+            tell(terminal, response.remark());
             begun = true;
             unfinished = ExitCode.FAILED;
-            return answer.done();
+            return response.done();
         } catch (OutcomeUnknownException e) {
             tell(terminal, Objects.toString(e.getMessage()));
             begun = true;

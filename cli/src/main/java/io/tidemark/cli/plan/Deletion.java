@@ -55,10 +55,10 @@ public final class Deletion {
             terminal.say("The group has no positions. The deletion removes its claims, if it has any.");
         }
         if (onlyClaims ? plans.approves(terminal) : plans.approves(terminal, plan, brokers)) {
-            ChangeAnswer answer = client.operation(reason.text()).delete(selection);
-            terminal.say("Deleted " + ChangePlan.count(answer.changed(), "position") + " at revision "
-                    + answer.revision() + ".");
-            undo.print(answer.revision());
+            ChangeAnswer response = client.operation(reason.text()).delete(selection);
+            terminal.say("Deleted " + ChangePlan.count(response.changed(), "position") + " at revision "
+                    + response.revision() + ".");
+            undo.print(response.revision());
         }
     }
 
@@ -90,11 +90,11 @@ public final class Deletion {
                     undo.awaitRecorded(group.getValue());
                     recorded = deleted;
                 }
-                ChangeAnswer answer =
+                ChangeAnswer response =
                         operation.delete(OffsetSelection.ofGroup(group.getKey()).onBroker(broker));
-                deleted += answer.changed();
-                revision = answer.changed() > 0 ? answer.revision() : revision;
-                progress.advance(answer.changed());
+                deleted += response.changed();
+                revision = response.changed() > 0 ? response.revision() : revision;
+                progress.advance(response.changed());
             }
         } catch (TidemarkException e) {
             throw new CommandFailedException(

@@ -106,7 +106,7 @@ class AdministrationHeadersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"revision", "changed"})
-    void anAnswerWithoutItsNumbersIsNotBelieved(String field) {
+    void aResponseWithoutItsNumbersIsNotBelieved(String field) {
         ExtFields other = ExtFields.of(field.equals("revision") ? "changed" : "revision", "1");
 
         assertThatThrownBy(() -> ChangedResponseHeader.from(other))

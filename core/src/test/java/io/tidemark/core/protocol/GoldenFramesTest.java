@@ -97,7 +97,7 @@ class GoldenFramesTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void anAnswerHasItsFields(SerializeType type) throws MalformedFrameException {
+    void aResponseHasItsFields(SerializeType type) throws MalformedFrameException {
         RemotingCommand found = decoded("query-response", type);
         RemotingCommand notFound = decoded("query-not-found-response", type);
 

@@ -24,9 +24,9 @@ class TypedHeadersTest {
             assertThat(Consistency.from(consistency.toFields())).isEqualTo(consistency);
         }
         for (boolean stale : List.of(true, false)) {
-            var answer = new QueryConsumerOffsetResponseHeader(5, 9, stale);
-            assertThat(QueryConsumerOffsetResponseHeader.from(answer.toFields()))
-                    .isEqualTo(answer);
+            var response = new QueryConsumerOffsetResponseHeader(5, 9, stale);
+            assertThat(QueryConsumerOffsetResponseHeader.from(response.toFields()))
+                    .isEqualTo(response);
             assertThat(AnswerHeader.from(AnswerHeader.read(9, stale).toFields()))
                     .isEqualTo(new AnswerHeader(9, stale, null));
             assertThat(MemberResponseHeader.from(new MemberResponseHeader(stale).toFields())

@@ -41,7 +41,7 @@ class OffsetFileLoaderTest {
     }
 
     @Test
-    void whatASlaveIsAnsweredIsInRocketMqsForm() throws IOException {
+    void theResponseToASlaveIsInRocketMqsForm() throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         new OffsetSnapshotWriter()
                 .writeOffsetTable(new OffsetSnapshotLoader().load(OURS).table().freeze(), body, Long.MAX_VALUE);

@@ -116,7 +116,7 @@ class OffsetSnapshotTest {
     }
 
     @Test
-    void theAnswerSaysWhatLiesOnTheDisk() throws IOException {
+    void theResponseSaysWhatLiesOnTheDisk() throws IOException {
         Path path = directory.resolve("consumerOffset.json");
         SnapshotFile file = writer.write(Tables.table(Tables.SMALL).freeze(), Tables.ORIGIN, path);
 

@@ -39,12 +39,12 @@ final class AdminStranger implements Fault {
             ClusterNode other = round.anyOf(round.cluster().others(node));
             try (RaftPortClient stranger = RaftPortClient.connect(node)) {
                 for (RaftAdminRequest request : RaftAdminRequest.all(group, node, other)) {
-                    RaftPortClient.Answer answer =
+                    RaftPortClient.Answer response =
                             stranger.call(request.className(), RaftPortClient.HESSIAN, request.content());
                     round.require(
-                            answer.says(REJECTION),
+                            response.says(REJECTION),
                             "%s was asked to %s and answered status=%d %s"
-                                    .formatted(node, request.what(), answer.status(), answer.className()));
+                                    .formatted(node, request.what(), response.status(), response.className()));
                     asked++;
                 }
             }

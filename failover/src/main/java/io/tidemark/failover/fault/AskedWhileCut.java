@@ -39,7 +39,7 @@ final class AskedWhileCut {
     }
 
     /** Every answer must have come as soon as is promised, that of an error too. */
-    void requireAnsweredInTime() {
+    void requireResponsesInTime() {
         round.requireResponseInTime(slowest(), "the slowest answer of " + clients.node());
     }
 

@@ -74,14 +74,14 @@ final class HugeRequests implements Fault {
 
     private static void requireRejected(
             Round round, ClusterNode node, RawClient client, BadRequest bad, SerializeType type) throws Exception {
-        RemotingCommand answer = client.call(bad.request().withSerializeType(type));
-        String remark = String.valueOf(answer.remark());
+        RemotingCommand response = client.call(bad.request().withSerializeType(type));
+        String remark = String.valueOf(response.remark());
         round.require(
-                answer.code() == ResponseCode.INVALID_PARAMETER
+                response.code() == ResponseCode.INVALID_PARAMETER
                         && remark.contains(bad.field())
                         && remark.length() < REMARK_MAX,
                 "%s, %s: code=%d remark=%.200s, expected a refusal that names %s"
-                        .formatted(node, type, answer.code(), remark, bad.field()));
+                        .formatted(node, type, response.code(), remark, bad.field()));
     }
 
     private void commitManyQueues(Round round, ClusterNode node, RawClient client) throws Exception {
@@ -90,12 +90,12 @@ final class HugeRequests implements Fault {
         for (int queue = 0; queue < QUEUES; queue++) {
             batch.add("", TOPIC, "group", queue, offset);
         }
-        RemotingCommand answer = client.call(
+        RemotingCommand response = client.call(
                 requests.request(RequestCode.COMMIT_OFFSETS, batch.build().encode()));
         round.require(
-                answer.code() == ResponseCode.SUCCESS,
+                response.code() == ResponseCode.SUCCESS,
                 "%s: a batch of %,d queues: code=%d remark=%s"
-                        .formatted(node, QUEUES, answer.code(), String.valueOf(answer.remark())));
+                        .formatted(node, QUEUES, response.code(), String.valueOf(response.remark())));
         RemotingCommand read = client.call(
                 requests.query(PositionKey.of("", TOPIC, "group", round.random().nextInt(QUEUES))));
         round.require(
@@ -115,8 +115,8 @@ final class HugeRequests implements Fault {
             } catch (SocketException e) {
                 // The node has closed it before all was sent.
             }
-            long answered = client.awaitClosed();
-            round.require(answered == 0, "%s answered a frame of %d bytes".formatted(node, length));
+            long responseBytes = client.awaitClosed();
+            round.require(responseBytes == 0, "%s answered a frame of %d bytes".formatted(node, length));
         }
     }
 
@@ -124,12 +124,13 @@ final class HugeRequests implements Fault {
     private void requireOnlyGoodTopics(Round round) throws Exception {
         ClusterNode node = round.anyOf(round.cluster().nodes());
         try (RawClient client = WireRequests.connect(node)) {
-            RemotingCommand answer =
+            RemotingCommand response =
                     client.call(requests.request(RequestCode.GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY));
             round.require(
-                    answer.code() == ResponseCode.SUCCESS, "%s: the whole table: %s".formatted(node, answer.remark()));
+                    response.code() == ResponseCode.SUCCESS,
+                    "%s: the whole table: %s".formatted(node, response.remark()));
             JsonNode table =
-                    JsonMapper.builder().build().readTree(answer.body()).path("offsetTable");
+                    JsonMapper.builder().build().readTree(response.body()).path("offsetTable");
             TreeSet<String> others = new TreeSet<>();
             table.fieldNames().forEachRemaining(others::add);
             others.removeIf(row -> row.startsWith("round-") || row.equals(TOPIC + "@group"));

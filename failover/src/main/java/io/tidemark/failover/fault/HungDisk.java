@@ -59,15 +59,15 @@ final class HungDisk implements Fault {
         ClusterNode leader = round.cluster().awaitAllFollow();
         ClusterNode hung =
                 disk == Disk.ALL_OF_FOLLOWER ? round.anyOf(round.cluster().others(leader)) : leader;
-        awaitAnswer(hung, READY, HttpURLConnection.HTTP_OK);
+        awaitResponse(hung, READY, HttpURLConnection.HTTP_OK);
         round.injuring();
         try (SystemCallInjection injection = hang(hung, disk)) {
             long began = System.nanoTime();
             ClusterNode next = round.cluster().awaitLeaderAmong(round.cluster().others(hung));
             round.requireWithin(
                     OTHER_LEADS_WITHIN, Duration.ofNanos(System.nanoTime() - began), "until another node led");
-            awaitAnswer(hung, READY, HttpURLConnection.HTTP_UNAVAILABLE);
-            awaitAnswer(hung, "/metrics", HttpURLConnection.HTTP_OK);
+            awaitResponse(hung, READY, HttpURLConnection.HTTP_UNAVAILABLE);
+            awaitResponse(hung, "/metrics", HttpURLConnection.HTTP_OK);
             round.goOn(round.hold());
             round.load().awaitAcknowledged(1);
             if (injection.begun() > 0) {
@@ -76,7 +76,7 @@ final class HungDisk implements Fault {
             }
         }
         round.healed();
-        awaitAnswer(hung, READY, HttpURLConnection.HTTP_OK);
+        awaitResponse(hung, READY, HttpURLConnection.HTTP_OK);
     }
 
     private static SystemCallInjection hang(ClusterNode node, Disk disk) throws IOException {
@@ -85,7 +85,7 @@ final class HungDisk implements Fault {
                 : SystemCallInjection.into(node, SystemCallInjection.FSYNC, HUNG, List.of());
     }
 
-    private static void awaitAnswer(ClusterNode node, String path, int status) throws IOException {
+    private static void awaitResponse(ClusterNode node, String path, int status) throws IOException {
         URL resource = URI.create("http://" + node.httpAddress() + path).toURL();
         await(resource + " of " + node + " answers " + status)
                 .atMost(ClusterNode.PATIENCE)

@@ -47,7 +47,7 @@ final class LateBatch implements Fault {
     public void strike(Round round) throws Exception {
         PositionKey key = PositionKey.of("", "late", "group", 0);
         round.injuring();
-        int answered = 0;
+        int responses = 0;
         for (int i = 0; i < TIMES; i++) {
             ClusterNode leader = round.cluster().awaitAllFollow();
             ClusterNode follower = round.anyOf(round.cluster().others(leader));
@@ -56,7 +56,7 @@ final class LateBatch implements Fault {
             commit(follower, new Position(key, late));
             commit(follower, new Position(key, last));
             if (sendAgain(leader, follower, new Position(key, late))) {
-                answered++;
+                responses++;
             }
             Optional<Long> read = read(leader, key);
             round.require(
@@ -64,8 +64,9 @@ final class LateBatch implements Fault {
                     "offset %d was undone by a batch of an old epoch: read %s".formatted(last, read));
         }
         round.healed();
-        if (answered > 0) {
-            round.prove("leaders answered %d of %d batches that a follower had sent before".formatted(answered, TIMES));
+        if (responses > 0) {
+            round.prove(
+                    "leaders answered %d of %d batches that a follower had sent before".formatted(responses, TIMES));
         }
     }
 
@@ -84,17 +85,19 @@ final class LateBatch implements Fault {
                 .with("command", CommandCodec.encode(batch))
                 .encode();
         try (RaftPortClient late = RaftPortClient.connect(leader)) {
-            RaftPortClient.Answer answer = late.call(MESSAGE, RaftPortClient.HESSIAN, message);
-            return answer.status() == 0 && answer.className().endsWith(".ForwardReply") && !answer.says(NOT_LEADING);
+            RaftPortClient.Answer response = late.call(MESSAGE, RaftPortClient.HESSIAN, message);
+            return response.status() == 0
+                    && response.className().endsWith(".ForwardReply")
+                    && !response.says(NOT_LEADING);
         }
     }
 
     private static void commit(ClusterNode node, Position position) {
-        Patiently.untilAnswered(node, connection -> connection.commit(position));
+        Patiently.untilResponse(node, connection -> connection.commit(position));
     }
 
     private static Optional<Long> read(ClusterNode node, PositionKey key) {
-        return Patiently.untilAnswered(
+        return Patiently.untilResponse(
                 node,
                 connection -> connection.query(key, Consistency.LINEARIZABLE).offset());
     }

@@ -55,8 +55,8 @@ final class LateCopies implements Closeable {
 
         private static final long serialVersionUID = 1L;
 
-        NotAcknowledgedException(RemotingCommand answer) {
-            super(answer.toString());
+        NotAcknowledgedException(RemotingCommand response) {
+            super(response.toString());
         }
     }
 
@@ -136,11 +136,11 @@ final class LateCopies implements Closeable {
 
     private static long acknowledged(CompletableFuture<Frame> sent)
             throws NotAcknowledgedException, ExecutionException, InterruptedException, TimeoutException {
-        RemotingCommand answer =
+        RemotingCommand response =
                 sent.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).command();
-        if (answer.code() != ResponseCode.SUCCESS) {
-            throw new NotAcknowledgedException(answer);
+        if (response.code() != ResponseCode.SUCCESS) {
+            throw new NotAcknowledgedException(response);
         }
-        return AnswerHeader.from(answer.extFields()).revision();
+        return AnswerHeader.from(response.extFields()).revision();
     }
 }

@@ -136,8 +136,9 @@ final class MalformedFrames implements Fault {
     private static void requireClosed(Round round, ClusterNode node, MalformedFrame frame) throws IOException {
         try (RawClient client = WireRequests.connect(node)) {
             client.send(frame.bytes());
-            long answered = client.awaitClosed();
-            round.require(answered == 0, "%s answered %s with %d bytes".formatted(node, frame.what(), answered));
+            long responseBytes = client.awaitClosed();
+            round.require(
+                    responseBytes == 0, "%s answered %s with %d bytes".formatted(node, frame.what(), responseBytes));
         }
     }
 }

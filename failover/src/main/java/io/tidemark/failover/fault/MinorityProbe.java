@@ -73,7 +73,7 @@ final class MinorityProbe implements AutoCloseable {
             return;
         }
         for (ClusterNode reader : round.cluster().nodes()) {
-            List<Optional<Long>> offsets = Patiently.untilAnswered(
+            List<Optional<Long>> offsets = Patiently.untilResponse(
                             reader, connection -> connection.query(rejected, Consistency.LINEARIZABLE))
                     .offsets();
             round.require(

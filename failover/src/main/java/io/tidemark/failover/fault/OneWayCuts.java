@@ -104,7 +104,7 @@ final class OneWayCuts implements Fault {
         round.prove("%s led, then %s, %d terms later".formatted(leader, led, begun));
         for (LoyalClients ofNode : clients) {
             AskedWhileCut asked = new AskedWhileCut(round, ofNode, from, to);
-            asked.requireAnsweredInTime();
+            asked.requireResponsesInTime();
             round.prove(asked.toString());
         }
     }

@@ -51,23 +51,23 @@ final class Overload implements Fault {
         Duration usual = round.load().timeOfCommits(COMMITS);
         Bystanders bystanders = new Bystanders(round);
         round.injuring();
-        Map<Integer, Long> answers;
+        Map<Integer, Long> responses;
         try (PipelinedCommits flood = new PipelinedCommits(nodes, CONNECTIONS)) {
             long until = System.nanoTime() + round.holdAtLeast(FLOOD_MIN).toNanos();
             long patience = System.nanoTime() + ClusterNode.PATIENCE.toNanos();
             while (System.nanoTime() < until
-                    || (flood.answers(ResponseCode.SYSTEM_BUSY) == 0 && System.nanoTime() < patience)) {
+                    || (flood.responses(ResponseCode.SYSTEM_BUSY) == 0 && System.nanoTime() < patience)) {
                 round.goOn(Duration.ofMillis(100));
             }
-            answers = flood.answers();
+            responses = flood.responses();
         }
         round.healed();
         requireServedAsBefore(round, usual);
         bystanders.requireLeaderStayed();
-        round.require(CODES.containsAll(answers.keySet()), "answers by code: %s".formatted(answers));
-        round.require(answers.containsKey(ResponseCode.SUCCESS), "none was committed: %s".formatted(answers));
-        if (answers.containsKey(ResponseCode.SYSTEM_BUSY)) {
-            round.prove("batches answered with each code: %s, of which 2 is busy".formatted(answers));
+        round.require(CODES.containsAll(responses.keySet()), "answers by code: %s".formatted(responses));
+        round.require(responses.containsKey(ResponseCode.SUCCESS), "none was committed: %s".formatted(responses));
+        if (responses.containsKey(ResponseCode.SYSTEM_BUSY)) {
+            round.prove("batches answered with each code: %s, of which 2 is busy".formatted(responses));
         }
     }
 

@@ -98,7 +98,7 @@ final class Partition implements Fault {
         for (LoyalClients ofNode : clients) {
             AskedWhileCut asked = new AskedWhileCut(round, ofNode, from, to);
             asked.requireNothingServed();
-            asked.requireAnsweredInTime();
+            asked.requireResponsesInTime();
             round.prove(asked.toString());
         }
     }

@@ -19,16 +19,16 @@ final class Patiently {
         R send(TidemarkConnection connection) throws TidemarkException;
     }
 
-    static <R> R untilAnswered(ClusterNode node, Request<R> request) {
+    static <R> R untilResponse(ClusterNode node, Request<R> request) {
         return await(node + " answers")
                 .atMost(ClusterNode.PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(50))
-                .until(() -> answer(node, request), Optional::isPresent)
+                .until(() -> tryOnce(node, request), Optional::isPresent)
                 .orElseThrow();
     }
 
-    private static <R> Optional<R> answer(ClusterNode node, Request<R> request) {
+    private static <R> Optional<R> tryOnce(ClusterNode node, Request<R> request) {
         try (TidemarkConnection connection = node.connect()) {
             return Optional.of(request.send(connection));
         } catch (TidemarkException e) {

@@ -58,9 +58,11 @@ final class RequestMischief implements Fault {
             mischief.end();
         }
         round.require(
-                mischief.overtaken() > 0 && mischief.repeated() > 0 && mischief.answersLost() > 0,
+                mischief.overtaken() > 0 && mischief.repeated() > 0 && mischief.responsesLost() > 0,
                 "not everything was done: " + mischief);
-        round.require(mischief.unanswered() == 0, mischief.unanswered() + " copies of requests were never answered");
+        round.require(
+                mischief.missingResponses() == 0,
+                mischief.missingResponses() + " copies of requests were never answered");
         round.prove(mischief.toString());
     }
 }

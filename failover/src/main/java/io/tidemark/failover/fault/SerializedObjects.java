@@ -74,7 +74,7 @@ final class SerializedObjects implements Fault {
     public void strike(Round round) throws Exception {
         round.cluster().awaitAllFollow();
         List<byte[]> objects = objects();
-        Map<String, Integer> answers = new TreeMap<>();
+        Map<String, Integer> responses = new TreeMap<>();
         List<NodeLog> logs = round.cluster().nodes().stream().map(NodeLog::new).toList();
         Bystanders bystanders = new Bystanders(round);
         round.injuring();
@@ -83,7 +83,7 @@ final class SerializedObjects implements Fault {
                 toClientPort(round, node, object);
                 for (String message : MESSAGES) {
                     for (int codec : CODECS) {
-                        answers.merge(toRaftPort(node, message, codec, object), 1, Integer::sum);
+                        responses.merge(toRaftPort(node, message, codec, object), 1, Integer::sum);
                     }
                 }
             }
@@ -100,23 +100,24 @@ final class SerializedObjects implements Fault {
         }
         round.prove(
                 "%d objects in each of %d messages and %d codecs to each raft port, answered with: %s; %d lines of errors"
-                        .formatted(objects.size(), MESSAGES.size(), CODECS.size(), answers, errors));
+                        .formatted(objects.size(), MESSAGES.size(), CODECS.size(), responses, errors));
     }
 
     private void toClientPort(Round round, ClusterNode node, byte[] object) throws Exception {
         try (RawClient client = WireRequests.connect(node)) {
             for (SerializeType type : SerializeType.values()) {
                 for (int code : new int[] {RequestCode.COMMIT_OFFSETS, RequestCode.QUERY_OFFSETS, 310, 1}) {
-                    RemotingCommand answer =
+                    RemotingCommand response =
                             client.call(requests.request(code, object).withSerializeType(type));
                     round.require(
-                            answer.code() != ResponseCode.SUCCESS, "%s took code %d: %s".formatted(node, code, answer));
+                            response.code() != ResponseCode.SUCCESS,
+                            "%s took code %d: %s".formatted(node, code, response));
                 }
                 RemotingCommand typed = requests.request(
                         RequestCode.UPDATE_CONSUMER_OFFSET,
                         ExtFields.builder().add("@type", MARKER.getName()).build());
-                RemotingCommand answer = client.call(typed.withSerializeType(type));
-                round.require(answer.code() != ResponseCode.SUCCESS, "%s took a type: %s".formatted(node, answer));
+                RemotingCommand response = client.call(typed.withSerializeType(type));
+                round.require(response.code() != ResponseCode.SUCCESS, "%s took a type: %s".formatted(node, response));
             }
         }
     }

@@ -60,7 +60,7 @@ final class SlowClients implements Fault {
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
         Bystanders bystanders = new Bystanders(round);
-        Patiently.untilAnswered(leader, connection -> connection.commit(asked));
+        Patiently.untilResponse(leader, connection -> connection.commit(asked));
         final long residentBefore = leader.residentBytes();
         round.injuring();
         try (SlowConnections slow = new SlowConnections(requests.commit(target));

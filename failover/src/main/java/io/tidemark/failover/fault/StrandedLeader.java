@@ -54,7 +54,7 @@ final class StrandedLeader implements Fault {
         round.healed();
         AskedWhileCut asked = new AskedWhileCut(round, clients, from, to);
         asked.requireNothingServed();
-        asked.requireAnsweredInTime();
+        asked.requireResponsesInTime();
         round.prove(asked.toString());
     }
 }

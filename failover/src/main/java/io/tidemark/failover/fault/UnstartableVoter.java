@@ -71,8 +71,8 @@ final class UnstartableVoter {
                 throw new IllegalStateException(node + " neither serves nor ends");
             }
             try (TidemarkConnection connection = node.connect()) {
-                OffsetAnswer answer = connection.query(ForgedOffsets.POSITION, Consistency.STALE);
-                throw new IllegalStateException(node + " should have refused to start, and answered " + answer);
+                OffsetAnswer response = connection.query(ForgedOffsets.POSITION, Consistency.STALE);
+                throw new IllegalStateException(node + " should have refused to start, and answered " + response);
             } catch (TidemarkException e) {
                 tried++;
             }
@@ -83,8 +83,9 @@ final class UnstartableVoter {
     /** Requires that this node serves nothing that nobody has committed. */
     static void requireNothingForged(Round round, ClusterNode node) throws TidemarkException {
         try (TidemarkConnection connection = node.connect()) {
-            OffsetAnswer answer = connection.query(ForgedOffsets.POSITION, Consistency.STALE);
-            round.require(answer.offset().isEmpty(), "%s serves what nobody has committed: %s".formatted(node, answer));
+            OffsetAnswer response = connection.query(ForgedOffsets.POSITION, Consistency.STALE);
+            round.require(
+                    response.offset().isEmpty(), "%s serves what nobody has committed: %s".formatted(node, response));
         }
     }
 }

@@ -23,7 +23,7 @@ record Witness(Position position) {
         String group = "group-" + Long.toHexString(round.random().nextLong());
         long offset = 1L + round.random().nextInt(1_000);
         AtomicInteger attempts = new AtomicInteger();
-        return Patiently.untilAnswered(node, connection -> {
+        return Patiently.untilResponse(node, connection -> {
             Position position = new Position(PositionKey.of("", "witness", group, attempts.getAndIncrement()), offset);
             long unused = connection.commit(position);
             return new Witness(position);
@@ -33,7 +33,7 @@ record Witness(Position position) {
     /** Commits a higher offset to the same position. */
     Witness advance(ClusterNode node) {
         Position next = new Position(key(), position.offset() + 1);
-        Patiently.untilAnswered(node, connection -> connection.commit(next));
+        Patiently.untilResponse(node, connection -> connection.commit(next));
         return new Witness(next);
     }
 
@@ -45,7 +45,7 @@ record Witness(Position position) {
     void requireReadThrough(Round round, List<ClusterNode> nodes) {
         for (ClusterNode node : nodes) {
             OffsetAnswer read =
-                    Patiently.untilAnswered(node, connection -> connection.query(key(), Consistency.LINEARIZABLE));
+                    Patiently.untilResponse(node, connection -> connection.query(key(), Consistency.LINEARIZABLE));
             round.require(
                     read.offset().equals(Optional.of(position.offset())),
                     "%s returned %s, expected the acknowledged %s".formatted(node, read, position));

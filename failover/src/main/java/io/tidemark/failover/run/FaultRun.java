@@ -141,7 +141,7 @@ public final class FaultRun {
         if (!left.isNegative()) {
             round.goOn(left);
         }
-        round.load().awaitSeen(Checks.ANSWERED_MIN);
+        round.load().awaitSeen(Checks.COMPLETED_MIN);
         round.loadEnds();
         long before = round.observations().elapsedNanos();
         round.load().finish();

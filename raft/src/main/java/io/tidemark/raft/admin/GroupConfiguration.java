@@ -25,7 +25,7 @@ interface GroupConfiguration {
     void moveLogOn();
 
     /** Returns the voters that respond to this leader, including itself; none if this node is not the leader. */
-    List<PeerId> answeringVoters();
+    List<PeerId> respondingVoters();
 
     /** Returns this leader's commit index. */
     long committedIndex();

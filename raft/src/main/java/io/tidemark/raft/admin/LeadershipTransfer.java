@@ -108,7 +108,7 @@ final class LeadershipTransfer {
 
     /** Returns the other responsive voters, in random order. */
     private List<PeerId> otherVoters() {
-        List<PeerId> others = new ArrayList<>(group.answeringVoters());
+        List<PeerId> others = new ArrayList<>(group.respondingVoters());
         others.remove(members.self());
         Collections.shuffle(others);
         return others;

@@ -147,7 +147,7 @@ final class MemberMove {
 
     private AdminResult moveVote(PeerId old, PeerId peer, PeerStateReply state) throws InterruptedException {
         String nodeId = state.nodeId();
-        if (group.answeringVoters().contains(old)) {
+        if (group.respondingVoters().contains(old)) {
             return AdminResult.askAgain(
                     "a node at " + old.getEndpoint() + " responded to a recent heartbeat; stop it if it is running");
         }

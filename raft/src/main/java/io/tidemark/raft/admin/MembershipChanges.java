@@ -121,7 +121,7 @@ final class MembershipChanges {
 
     /** Promotes a learner to voter once it has caught up. */
     AdminResult promote(String nodeId) throws InterruptedException {
-        return step(nodeId, (name, peer) -> advance(name, peer, this::awaitAnswer));
+        return step(nodeId, (name, peer) -> advance(name, peer, this::awaitResponse));
     }
 
     /** Advances a responsive node by one step: to learner, to voter, then to a voter with an election timer. */
@@ -152,7 +152,7 @@ final class MembershipChanges {
         return members.isCalled(peer, nodeId) ? putBack(nodeId, peer) : noMember(nodeId, peer);
     }
 
-    private AdminResult awaitAnswer(String nodeId, PeerId peer) {
+    private AdminResult awaitResponse(String nodeId, PeerId peer) {
         return members.isMember(peer)
                 ? AdminResult.askAgain("node=" + nodeId + " is a " + role(peer) + " and does not respond at "
                         + peer.getEndpoint() + "; start it if it is not running")
@@ -215,11 +215,11 @@ final class MembershipChanges {
         if (members.inForce().contains(peer)) {
             return takeOut(nodeId, peer);
         }
-        return members.isMember(peer) ? awaitAnswer(nodeId, peer) : putBack(nodeId, peer);
+        return members.isMember(peer) ? awaitResponse(nodeId, peer) : putBack(nodeId, peer);
     }
 
     private AdminResult takeOut(String nodeId, PeerId peer) throws InterruptedException {
-        if (group.answeringVoters().contains(peer)) {
+        if (group.respondingVoters().contains(peer)) {
             // A single timed-out state request is no reason to remove a voter that responds to heartbeats.
             return AdminResult.askAgain(
                     "node=" + nodeId + " is a voter and responded to a recent heartbeat; if it is down, try again");

@@ -66,7 +66,7 @@ final class NodeConfiguration implements GroupConfiguration {
     }
 
     @Override
-    public List<PeerId> answeringVoters() {
+    public List<PeerId> respondingVoters() {
         try {
             return node.listAlivePeers();
         } catch (IllegalStateException e) {

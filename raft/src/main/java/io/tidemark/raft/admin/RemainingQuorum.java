@@ -16,11 +16,11 @@ record RemainingQuorum(Members members, GroupConfiguration group) {
         if (rest.isEmpty()) {
             return Optional.of("node=" + nodeId + " is the only voter");
         }
-        List<PeerId> answering = new ArrayList<>(group.answeringVoters());
-        answering.retainAll(rest);
-        return answering.size() > rest.size() / 2
+        List<PeerId> responding = new ArrayList<>(group.respondingVoters());
+        responding.retainAll(rest);
+        return responding.size() > rest.size() / 2
                 ? Optional.empty()
-                : Optional.of("without node=" + nodeId + " only " + answering.size() + " of " + rest.size()
+                : Optional.of("without node=" + nodeId + " only " + responding.size() + " of " + rest.size()
                         + " voters respond, which is not a quorum; start the others first");
     }
 }

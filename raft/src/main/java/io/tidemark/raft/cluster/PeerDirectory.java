@@ -67,10 +67,10 @@ public final class PeerDirectory {
      * Requests a peer's state and waits up to a second. Returns empty on failure, or if the peer is in another cluster.
      */
     public Optional<PeerStateReply> ask(PeerId peer) {
-        CompletableFuture<PeerStateReply> answer =
+        CompletableFuture<PeerStateReply> response =
                 rpc.call(peer.getEndpoint(), new PeerStateRequest(groupId), PeerStateReply.class, TIMEOUT);
         try {
-            PeerStateReply state = answer.get(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
+            PeerStateReply state = response.get(WAIT_MAX.toMillis(), TimeUnit.MILLISECONDS);
             return remember(peer, state) ? Optional.of(state) : Optional.empty();
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("no response from {} to a state request", peer, e);

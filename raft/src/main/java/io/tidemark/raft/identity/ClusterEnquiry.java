@@ -30,7 +30,7 @@ final class ClusterEnquiry {
      * @param replaced the clusters that its cluster replaced; see {@link StoredIdentity}
      * @param standing this node's status in the committed configuration
      */
-    record Answer(
+    record Response(
             String leaderId,
             String clusterId,
             SortedMap<String, BootstrapMember> bootstrapMembers,
@@ -50,51 +50,52 @@ final class ClusterEnquiry {
     }
 
     /** Asks once; empty if no leader responded. */
-    Optional<Answer> askLeaderOnce() throws StartCancelledException {
+    Optional<Response> askLeaderOnce() throws StartCancelledException {
         return leaderAmong(peers.askAll("").values());
     }
 
     /** Asks until a leader responds, without a timeout. */
-    Answer askLeader(String why) throws StartCancelledException {
+    Response askLeader(String why) throws StartCancelledException {
         return askLeader(why, FOREVER).orElseThrow();
     }
 
     /** Asks until a leader responds; empty on timeout. */
-    Optional<Answer> askLeader(String why, Duration longest) throws StartCancelledException {
+    Optional<Response> askLeader(String why, Duration longest) throws StartCancelledException {
         long begun = System.nanoTime();
         while (true) {
             SortedMap<String, HelloReply> replies = peers.askAll("");
-            Optional<Answer> answer = leaderAmong(replies.values());
-            if (answer.isPresent() || System.nanoTime() - begun >= longest.toNanos()) {
-                return answer;
+            Optional<Response> response = leaderAmong(replies.values());
+            if (response.isPresent() || System.nanoTime() - begun >= longest.toNanos()) {
+                return response;
             }
             peers.pause(why + ", no response from a leader yet: " + describe(replies));
         }
     }
 
     /** Asks until a leader responds; empty once no node that responds belongs to a cluster. */
-    Optional<Answer> askLeaderWhileClusterExists(String why) throws StartCancelledException {
+    Optional<Response> askLeaderWhileClusterExists(String why) throws StartCancelledException {
         while (true) {
             SortedMap<String, HelloReply> replies = peers.askAll("");
-            Optional<Answer> answer = leaderAmong(replies.values());
-            if (answer.isPresent() || replies.values().stream().noneMatch(reply -> reply.kind() == HelloReply.FORMED)) {
-                return answer;
+            Optional<Response> response = leaderAmong(replies.values());
+            if (response.isPresent()
+                    || replies.values().stream().noneMatch(reply -> reply.kind() == HelloReply.FORMED)) {
+                return response;
             }
             peers.pause(why + ", and its cluster has no leader: " + describe(replies)
                     + ". Start the other nodes or, if a majority has lost its data, see tidemark recover");
         }
     }
 
-    private Optional<Answer> leaderAmong(Collection<HelloReply> replies) {
+    private Optional<Response> leaderAmong(Collection<HelloReply> replies) {
         return replies.stream()
                 .filter(reply -> reply.kind() == HelloReply.FORMED && reply.leading())
-                .map(this::answer)
+                .map(this::toResponse)
                 .findFirst();
     }
 
-    private Answer answer(HelloReply reply) {
+    private Response toResponse(HelloReply reply) {
         SortedMap<String, BootstrapMember> bootstrapMembers = BootstrapMember.parse(reply.founders());
-        return new Answer(
+        return new Response(
                 reply.nodeId(),
                 reply.clusterId(),
                 bootstrapMembers == null ? new TreeMap<>() : bootstrapMembers,

@@ -47,12 +47,12 @@ final class HelloResponder {
                 identity.initialFormatLevel());
     }
 
-    void answerWith(MembershipSource source, Supplier<List<Endpoint>> knownMembers) {
+    void respondWith(MembershipSource source, Supplier<List<Endpoint>> knownMembers) {
         membership = source;
         known = knownMembers;
     }
 
-    HelloReply answer(HelloRequest request) {
+    HelloReply respond(HelloRequest request) {
         HelloReply present = standing;
         if (present.kind() == HelloReply.FORMED) {
             return membership

@@ -98,7 +98,7 @@ public final class NodeIdentity implements AutoCloseable {
                 HelloRequest.class,
                 HelloReply.class,
                 hellos,
-                (request, reply) -> reply.accept(responder.answer(request)));
+                (request, reply) -> reply.accept(responder.respond(request)));
     }
 
     /**
@@ -129,8 +129,8 @@ public final class NodeIdentity implements AutoCloseable {
      *
      * @param knownMembers the addresses that a non-leader returns instead, so that the caller can find the leader
      */
-    public void answerWith(MembershipSource source, Supplier<List<Endpoint>> knownMembers) {
-        responder.answerWith(source, knownMembers);
+    public void respondWith(MembershipSource source, Supplier<List<Endpoint>> knownMembers) {
+        responder.respondWith(source, knownMembers);
     }
 
     /**
@@ -144,8 +144,8 @@ public final class NodeIdentity implements AutoCloseable {
             peers.askAlso(knownMembers);
             return enquiry()
                     .askLeaderOnce()
-                    .filter(answer -> answer.clusterId().equals(own.clusterId()))
-                    .map(ClusterEnquiry.Answer::standing);
+                    .filter(response -> response.clusterId().equals(own.clusterId()))
+                    .map(ClusterEnquiry.Response::standing);
         } catch (StartCancelledException e) {
             LOG.debug("this node is stopping", e);
             return Optional.empty();
@@ -215,13 +215,13 @@ public final class NodeIdentity implements AutoCloseable {
                     "node=" + settings.nodeId()
                             + " waits to join an existing cluster; to bootstrap a new one, start every member with waitWhenEmpty=true or with --form");
         }
-        ClusterEnquiry.Answer answer = enquiry().askLeader("to find a cluster to join");
-        if (BootstrapMember.isListed(answer.bootstrapMembers(), settings.nodeId(), incarnation)) {
+        ClusterEnquiry.Response response = enquiry().askLeader("to find a cluster to join");
+        if (BootstrapMember.isListed(response.bootstrapMembers(), settings.nodeId(), incarnation)) {
             // This node took part in the bootstrap, but stopped before it learned the result.
-            return record(answer.identity(settings.nodeId(), incarnation));
+            return record(response.identity(settings.nodeId(), incarnation));
         }
-        requireNotVoter(answer, "its directory " + directory.root() + " is empty");
-        return record(answer.identity(settings.nodeId(), incarnation));
+        requireNotVoter(response, "its directory " + directory.root() + " is empty");
+        return record(response.identity(settings.nodeId(), incarnation));
     }
 
     /** Waits until a cluster exists; empty if this directory did not take part in its bootstrap. */
@@ -243,13 +243,13 @@ public final class NodeIdentity implements AutoCloseable {
                 return record(bootstrapped.get());
             }
             // The other nodes may lose their data too, so a bootstrap can become possible again.
-            Optional<ClusterEnquiry.Answer> answer = enquiry().askLeaderWhileClusterExists(loss);
-            while (answer.isPresent() && answer.get().voter()) {
-                pauseForReplacement(answer.get(), loss);
-                answer = enquiry().askLeaderWhileClusterExists(loss);
+            Optional<ClusterEnquiry.Response> response = enquiry().askLeaderWhileClusterExists(loss);
+            while (response.isPresent() && response.get().voter()) {
+                pauseForReplacement(response.get(), loss);
+                response = enquiry().askLeaderWhileClusterExists(loss);
             }
-            if (answer.isPresent()) {
-                return record(answer.get().identity(settings.nodeId(), incarnation));
+            if (response.isPresent()) {
+                return record(response.get().identity(settings.nodeId(), incarnation));
             }
         }
     }
@@ -257,17 +257,17 @@ public final class NodeIdentity implements AutoCloseable {
     /** Waits with unusable storage until this node is no longer a voter, and then starts empty. */
     private StoredIdentity awaitReplacement(Optional<StoredIdentity> known, String loss) throws StoreStartException {
         while (true) {
-            ClusterEnquiry.Answer answer = enquiry().askLeader(loss);
-            requireSameCluster(known, answer);
-            if (!answer.voter()) {
-                return startEmpty(answer);
+            ClusterEnquiry.Response response = enquiry().askLeader(loss);
+            requireSameCluster(known, response);
+            if (!response.voter()) {
+                return startEmpty(response);
             }
-            pauseForReplacement(answer, loss);
+            pauseForReplacement(response, loss);
         }
     }
 
-    private void pauseForReplacement(ClusterEnquiry.Answer answer, String loss) throws StartCancelledException {
-        peers.pause(loss + ", but it is a voter of clusterId=" + answer.clusterId()
+    private void pauseForReplacement(ClusterEnquiry.Response response, String loss) throws StartCancelledException {
+        peers.pause(loss + ", but it is a voter of clusterId=" + response.clusterId()
                 + " and must not vote without its data. Run: tidemark member replace " + settings.nodeId()
                 + " --execute");
     }
@@ -288,10 +288,10 @@ public final class NodeIdentity implements AutoCloseable {
         if (settings.waitWhenEmpty()) {
             return awaitReplacement(known, "it was wiped (" + loss + ")");
         }
-        ClusterEnquiry.Answer answer = enquiry().askLeader("it was wiped (" + loss + ")");
-        requireSameCluster(known, answer);
-        requireNotVoter(answer, loss);
-        return startEmpty(answer);
+        ClusterEnquiry.Response response = enquiry().askLeader("it was wiped (" + loss + ")");
+        requireSameCluster(known, response);
+        requireNotVoter(response, loss);
+        return startEmpty(response);
     }
 
     /** Handles corrupt storage. Fails unless a leader confirms in time that this node is not a voter. */
@@ -303,27 +303,27 @@ public final class NodeIdentity implements AutoCloseable {
             return awaitReplacement(
                     known, "its storage is corrupt (" + corruption.file() + ": " + corruption.corruption() + ")");
         }
-        Optional<ClusterEnquiry.Answer> answer =
+        Optional<ClusterEnquiry.Response> response =
                 enquiry().askLeader("its storage is corrupt (" + corruption.corruption() + ")", CORRUPTION_TIMEOUT);
-        if (answer.isEmpty()) {
+        if (response.isEmpty()) {
             throw corruption;
         }
-        requireSameCluster(known, answer.get());
-        if (answer.get().voter()) {
+        requireSameCluster(known, response.get());
+        if (response.get().voter()) {
             throw corruption;
         }
-        return startEmpty(answer.get());
+        return startEmpty(response.get());
     }
 
-    private StoredIdentity startEmpty(ClusterEnquiry.Answer answer) throws StoreStartException {
+    private StoredIdentity startEmpty(ClusterEnquiry.Response response) throws StoreStartException {
         LOG.warn(
                 "nodeId={} is not a voter of clusterId={}: it starts empty and keeps its old files as {}.lost-N",
                 settings.nodeId(),
-                answer.clusterId(),
+                response.clusterId(),
                 directory.raft());
         directory.moveRaftAside();
         String incarnation = incarnationFile.readOrCreate();
-        return record(answer.identity(settings.nodeId(), incarnation));
+        return record(response.identity(settings.nodeId(), incarnation));
     }
 
     private StoredIdentity record(StoredIdentity identity) throws StoreStartException {
@@ -340,23 +340,23 @@ public final class NodeIdentity implements AutoCloseable {
         }
     }
 
-    private void requireSameCluster(Optional<StoredIdentity> known, ClusterEnquiry.Answer answer)
+    private void requireSameCluster(Optional<StoredIdentity> known, ClusterEnquiry.Response response)
             throws ForeignClusterException {
-        if (known.isPresent() && !known.get().clusterId().equals(answer.clusterId())) {
+        if (known.isPresent() && !known.get().clusterId().equals(response.clusterId())) {
             throw new ForeignClusterException(
                     directory.identityFile(),
                     known.get().clusterId(),
-                    answer.leaderId(),
-                    answer.clusterId(),
-                    StoredIdentity.isReplaced(known.get().clusterId(), answer.replaced())
+                    response.leaderId(),
+                    response.clusterId(),
+                    StoredIdentity.isReplaced(known.get().clusterId(), response.replaced())
                             ? Relation.SUCCESSOR
                             : Relation.STRANGER);
         }
     }
 
-    private void requireNotVoter(ClusterEnquiry.Answer answer, String loss) throws NodeWipedException {
-        if (answer.voter()) {
-            throw new NodeWipedException(settings.nodeId(), answer.clusterId(), loss);
+    private void requireNotVoter(ClusterEnquiry.Response response, String loss) throws NodeWipedException {
+        if (response.voter()) {
+            throw new NodeWipedException(settings.nodeId(), response.clusterId(), loss);
         }
     }
 

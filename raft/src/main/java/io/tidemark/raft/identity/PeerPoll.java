@@ -98,11 +98,11 @@ final class PeerPoll implements AutoCloseable {
         return new TreeMap<>(replies);
     }
 
-    private void ask(Endpoint address, HelloRequest request, CountDownLatch open, Consumer<HelloReply> answered) {
+    private void ask(Endpoint address, HelloRequest request, CountDownLatch open, Consumer<HelloReply> onResponse) {
         callers.execute(() -> {
             var unused = rpc.call(address, request, HelloReply.class, TIMEOUT).whenComplete((reply, error) -> {
                 if (error == null) {
-                    answered.accept(reply);
+                    onResponse.accept(reply);
                 } else {
                     LOG.debug("no response from address={}", address, error);
                     failed(address, error);

@@ -57,9 +57,9 @@ public final class RollCall {
         ExecutorService callers = Threads.pool("roll-call", Math.max(1, nodes.size()));
         List<Present> present = new ArrayList<>();
         try {
-            for (Future<Optional<Present>> answer : callers.invokeAll(questions)) {
+            for (Future<Optional<Present>> response : callers.invokeAll(questions)) {
                 try {
-                    answer.get().ifPresent(present::add);
+                    response.get().ifPresent(present::add);
                 } catch (ExecutionException e) {
                     LOG.debug("no response", e);
                 }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * A read that waits for a ReadIndex. It completes in two steps: {@code read} runs under the table's lock, and
- * {@code answer} then delivers the result without the lock.
+ * {@code respond} then delivers the result without the lock.
  */
 public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead.OfTable, TakeOverRead, SmallRead {
 
@@ -23,7 +23,7 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
 
     void read(OffsetView view);
 
-    void answer(OffsetTable table);
+    void respond(OffsetTable table);
 
     void failed(StoreFailure failure);
 
@@ -70,11 +70,11 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
         }
 
         @Override
-        public void answer(OffsetTable table) {
+        public void respond(OffsetTable table) {
             if (movedSeconds.length == 0) {
-                listener.answered(revision, offsets);
+                listener.completed(revision, offsets);
             } else {
-                listener.answered(revision, offsets, movedSeconds);
+                listener.completed(revision, offsets, movedSeconds);
             }
         }
 
@@ -102,8 +102,8 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
         }
 
         @Override
-        public void answer(OffsetTable table) {
-            listener.answered(table.freeze());
+        public void respond(OffsetTable table) {
+            listener.completed(table.freeze());
         }
 
         @Override

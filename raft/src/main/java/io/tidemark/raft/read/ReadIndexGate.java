@@ -232,7 +232,7 @@ public final class ReadIndexGate implements AutoCloseable {
         if (!passes(asked)) {
             return false;
         }
-        asked.answer(table);
+        asked.respond(table);
         long arrivedNanos = asked.firstDeadlineNanos() - park.toNanos();
         observer.read(asked.size(), nanoTime.getAsLong() - arrivedNanos);
         forget(asked.take(read -> true));

@@ -62,7 +62,7 @@ final class ReadRound {
     }
 
     /** Executes all reads and delivers their results. */
-    void answer(OffsetTable table) {
+    void respond(OffsetTable table) {
         int from = 0;
         while (from < reads.size()) {
             int to = from;
@@ -83,7 +83,7 @@ final class ReadRound {
     /** Delivers one result. Catches a listener's exception, so that the other reads still get their results. */
     private static void deliver(PendingRead read, OffsetTable table) {
         try {
-            read.answer(table);
+            read.respond(table);
         } catch (RuntimeException e) {
             LOG.error("read completed, but its listener threw", e);
         }

@@ -53,11 +53,11 @@ public final class SmallRead<T> implements PendingRead {
     }
 
     @Override
-    public void answer(OffsetTable table) {
+    public void respond(OffsetTable table) {
         if (summary.formatLevel() < formatLevel) {
             listener.failed(StoreFailure.unsupported(formatLevel, summary.formatLevel()));
         } else {
-            listener.answered(summary.index(), Objects.requireNonNull(result));
+            listener.completed(summary.index(), Objects.requireNonNull(result));
         }
     }
 

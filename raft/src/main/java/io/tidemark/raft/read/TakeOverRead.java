@@ -77,9 +77,9 @@ public final class TakeOverRead implements PendingRead {
     }
 
     @Override
-    public void answer(OffsetTable table) {
+    public void respond(OffsetTable table) {
         if (held.isEmpty()) {
-            read.answer(table);
+            read.respond(table);
             return;
         }
         ChangeListener released = new ChangeListener() {

@@ -160,7 +160,7 @@ public final class Watches implements AutoCloseable {
         public PendingRead firstRead(long deadlineNanos) {
             ReadListener<TableSummary> start = new ReadListener<>() {
                 @Override
-                public void answered(long revision, TableSummary summary) {
+                public void completed(long revision, TableSummary summary) {
                     if (!execute(Pending.this::park)) {
                         listener.failed(STOPPING);
                     }
@@ -211,7 +211,7 @@ public final class Watches implements AutoCloseable {
             }
             if (last || !query.isNothing().test(result.changes())) {
                 unpark();
-                runLogged(() -> listener.answered(result.revision(), result.changes()));
+                runLogged(() -> listener.completed(result.revision(), result.changes()));
             }
         }
 

@@ -136,8 +136,8 @@ final class OneProbeRpcClient implements RpcClient {
 
         /** Removes the follower's last log index from a rejection. */
         private @Nullable Object withoutLogEnd(@Nullable Object result) {
-            return result instanceof AppendEntriesResponse answer && !answer.getSuccess()
-                    ? answer.toBuilder().clearLastLogIndex().build()
+            return result instanceof AppendEntriesResponse response && !response.getSuccess()
+                    ? response.toBuilder().clearLastLogIndex().build()
                     : result;
         }
 

@@ -95,13 +95,13 @@ final class PeerServer extends RpcServer {
         }
 
         @Override
-        public void handleRequest(BizContext context, AsyncContext answer, Object request) {
+        public void handleRequest(BizContext context, AsyncContext responder, Object request) {
             Channel channel = context.getConnection().getChannel();
             if (admission.admits(channel, interest())) {
                 if (!(request instanceof HelloRequest)) { // nodes that are not members may send it too
                     connections.served(channel);
                 }
-                processor.handleRequest(context, answer, request);
+                processor.handleRequest(context, responder, request);
             } else {
                 context.getConnection().close();
             }

@@ -179,17 +179,17 @@ public final class RaftRpc implements AutoCloseable {
     public <R> CompletableFuture<R> call(Endpoint to, Object request, Class<R> reply, Duration timeout) {
         messages.allow(request.getClass());
         messages.allow(reply);
-        CompletableFuture<R> answer = new CompletableFuture<>();
+        CompletableFuture<R> response = new CompletableFuture<>();
         try {
             names.awaitFirstLookup(to.getIp(), timeout);
-            client.invokeAsync(to, request, null, new ReplyCallback<>(reply, answer, replies), timeout.toMillis());
+            client.invokeAsync(to, request, null, new ReplyCallback<>(reply, response, replies), timeout.toMillis());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            answer.completeExceptionally(e);
+            response.completeExceptionally(e);
         } catch (RemotingException | RuntimeException e) {
-            answer.completeExceptionally(e);
+            response.completeExceptionally(e);
         }
-        return answer;
+        return response;
     }
 
     /** Whether there is a connection to this node. If not, starts connecting in the background. Never blocks. */

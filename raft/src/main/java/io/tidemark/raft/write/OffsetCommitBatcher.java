@@ -305,7 +305,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
         // The first write's arrival time follows from its deadline.
         long arrivedNanos =
                 batch.writes().get(0).deadlineNanos() - limits.park().toNanos();
-        observer.answered(
+        observer.completed(
                 applied,
                 batch.clientRequests(),
                 batch.positions(),

@@ -46,10 +46,10 @@ class ClusterUpgradeTest {
         group.addLearner(FakeGroup.peer(4));
         group.isDown(3);
 
-        AdminResult answer = upgrade();
+        AdminResult result = upgrade();
 
-        assertThat(answer.ending()).isEqualTo(Ending.REJECTED);
-        assertThat(answer.remark()).contains("node=n3 does not respond", "node=n4 supports only level 1");
+        assertThat(result.ending()).isEqualTo(Ending.REJECTED);
+        assertThat(result.remark()).contains("node=n3 does not respond", "node=n4 supports only level 1");
         assertThat(table.summary().formatLevel()).isOne();
     }
 

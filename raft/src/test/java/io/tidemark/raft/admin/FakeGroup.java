@@ -40,7 +40,7 @@ public final class FakeGroup implements GroupConfiguration {
 
     private final Deque<Status> failures = new ArrayDeque<>();
     private final Map<PeerId, PeerStateReply> states = new HashMap<>();
-    private final Set<PeerId> answering = new HashSet<>();
+    private final Set<PeerId> responding = new HashSet<>();
     private Configuration configuration = new Configuration();
     private long index = 1;
     private long committed = 1;
@@ -67,7 +67,7 @@ public final class FakeGroup implements GroupConfiguration {
 
     public void runs(int number, String name, long applied, boolean lacksElectionTimer) {
         PeerId peer = peer(number);
-        answering.add(peer);
+        responding.add(peer);
         states.put(
                 peer,
                 new PeerStateReply(
@@ -87,7 +87,7 @@ public final class FakeGroup implements GroupConfiguration {
     /** The node runs a build that supports only the oldest format level. */
     void runsOldBuild(int number) {
         PeerId peer = peer(number);
-        answering.add(peer);
+        responding.add(peer);
         states.put(
                 peer,
                 new PeerStateReply(
@@ -106,7 +106,7 @@ public final class FakeGroup implements GroupConfiguration {
 
     /** The node answers nobody. */
     void isDown(int number) {
-        answering.remove(peer(number));
+        responding.remove(peer(number));
         states.remove(peer(number));
     }
 
@@ -148,7 +148,7 @@ public final class FakeGroup implements GroupConfiguration {
     /** What {@code askPeer} is: an answer tells the node's name. */
     public Optional<PeerStateReply> ask(PeerId peer) {
         Optional<PeerStateReply> state = Optional.ofNullable(states.get(peer));
-        state.ifPresent(answer -> members.heard(peer, answer.nodeId()));
+        state.ifPresent(result -> members.heard(peer, result.nodeId()));
         return state;
     }
 
@@ -220,8 +220,8 @@ public final class FakeGroup implements GroupConfiguration {
     }
 
     @Override
-    public List<PeerId> answeringVoters() {
-        return configuration.getPeers().stream().filter(answering::contains).toList();
+    public List<PeerId> respondingVoters() {
+        return configuration.getPeers().stream().filter(responding::contains).toList();
     }
 
     @Override

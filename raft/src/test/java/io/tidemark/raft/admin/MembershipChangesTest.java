@@ -43,19 +43,19 @@ class MembershipChangesTest {
         return new MemberAddress(name, "127.0.0.1", number);
     }
 
-    private static void requireRejected(AdminResult answer, String... remarks) {
-        assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.REJECTED);
-        assertThat(answer.remark()).contains(remarks);
+    private static void requireRejected(AdminResult result, String... remarks) {
+        assertThat(result.ending()).as(result.remark()).isEqualTo(Ending.REJECTED);
+        assertThat(result.remark()).contains(remarks);
     }
 
-    private static void requireDone(AdminResult answer, String... remarks) {
-        assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.DONE);
-        assertThat(answer.remark()).contains(remarks);
+    private static void requireDone(AdminResult result, String... remarks) {
+        assertThat(result.ending()).as(result.remark()).isEqualTo(Ending.DONE);
+        assertThat(result.remark()).contains(remarks);
     }
 
-    private static void requireAskAgain(AdminResult answer, String... remarks) {
-        assertThat(answer.ending()).as(answer.remark()).isEqualTo(Ending.ASK_AGAIN);
-        assertThat(answer.remark()).contains(remarks);
+    private static void requireAskAgain(AdminResult result, String... remarks) {
+        assertThat(result.ending()).as(result.remark()).isEqualTo(Ending.ASK_AGAIN);
+        assertThat(result.remark()).contains(remarks);
     }
 
     // ---- add ----
@@ -237,7 +237,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterThatDoesNotAnswerIsAskedAgain() throws InterruptedException {
+    void aVoterThatDoesNotRespondIsAskedAgain() throws InterruptedException {
         group.runs(4, "n4", Long.MAX_VALUE / 2, true);
         changes.add(member("n4", 4));
         changes.promote("n4");
@@ -360,7 +360,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterThatAnswersIsNotReplaced() throws InterruptedException {
+    void aVoterThatRespondsIsNotReplaced() throws InterruptedException {
         requireDone(changes.replace("n3"), "takes part");
         group.isSlow(3);
         requireAskAgain(changes.replace("n3"), "responded to a recent heartbeat");

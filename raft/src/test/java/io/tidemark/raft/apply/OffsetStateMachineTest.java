@@ -144,13 +144,13 @@ class OffsetStateMachineTest {
     }
 
     @Test
-    void leaderAppliesTheCommandItHoldsAndAnswersWithTheIndex() {
+    void leaderAppliesTheCommandItHoldsAndRespondsWithTheIndex() {
         RecordingCommit commit = new RecordingCommit("commit", position("a", 0, 9));
         CommitOffsets held = command("a", 9);
         machine.onApply(new Entries().add(ByteBuffer.wrap(new byte[] {1}), proposed(held, commit)));
 
         assertThat(offset("a")).isEqualTo(9);
-        assertThat(commit.answer()).isEqualTo("committed@1");
+        assertThat(commit.result()).isEqualTo("committed@1");
     }
 
     @Test
@@ -164,7 +164,7 @@ class OffsetStateMachineTest {
         machine.onApply(entries);
 
         assertThat(entries.error).isNull();
-        await().until(() -> commit.answer().equals("REFUSED"));
+        await().until(() -> commit.result().equals("REFUSED"));
         assertThat(offset("a")).isEqualTo(-1);
         assertThat(offset("b")).isEqualTo(8);
     }

@@ -119,7 +119,7 @@ class MembershipWatchTest {
     }
 
     @Test
-    void aNodeThatHeardOfItsRemovalSaysSoAlsoWhenNoLeaderAnswers() {
+    void aNodeThatHeardOfItsRemovalSaysSoAlsoWhenNoLeaderResponds() {
         look(1);
         group.removeVoter(group.members.self());
         look(3);

@@ -25,7 +25,7 @@ class PeerDirectoryTest {
 
     /** The thread of the administration asks: it would never do anything again. */
     @Test
-    void anAnswerThatCannotBeReadIsNotWaitedForForever() throws Exception {
+    void aResponseThatCannotBeReadIsNotWaitedForForever() throws Exception {
         List<Endpoint> addresses = Ports.free(2);
         try (RaftRpc asking = new RaftRpc(addresses.get(0));
                 RaftRpc asked = new RaftRpc(addresses.get(1))) {

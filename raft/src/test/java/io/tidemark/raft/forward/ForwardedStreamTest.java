@@ -109,7 +109,7 @@ class ForwardedStreamTest {
             if (i % 100 == 0) {
                 RecordingCommit paced = commits.get(i - 100);
                 await().pollInterval(1, TimeUnit.MILLISECONDS)
-                        .until(() -> !paced.answer().isEmpty());
+                        .until(() -> !paced.result().isEmpty());
             }
             if (random.nextInt(200) == 0) {
                 term = changeLeader(term + 1);
@@ -117,7 +117,7 @@ class ForwardedStreamTest {
         }
         await().atMost(60, TimeUnit.SECONDS)
                 .until(() ->
-                        commits.stream().noneMatch(commit -> commit.answer().isEmpty()));
+                        commits.stream().noneMatch(commit -> commit.result().isEmpty()));
         follower.close();
         leader.close();
 
@@ -125,18 +125,18 @@ class ForwardedStreamTest {
         assertThat(log).as("seed=%d", seed).isSorted().doesNotHaveDuplicates();
         assertThat(commits)
                 .as("seed=%d", seed)
-                .anyMatch(commit -> commit.answer().startsWith("committed"));
+                .anyMatch(commit -> commit.result().startsWith("committed"));
         for (int i = 1; i <= COMMITS; i++) {
-            String answer = commits.get(i - 1).answer();
-            if (answer.startsWith("committed")) {
-                long revision = Long.parseLong(answer.substring("committed@".length()));
+            String result = commits.get(i - 1).result();
+            if (result.startsWith("committed")) {
+                long revision = Long.parseLong(result.substring("committed@".length()));
                 assertThat(log.get((int) revision - 1))
                         .as("seed=%d commit %d", seed, i)
                         .isGreaterThanOrEqualTo(i);
             } else {
                 // BUSY: refused for good, because a later commit may be in the log already.
-                assertThat(answer).as("seed=%d commit %d", seed, i).isIn("OUTCOME_UNKNOWN", "BUSY");
-                if (answer.equals("BUSY")) {
+                assertThat(result).as("seed=%d commit %d", seed, i).isIn("OUTCOME_UNKNOWN", "BUSY");
+                if (result.equals("BUSY")) {
                     assertThat(log).as("seed=%d commit %d was refused", seed, i).doesNotContain((long) i);
                 }
             }
@@ -173,25 +173,25 @@ class ForwardedStreamTest {
     private CompletableFuture<ForwardReply> send(
             Endpoint to, ForwardRequest request, ForwardedCommitReceiver receiver, Random random) {
         assertThat(to).isEqualTo(LEADER.getEndpoint());
-        CompletableFuture<ForwardReply> answer = new CompletableFuture<>();
+        CompletableFuture<ForwardReply> result = new CompletableFuture<>();
         int fate = random.nextInt(60);
         if (fate == 0) {
-            answer.completeExceptionally(new ConnectionFailureException("refused by the test"));
-            return answer;
+            result.completeExceptionally(new ConnectionFailureException("refused by the test"));
+            return result;
         }
         wire.execute(() -> {
             if (fate == 1) {
-                answer.completeExceptionally(new RemotingException("lost on the way by the test"));
+                result.completeExceptionally(new RemotingException("lost on the way by the test"));
                 return;
             }
             receiver.receive(request, reply -> {
                 if (fate == 2) {
-                    answer.completeExceptionally(new RemotingException("the reply was lost by the test"));
+                    result.completeExceptionally(new RemotingException("the reply was lost by the test"));
                 } else {
-                    answer.complete(reply);
+                    result.complete(reply);
                 }
             });
         });
-        return answer;
+        return result;
     }
 }

@@ -66,12 +66,12 @@ final class TestNode implements AutoCloseable {
 
     /** From now on it answers as the leader of a cluster with these members. */
     void lead(List<Endpoint> voters, List<Endpoint> learners) {
-        identity.answerWith(() -> Optional.of(new Membership(voters, learners)), List::of);
+        identity.respondWith(() -> Optional.of(new Membership(voters, learners)), List::of);
     }
 
     /** From now on it answers as a follower that knows of these members. */
     void follow(List<Endpoint> known) {
-        identity.answerWith(Optional::empty, () -> known);
+        identity.respondWith(Optional::empty, () -> known);
     }
 
     /** Asks the leader what it is by now. */

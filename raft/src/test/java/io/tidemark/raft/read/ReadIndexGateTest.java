@@ -50,7 +50,7 @@ class ReadIndexGateTest {
     /** A query that remembers its answer. */
     private final class Read implements QueryListener {
 
-        private volatile @Nullable String answer;
+        private volatile @Nullable String result;
 
         /** Why it was refused, or "". */
         private volatile String remark = "";
@@ -66,25 +66,25 @@ class ReadIndexGateTest {
                     gate.deadlineFromNow()));
         }
 
-        String answer() {
-            String now = answer;
+        String result() {
+            String now = result;
             return now == null ? "" : now;
         }
 
         @Override
-        public void answered(long revision, long[] offsets) {
-            answerOnce((offsets[0] == OffsetView.NONE ? "none" : offsets[0]) + "@" + revision);
+        public void completed(long revision, long[] offsets) {
+            completeOnce((offsets[0] == OffsetView.NONE ? "none" : offsets[0]) + "@" + revision);
         }
 
         @Override
         public void failed(StoreFailure failure) {
             remark = failure.remark();
-            answerOnce(failure.kind().name());
+            completeOnce(failure.kind().name());
         }
 
-        private synchronized void answerOnce(String next) {
-            assertThat(answer).isNull();
-            answer = next;
+        private synchronized void completeOnce(String next) {
+            assertThat(result).isNull();
+            result = next;
         }
     }
 
@@ -114,7 +114,7 @@ class ReadIndexGateTest {
         table.apply(5, 1, 0, editor -> editor.put(KEY.row(), KEY.queueId(), 42));
         closure.run(Status.OK(), 5, new byte[0]);
 
-        await().until(() -> first.answer().equals("42@5") && second.answer().equals("42@5"));
+        await().until(() -> first.result().equals("42@5") && second.result().equals("42@5"));
         assertThat(asked).isEmpty();
     }
 
@@ -125,7 +125,7 @@ class ReadIndexGateTest {
         leadership.lead(1);
         nextAsked().run(Status.OK(), 0, new byte[0]);
 
-        await().until(() -> !read.answer().isEmpty());
+        await().until(() -> !read.result().isEmpty());
         assertThat(Thread.getAllStackTraces().keySet())
                 .extracting(Thread::getName)
                 .noneMatch(name -> name.startsWith("read-index.timeout"));
@@ -137,7 +137,7 @@ class ReadIndexGateTest {
                 new OffsetQuery(List.of(KEY), ReadConsistency.LINEARIZABLE),
                 new QueryListener() {
                     @Override
-                    public void answered(long revision, long[] offsets) {
+                    public void completed(long revision, long[] offsets) {
                         throw new IllegalStateException("its connection is gone");
                     }
 
@@ -150,12 +150,12 @@ class ReadIndexGateTest {
         Read read = new Read();
         skippedNanos.addAndGet(Duration.ofSeconds(3).toNanos());
         leadership.lose();
-        await().until(() -> read.answer().equals("UNAVAILABLE"));
+        await().until(() -> read.result().equals("UNAVAILABLE"));
 
         Read next = new Read();
         leadership.lead(1);
         nextAsked().run(Status.OK(), 0, new byte[0]);
-        await().until(() -> next.answer().startsWith("none"));
+        await().until(() -> next.result().startsWith("none"));
     }
 
     @Test
@@ -167,18 +167,18 @@ class ReadIndexGateTest {
         one.run(Status.OK(), 1, new byte[0]);
         ReadIndexListener two = nextAsked();
 
-        await().until(() -> first.answer().equals("none@0"));
-        assertThat(second.answer()).isEmpty();
+        await().until(() -> first.result().equals("none@0"));
+        assertThat(second.result()).isEmpty();
         two.run(Status.OK(), 1, new byte[0]);
-        await().until(() -> second.answer().equals("none@0"));
+        await().until(() -> second.result().equals("none@0"));
     }
 
     @Test
-    void withoutALeaderAReadIsRejectedAtItsDeadlineAndNeverAnsweredNotFound() {
+    void withoutALeaderAReadIsRejectedAtItsDeadlineAndNeverReturnsNotFound() {
         Read read = new Read();
         skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2600));
         leadership.lose(); // wakes the gate, which looks at the clock
-        await().until(() -> read.answer().equals("UNAVAILABLE"));
+        await().until(() -> read.result().equals("UNAVAILABLE"));
         assertThat(asked).isEmpty();
     }
 
@@ -188,7 +188,7 @@ class ReadIndexGateTest {
         Read read = new Read();
         nextAsked().run(new Status(RaftError.EAGAIN, "not yet"), -1, new byte[0]);
         nextAsked().run(Status.OK(), 1, new byte[0]);
-        await().until(() -> read.answer().equals("none@0"));
+        await().until(() -> read.result().equals("none@0"));
     }
 
     @Test
@@ -202,39 +202,39 @@ class ReadIndexGateTest {
                         + " maxReadIndexLag");
         nextAsked().run(lag, -1, new byte[0]);
         skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2600));
-        await().until(() -> read.answer().equals("UNAVAILABLE"));
+        await().until(() -> read.result().equals("UNAVAILABLE"));
         assertThat(read.remark).contains("too far behind its leader").doesNotContain("quorum");
     }
 
     /** A node whose disk is slow answers each later than it is waited for. */
     @Test
-    void aLateAnswerLetsTheReadsThroughThatCameBeforeItsQuestionAndNoOthers() throws InterruptedException {
+    void aLateResponseLetsTheReadsThroughThatCameBeforeItsQuestionAndNoOthers() throws InterruptedException {
         leadership.lead(1);
         Read first = new Read();
         ReadIndexListener one = nextAsked();
         Read second = new Read();
         ReadIndexListener two = nextAsked();
         one.run(Status.OK(), 1, new byte[0]);
-        await().until(() -> first.answer().equals("none@0"));
+        await().until(() -> first.result().equals("none@0"));
 
         asked.clear(); // what is asked from now on is for the second
         ReadIndexListener three = nextAsked();
         one.run(Status.OK(), 1, new byte[0]);
         two.run(Status.OK(), 1, new byte[0]);
         nextAsked();
-        assertThat(second.answer()).isEmpty();
+        assertThat(second.result()).isEmpty();
         three.run(Status.OK(), 1, new byte[0]);
-        await().until(() -> second.answer().equals("none@0"));
+        await().until(() -> second.result().equals("none@0"));
     }
 
     @Test
-    void unansweredReadIndexIsAskedAnewAndGivenUpAtTheDeadline() throws InterruptedException {
+    void pendingReadIndexIsAskedAnewAndGivenUpAtTheDeadline() throws InterruptedException {
         leadership.lead(1);
         Read read = new Read();
         nextAsked();
         nextAsked();
         skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2600));
-        await().until(() -> read.answer().equals("UNAVAILABLE"));
+        await().until(() -> read.result().equals("UNAVAILABLE"));
     }
 
     @Test
@@ -242,21 +242,21 @@ class ReadIndexGateTest {
         new Read();
         new Read();
         new Read();
-        assertThat(new Read().answer()).isEqualTo("BUSY");
+        assertThat(new Read().result()).isEqualTo("BUSY");
     }
 
     @Test
     void readsOfManyPositionsDoNotHaveReadsOfFewRejected() throws InterruptedException {
         Read large = new Read(10_000);
-        assertThat(new Read(10_000).answer()).isEqualTo("BUSY");
+        assertThat(new Read(10_000).result()).isEqualTo("BUSY");
         Read small = new Read();
-        assertThat(small.answer()).isEmpty();
+        assertThat(small.result()).isEmpty();
 
         leadership.lead(1);
         nextAsked().run(Status.OK(), 1, new byte[0]);
 
-        await().until(() -> large.answer().equals("none@0") && small.answer().equals("none@0"));
-        await().until(() -> new Read(10_000).answer().isEmpty());
+        await().until(() -> large.result().equals("none@0") && small.result().equals("none@0"));
+        await().until(() -> new Read(10_000).result().isEmpty());
     }
 
     @Test
@@ -266,8 +266,8 @@ class ReadIndexGateTest {
         nextAsked();
         Read behind = new Read();
         gate.close();
-        assertThat(read.answer()).isEqualTo("UNAVAILABLE");
-        assertThat(behind.answer()).isEqualTo("UNAVAILABLE");
-        assertThat(new Read().answer()).isEqualTo("UNAVAILABLE");
+        assertThat(read.result()).isEqualTo("UNAVAILABLE");
+        assertThat(behind.result()).isEqualTo("UNAVAILABLE");
+        assertThat(new Read().result()).isEqualTo("UNAVAILABLE");
     }
 }

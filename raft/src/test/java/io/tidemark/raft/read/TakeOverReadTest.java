@@ -23,20 +23,20 @@ class TakeOverReadTest {
     private static final PositionKey FREE = PositionKey.of("", "topic", "group", 1);
 
     private final OffsetTable table = new OffsetTable();
-    private final List<String> answers = new ArrayList<>();
+    private final List<String> results = new ArrayList<>();
     private final List<ChangeListener> releases = new ArrayList<>();
     private final List<PendingRead> again = new ArrayList<>();
     private final TakeOverRead read = new TakeOverRead(
             new OffsetQuery(List.of(HELD, FREE), ReadConsistency.LINEARIZABLE, true),
             new QueryListener() {
                 @Override
-                public void answered(long revision, long[] offsets) {
-                    answers.add("@" + revision + " " + offsets[0] + " " + offsets[1]);
+                public void completed(long revision, long[] offsets) {
+                    results.add("@" + revision + " " + offsets[0] + " " + offsets[1]);
                 }
 
                 @Override
                 public void failed(StoreFailure failure) {
-                    answers.add(failure.kind().name());
+                    results.add(failure.kind().name());
                 }
             },
             1_000,
@@ -68,20 +68,20 @@ class TakeOverReadTest {
             read.read(view);
             return true;
         });
-        read.answer(table);
+        read.respond(table);
     }
 
     @Test
     void whatIsHeldIsLetGoAndReadOnceMore() {
         letThrough();
-        assertThat(answers).isEmpty();
+        assertThat(results).isEmpty();
         table.apply(2, 1, 0, editor -> editor.release(HELD.row(), HELD.queueId()));
         releases.get(0).changed(2, 1);
 
         assertThat(again).containsExactly(read);
         assertThat(read.deadlineNanos()).isEqualTo(1_000 + TimeUnit.MILLISECONDS.toNanos(500));
         letThrough();
-        assertThat(answers).containsExactly("@2 5 6");
+        assertThat(results).containsExactly("@2 5 6");
     }
 
     @Test
@@ -90,7 +90,7 @@ class TakeOverReadTest {
         releases.get(0).changed(2, 1);
         letThrough();
 
-        assertThat(answers).isEmpty();
+        assertThat(results).isEmpty();
         assertThat(releases).hasSize(2);
     }
 
@@ -99,7 +99,7 @@ class TakeOverReadTest {
         letThrough();
         releases.get(0).failed(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
-        assertThat(answers).containsExactly("UNAVAILABLE");
+        assertThat(results).containsExactly("UNAVAILABLE");
     }
 
     @Test
@@ -108,6 +108,6 @@ class TakeOverReadTest {
         releases.get(0).changed(2, 1);
         read.failed(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
-        assertThat(answers).containsExactly("OUTCOME_UNKNOWN");
+        assertThat(results).containsExactly("OUTCOME_UNKNOWN");
     }
 }

@@ -40,7 +40,7 @@ class WatchesTest {
     private void start(Watches.Pending<?> watch) {
         ReadRound round = new ReadRound();
         round.add(watch.firstRead(0));
-        round.answer(table);
+        round.respond(table);
     }
 
     private RecordingRead<BrokerChanges> watch(String broker, Duration wait) {

@@ -43,12 +43,12 @@ class OneProbeRpcClientTest {
         Told probe = send(FOLLOWER, PROBE);
         Told heartbeat = send(FOLLOWER, HEARTBEAT);
 
-        wire.answer(1, REJECTED);
+        wire.respond(1, REJECTED);
 
         assertThat(heartbeat.response().getSuccess()).isFalse();
         assertThat(heartbeat.response().getTerm()).isEqualTo(3);
         assertThat(heartbeat.response().hasLastLogIndex()).isFalse();
-        wire.answer(0, REJECTED);
+        wire.respond(0, REJECTED);
         assertThat(probe.response()).isEqualTo(REJECTED);
     }
 
@@ -62,7 +62,7 @@ class OneProbeRpcClientTest {
         Told heartbeat = send(FOLLOWER, HEARTBEAT);
         nanos.addAndGet(OneProbeRpcClient.IDLE_NANOS - 1);
 
-        wire.answer(1, REJECTED);
+        wire.respond(1, REJECTED);
 
         assertThat(heartbeat.response().hasLastLogIndex()).isFalse();
     }
@@ -70,14 +70,14 @@ class OneProbeRpcClientTest {
     @Test
     void aRejectedHeartbeatAsksForAProbeWhenNothingElseWill() throws Exception {
         send(FOLLOWER, PROBE);
-        wire.answer(0, REJECTED);
+        wire.respond(0, REJECTED);
         nanos.addAndGet(OneProbeRpcClient.IDLE_NANOS);
         send(OTHER_FOLLOWER, PROBE);
         Told heartbeat = send(FOLLOWER, HEARTBEAT);
         Told first = send(NEVER_PROBED, HEARTBEAT);
 
-        wire.answer(2, REJECTED);
-        wire.answer(3, REJECTED);
+        wire.respond(2, REJECTED);
+        wire.respond(3, REJECTED);
 
         assertThat(heartbeat.response()).isEqualTo(REJECTED);
         assertThat(first.response()).isEqualTo(REJECTED);
@@ -90,7 +90,7 @@ class OneProbeRpcClientTest {
         AppendEntriesResponse accepted =
                 AppendEntriesResponse.newBuilder(REJECTED).setSuccess(true).build();
 
-        wire.answer(1, accepted);
+        wire.respond(1, accepted);
 
         assertThat(heartbeat.response()).isEqualTo(accepted);
         assertThat(probe.result).isNull();
@@ -120,8 +120,8 @@ class OneProbeRpcClientTest {
         private @Nullable Throwable failure;
 
         @Override
-        public void complete(@Nullable Object answer, @Nullable Throwable error) {
-            result = answer;
+        public void complete(@Nullable Object response, @Nullable Throwable error) {
+            result = response;
             failure = error;
         }
 
@@ -141,7 +141,7 @@ class OneProbeRpcClientTest {
 
         private final List<InvokeCallback> sent = new ArrayList<>();
 
-        void answer(int number, Object result) {
+        void respond(int number, Object result) {
             sent.get(number).complete(result, null);
         }
 

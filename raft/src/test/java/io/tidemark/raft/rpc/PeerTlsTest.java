@@ -142,8 +142,8 @@ class PeerTlsTest {
     }
 
     /** Asks a node for its name, each side with its files. */
-    private String ask(TlsFiles answering, @Nullable TlsFiles asking) throws Exception {
-        try (RaftRpc server = serve(answering);
+    private String ask(TlsFiles responding, @Nullable TlsFiles asking) throws Exception {
+        try (RaftRpc server = serve(responding);
                 RaftRpc client = start(asking)) {
             return ask(server, client);
         }

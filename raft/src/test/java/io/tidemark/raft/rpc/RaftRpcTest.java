@@ -46,7 +46,7 @@ class RaftRpcTest {
     }
 
     @Test
-    void asksAndAnswers() throws Exception {
+    void asksAndResponds() throws Exception {
         server.serve(
                 HelloRequest.class,
                 HelloReply.class,
@@ -64,7 +64,7 @@ class RaftRpcTest {
     }
 
     @Test
-    void tellsThatNobodyAnswers() {
+    void tellsThatNobodyResponds() {
         assertFails();
     }
 

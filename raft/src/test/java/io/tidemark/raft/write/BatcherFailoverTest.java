@@ -22,9 +22,9 @@ class BatcherFailoverTest extends BatcherFixture {
     void commitWithoutALeaderWaitsAndIsRejectedAtItsDeadline() {
         RecordingCommit waiting = commit("waiting", "a", 1);
         passTime(2499);
-        assertThat(waiting.answer()).isEmpty();
+        assertThat(waiting.result()).isEmpty();
         passTime(2);
-        await().until(() -> waiting.answer().equals("UNAVAILABLE"));
+        await().until(() -> waiting.result().equals("UNAVAILABLE"));
     }
 
     @Test
@@ -34,7 +34,7 @@ class BatcherFailoverTest extends BatcherFixture {
         ProposedBatch batch = next(forwarded);
         assertThat(batch.term()).isEqualTo(3);
         batch.applied(9, 1);
-        assertThat(waiting.answer()).isEqualTo("committed@9");
+        assertThat(waiting.result()).isEqualTo("committed@9");
     }
 
     @Test
@@ -49,7 +49,7 @@ class BatcherFailoverTest extends BatcherFixture {
 
         assertThat(offsets(again.command())).containsExactly(2L);
         again.applied(4, 1);
-        assertThat(List.of(first.answer(), second.answer())).containsExactly("committed@4", "committed@4");
+        assertThat(List.of(first.result(), second.result())).containsExactly("committed@4", "committed@4");
     }
 
     @Test
@@ -66,10 +66,10 @@ class BatcherFailoverTest extends BatcherFixture {
         passTime(10);
         ProposedBatch again = next(forwarded);
 
-        assertThat(first.answer()).isEqualTo("OUTCOME_UNKNOWN");
+        assertThat(first.result()).isEqualTo("OUTCOME_UNKNOWN");
         assertThat(offsets(again.command())).containsExactlyInAnyOrder(2L, 3L);
         again.applied(5, 1);
-        assertThat(List.of(second.answer(), third.answer())).containsExactly("committed@5", "committed@5");
+        assertThat(List.of(second.result(), third.result())).containsExactly("committed@5", "committed@5");
     }
 
     @Test
@@ -84,8 +84,8 @@ class BatcherFailoverTest extends BatcherFixture {
         two.applied(6, 1);
         passTime(10);
 
-        await().until(() -> first.answer().equals("BUSY"));
-        assertThat(second.answer()).isEqualTo("committed@6");
+        await().until(() -> first.result().equals("BUSY"));
+        assertThat(second.result()).isEqualTo("committed@6");
     }
 
     @Test
@@ -100,8 +100,8 @@ class BatcherFailoverTest extends BatcherFixture {
         two.lost("the test says so");
         passTime(10);
 
-        await().until(() -> older.answer().equals("BUSY"));
-        assertThat(newer.answer()).isEqualTo("OUTCOME_UNKNOWN");
+        await().until(() -> older.result().equals("BUSY"));
+        assertThat(newer.result()).isEqualTo("OUTCOME_UNKNOWN");
         assertThat(ownLog).isEmpty();
     }
 
@@ -121,7 +121,7 @@ class BatcherFailoverTest extends BatcherFixture {
         ProposedBatch again = next(ownLog);
         assertThat(offsets(again.command())).containsExactly(2L);
         again.applied(4, 1);
-        assertThat(List.of(first.answer(), second.answer())).containsExactly("committed@4", "committed@4");
+        assertThat(List.of(first.result(), second.result())).containsExactly("committed@4", "committed@4");
     }
 
     @Test
@@ -138,7 +138,7 @@ class BatcherFailoverTest extends BatcherFixture {
         RecordingCommit own = commit("own", "c", 3);
 
         next(ownLog).applied(4, 1);
-        assertThat(List.of(first.answer(), last.answer(), own.answer()))
+        assertThat(List.of(first.result(), last.result(), own.result()))
                 .containsExactly("OUTCOME_UNKNOWN", "OUTCOME_UNKNOWN", "committed@4");
     }
 
@@ -163,15 +163,15 @@ class BatcherFailoverTest extends BatcherFixture {
         RecordingCommit orphan = commit("orphan", "a", 1);
         ProposedBatch batch = next(forwarded);
         passTime(300);
-        assertThat(orphan.answer()).isEmpty();
+        assertThat(orphan.result()).isEmpty();
         leadership.lose();
-        await().until(() -> orphan.answer().equals("OUTCOME_UNKNOWN"));
+        await().until(() -> orphan.result().equals("OUTCOME_UNKNOWN"));
 
         batch.applied(3, 1); // too late to be told
         leadership.lead(2);
         RecordingCommit later = commit("later", "a", 2);
         next(ownLog).applied(4, 1);
-        assertThat(later.answer()).isEqualTo("committed@4");
+        assertThat(later.result()).isEqualTo("committed@4");
     }
 
     @Test
@@ -183,7 +183,7 @@ class BatcherFailoverTest extends BatcherFixture {
         batcher.resume();
         next(forwarded).applied(2, 1);
         assertThat(ownLog).isEmpty();
-        assertThat(held.answer()).isEqualTo("committed@2");
+        assertThat(held.result()).isEqualTo("committed@2");
     }
 
     @Test
@@ -196,6 +196,6 @@ class BatcherFailoverTest extends BatcherFixture {
         RecordingCommit later = commit("later", "a", 2);
         one.applied(3, 1);
         next(forwarded).applied(4, 1);
-        assertThat(List.of(underWay.answer(), later.answer())).containsExactly("committed@3", "committed@4");
+        assertThat(List.of(underWay.result(), later.result())).containsExactly("committed@3", "committed@4");
     }
 }

@@ -63,7 +63,7 @@ abstract class BatcherFixture {
                 nanos::get,
                 new StoreObserver() {
                     @Override
-                    public void answered(
+                    public void completed(
                             boolean applied, int requests, int positions, long queuedNanos, long loggedNanos) {
                         observed.add("applied=%s requests=%d positions=%d queue=%s log=%s"
                                 .formatted(

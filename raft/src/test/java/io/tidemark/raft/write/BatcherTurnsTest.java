@@ -67,7 +67,7 @@ class BatcherTurnsTest {
     }
 
     @RepeatedTest(4)
-    void everyCommitIsAnsweredOnceAndThoseOfOneThreadStayInOrder() throws Exception {
+    void everyCommitCompletesOnceAndThoseOfOneThreadStayInOrder() throws Exception {
         System.out.printf("BatcherTurnsTest: -Dtidemark.test.seed=%d%n", seed);
         Random random = new Random(seed);
         leadership.lead(1);
@@ -97,7 +97,7 @@ class BatcherTurnsTest {
             }
             await().untilAsserted(() -> assertThat(commits)
                     .allSatisfy(own ->
-                            assertThat(own).noneMatch(commit -> commit.answer().isEmpty())));
+                            assertThat(own).noneMatch(commit -> commit.result().isEmpty())));
             log.interrupt();
             log.join();
         }

@@ -137,7 +137,7 @@ class BrokerWriteBatchingTest extends BatcherFixture {
         apply(first);
         apply(next(ownLog));
 
-        assertThat(List.of(tooMany.answer(), known.answer())).containsExactly("NO_SPACE", "changed@3:600");
+        assertThat(List.of(tooMany.result(), known.result())).containsExactly("NO_SPACE", "changed@3:600");
         assertThat(new TableCapacity(table, 1_000, Long.MAX_VALUE).free().positions())
                 .isEqualTo(400);
     }

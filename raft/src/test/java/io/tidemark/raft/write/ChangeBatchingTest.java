@@ -76,7 +76,7 @@ class ChangeBatchingTest extends BatcherFixture {
         assertThat(three.command()).isInstanceOf(CommitOffsets.class);
         apply(three);
 
-        assertThat(List.of(before.answer(), change.answer(), behind.answer()))
+        assertThat(List.of(before.result(), change.result(), behind.result()))
                 .containsExactly("committed@1", "changed@2:1", "committed@3");
     }
 
@@ -88,13 +88,13 @@ class ChangeBatchingTest extends BatcherFixture {
         ProposedBatch one = next(ownLog);
         assertThat(one.command()).isInstanceOf(ResetOffsets.class);
         apply(one);
-        await().until(() -> early.answer().equals("HELD"));
-        assertThat(reset.answer()).isEqualTo("changed@1:1");
+        await().until(() -> early.result().equals("HELD"));
+        assertThat(reset.result()).isEqualTo("changed@1:1");
 
         RecordingCommit held = commit("a", 10);
         RecordingCommit other = commit("b", 1);
         apply(next(ownLog));
-        assertThat(List.of(held.answer(), other.answer())).containsExactly("HELD", "committed@2");
+        assertThat(List.of(held.result(), other.result())).containsExactly("HELD", "committed@2");
 
         change(TableChange.release(List.of(position("a", 0, 0).key())));
         ProposedBatch release = next(ownLog);
@@ -102,7 +102,7 @@ class ChangeBatchingTest extends BatcherFixture {
         apply(release);
         RecordingCommit free = commit("a", 6);
         apply(next(ownLog));
-        assertThat(free.answer()).isEqualTo("committed@4");
+        assertThat(free.result()).isEqualTo("committed@4");
     }
 
     @Test
@@ -114,7 +114,7 @@ class ChangeBatchingTest extends BatcherFixture {
         RecordingCommit batch = new RecordingCommit("batch", position("b", 0, 1), position("a", 0, 9));
         batcher.submit(batch.pending(batcher.deadlineFromNow()));
 
-        await().until(() -> batch.answer().equals("HELD"));
+        await().until(() -> batch.result().equals("HELD"));
         assertThat(ownLog).isEmpty();
     }
 
@@ -160,7 +160,7 @@ class ChangeBatchingTest extends BatcherFixture {
         one.applied(2, 1);
         two.applied(3, 1);
         three.applied(4, 1);
-        assertThat(List.of(before.answer(), held.answer(), behind.answer()))
+        assertThat(List.of(before.result(), held.result(), behind.result()))
                 .containsExactly("committed@2", "committed@3", "committed@4");
     }
 
@@ -172,13 +172,13 @@ class ChangeBatchingTest extends BatcherFixture {
         ProposedBatch one = next(ownLog);
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(3));
         batcher.resume(); // wakes it, so that it looks at the clock
-        await().until(() -> reset.answer().equals("OUTCOME_UNKNOWN"));
+        await().until(() -> reset.result().equals("OUTCOME_UNKNOWN"));
 
         RecordingCommit late = commit("a", 9);
         assertThat(ownLog.poll(50, TimeUnit.MILLISECONDS)).isNull();
         apply(one);
-        await().until(() -> late.answer().equals("HELD"));
-        assertThat(reset.answer()).isEqualTo("OUTCOME_UNKNOWN");
+        await().until(() -> late.result().equals("HELD"));
+        assertThat(reset.result()).isEqualTo("OUTCOME_UNKNOWN");
     }
 
     @Test
@@ -188,7 +188,7 @@ class ChangeBatchingTest extends BatcherFixture {
         ProposedBatch one = next(ownLog);
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(3));
         batcher.resume();
-        await().until(() -> reset.answer().equals("OUTCOME_UNKNOWN"));
+        await().until(() -> reset.result().equals("OUTCOME_UNKNOWN"));
 
         one.returned();
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(1)); // a route that returned something is left alone for a moment
@@ -196,7 +196,7 @@ class ChangeBatchingTest extends BatcherFixture {
         ProposedBatch two = next(ownLog);
         assertThat(two.command()).isInstanceOf(CommitOffsets.class);
         apply(two);
-        assertThat(late.answer()).isEqualTo("committed@1");
+        assertThat(late.result()).isEqualTo("committed@1");
     }
 
     @Test
@@ -212,7 +212,7 @@ class ChangeBatchingTest extends BatcherFixture {
         apply(one);
         apply(two);
         apply(three);
-        assertThat(List.of(commit.answer(), release.answer(), behind.answer()))
+        assertThat(List.of(commit.result(), release.result(), behind.result()))
                 .containsExactly("committed@1", "changed@2:0", "committed@3");
     }
 
@@ -222,7 +222,7 @@ class ChangeBatchingTest extends BatcherFixture {
         for (int i = 0; i < 5; i++) {
             deletes.add(change(TableChange.delete(new RowSelection("", "group", ""))));
         }
-        assertThat(deletes.stream().map(RecordingChange::answer)).containsExactly("", "", "", "BUSY", "BUSY");
+        assertThat(deletes.stream().map(RecordingChange::result)).containsExactly("", "", "", "BUSY", "BUSY");
     }
 
     /** Or the follower would propose the first one again behind a later commit to the same position, which it may not. */
@@ -270,7 +270,7 @@ class ChangeBatchingTest extends BatcherFixture {
         forwarder.propose(batch(outcomes, first, second));
 
         assertThat(outcomes).containsExactly(ProposedBatch.Outcome.FAILED, ProposedBatch.Outcome.REJECTED_IN_PART);
-        assertThat(List.of(alone.answer(), first.answer(), second.answer())).containsExactly("HELD", "", "");
+        assertThat(List.of(alone.result(), first.result(), second.result())).containsExactly("HELD", "", "");
     }
 
     private static ProposedBatch batch(List<ProposedBatch.Outcome> outcomes, RecordingCommit... commits) {
@@ -299,7 +299,7 @@ class ChangeBatchingTest extends BatcherFixture {
         ProposedBatch sent = next(forwarded);
         assertThat(sent.command()).isInstanceOf(DeleteOffsets.class);
         sent.applied(9, 4);
-        assertThat(change.answer()).isEqualTo("changed@9:4");
+        assertThat(change.result()).isEqualTo("changed@9:4");
 
         leadership.lead(4);
         List<ForwardReply> replies = new ArrayList<>();
@@ -328,7 +328,7 @@ class ChangeBatchingTest extends BatcherFixture {
         assertThat(again.command()).isInstanceOf(ResetOffsets.class);
         apply(again);
         apply(next(ownLog));
-        assertThat(List.of(change.answer(), behind.answer())).containsExactly("changed@1:1", "committed@2");
+        assertThat(List.of(change.result(), behind.result())).containsExactly("changed@1:1", "committed@2");
     }
 
     @Test
@@ -341,15 +341,15 @@ class ChangeBatchingTest extends BatcherFixture {
         apply(next(ownLog));
 
         RecordingChange clone = change(TableChange.clone(new RowSelection("", "group", ""), "other"));
-        await().until(() -> clone.answer().equals("NO_SPACE"));
+        await().until(() -> clone.result().equals("NO_SPACE"));
         RecordingChange known = change(TableChange.reset(List.of(position("a", 0, 1), position("b", 0, 1))));
         apply(next(ownLog));
-        assertThat(known.answer()).isEqualTo("changed@3:2");
+        assertThat(known.result()).isEqualTo("changed@3:2");
         RecordingChange beyond = change(TableChange.reset(List.of(position("c", 0, 1), position("d", 0, 1))));
-        await().until(() -> beyond.answer().equals("NO_SPACE"));
+        await().until(() -> beyond.result().equals("NO_SPACE"));
         RecordingChange ofOneTopic = change(TableChange.clone(new RowSelection("a", "group", ""), "other"));
         apply(next(ownLog));
-        assertThat(ofOneTopic.answer()).isEqualTo("changed@4:1");
+        assertThat(ofOneTopic.result()).isEqualTo("changed@4:1");
     }
 
     @Test
@@ -363,9 +363,9 @@ class ChangeBatchingTest extends BatcherFixture {
         restart(8, 10_000, 1_000);
 
         RecordingChange clone = change(TableChange.clone(new RowSelection("", "group", ""), "other"));
-        await().until(() -> clone.answer().equals("NO_SPACE"));
+        await().until(() -> clone.result().equals("NO_SPACE"));
         RecordingChange ofOneTopic = change(TableChange.clone(new RowSelection("a", "group", ""), "other"));
         apply(next(ownLog));
-        assertThat(ofOneTopic.answer()).isEqualTo("changed@3:1");
+        assertThat(ofOneTopic.result()).isEqualTo("changed@3:1");
     }
 }

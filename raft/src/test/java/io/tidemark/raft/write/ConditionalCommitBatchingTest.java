@@ -41,7 +41,7 @@ class ConditionalCommitBatchingTest extends BatcherFixture {
         first.failed(UNMET);
         commit("later", "topic", 2);
 
-        assertThat(conditional.answer()).isEqualTo("CONDITION_FAILED");
+        assertThat(conditional.result()).isEqualTo("CONDITION_FAILED");
         assertThat(offsets(next(ownLog).command())).containsExactly(2L);
     }
 
@@ -63,7 +63,7 @@ class ConditionalCommitBatchingTest extends BatcherFixture {
         for (int i = 0; i < 2; i++) {
             RecordingChange conditional = commitIf();
             forwarder.propose(next(forwarded));
-            assertThat(conditional.answer()).isEqualTo("CONDITION_FAILED");
+            assertThat(conditional.result()).isEqualTo("CONDITION_FAILED");
         }
 
         assertThat(sent).extracting(ForwardRequest::sequence).containsExactly(0L, 1L);

@@ -35,7 +35,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
 
         assertThat(two.writes()).hasSize(2);
         two.applied(8, 1);
-        assertThat(List.of(first.answer(), second.answer(), third.answer()))
+        assertThat(List.of(first.result(), second.result(), third.result()))
                 .containsExactly("committed@7", "committed@8", "committed@8");
     }
 
@@ -70,7 +70,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
             // The batcher may have been on its feet.
             RecordingCommit few = commit("few", "a", 1);
             next(ownLog).applied(++revision, 1);
-            assertThat(few.answer()).isEqualTo("committed@" + revision);
+            assertThat(few.result()).isEqualTo("committed@" + revision);
         }
         assertThat(proposers).contains(Thread.currentThread());
         proposers.clear();
@@ -98,7 +98,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         leadership.follow(OTHER, 1);
         batcher.resume();
         List<Integer> sizes = new ArrayList<>();
-        while (commits.stream().anyMatch(commit -> commit.answer().isEmpty())) {
+        while (commits.stream().anyMatch(commit -> commit.result().isEmpty())) {
             ProposedBatch batch = next(forwarded);
             sizes.add(batch.writes().size());
             if (rows(batch.command()).contains("guilty@group")) {
@@ -109,7 +109,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         }
 
         assertThat(sizes).containsExactly(4, 2, 2, 1, 1);
-        assertThat(commits.stream().map(RecordingCommit::answer))
+        assertThat(commits.stream().map(RecordingCommit::result))
                 .containsExactly("committed@2", "committed@2", "HELD", "committed@5");
     }
 
@@ -120,7 +120,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void equalPositionsKeepTheLastAndAllWhoWaitAreAnswered() throws InterruptedException {
+    void equalPositionsKeepTheLastAndAllWhoWaitGetAResult() throws InterruptedException {
         leadership.lead(1);
         commit("fills the window", "a", 1);
         ProposedBatch one = next(ownLog);
@@ -131,7 +131,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
 
         assertThat(offsets(two.command())).containsExactly(4L);
         two.applied(2, 1);
-        assertThat(List.of(older.answer(), newer.answer())).containsExactly("committed@2", "committed@2");
+        assertThat(List.of(older.result(), newer.result())).containsExactly("committed@2", "committed@2");
     }
 
     @Test
@@ -155,12 +155,12 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void commitThatTheLogDoesNotAnswerIsToldSoAfterItsTime() throws InterruptedException {
+    void commitThatTheLogDoesNotCompleteIsToldSoAfterItsTime() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit stuck = commit("stuck", "a", 1);
         next(ownLog);
         passTime(2501);
-        await().until(() -> stuck.answer().equals("OUTCOME_UNKNOWN"));
+        await().until(() -> stuck.result().equals("OUTCOME_UNKNOWN"));
         await().until(() -> observed.equals(List.of("applied=false requests=1 positions=1 queue=PT0S log=PT2.501S")));
     }
 
@@ -174,10 +174,10 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         RecordingCommit third = commit("third", "c", 1);
         RecordingCommit beyond = commit("beyond", "d", 1);
 
-        assertThat(beyond.answer()).isEqualTo("BUSY");
+        assertThat(beyond.result()).isEqualTo("BUSY");
         one.applied(1, 1);
         next(ownLog).applied(2, 1);
-        assertThat(List.of(underWay.answer(), second.answer(), third.answer()))
+        assertThat(List.of(underWay.result(), second.result(), third.result()))
                 .containsExactly("committed@1", "committed@2", "committed@2");
     }
 
@@ -197,7 +197,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         RecordingCommit beyond = commit("beyond", "b", 1);
         RecordingCommit again = commit("again", "a", 2);
         next(ownLog).applied(2, 1);
-        assertThat(List.of(known.answer(), beyond.answer(), again.answer()))
+        assertThat(List.of(known.result(), beyond.result(), again.result()))
                 .containsExactly("committed@1", "NO_SPACE", "committed@2");
     }
 
@@ -209,7 +209,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void whatComesWhileItDrainsIsRejectedForCertainAndWhatCameBeforeIsAnswered() throws Exception {
+    void whatComesWhileItDrainsIsRejectedForCertainAndWhatCameBeforeGetsAResponse() throws Exception {
         leadership.lead(1);
         RecordingCommit underWay = commit("under way", "a", 1);
         ProposedBatch one = next(ownLog);
@@ -223,7 +223,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
             }
         });
         stopping.start();
-        await().until(() -> commit("late", "c", 3).answer().equals("UNAVAILABLE"));
+        await().until(() -> commit("late", "c", 3).result().equals("UNAVAILABLE"));
         assertThat(drained).isNotDone();
 
         one.applied(7, 1);
@@ -231,7 +231,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         stopping.join();
 
         assertThat(drained.get()).isTrue();
-        assertThat(List.of(underWay.answer(), queued.answer())).containsExactly("committed@7", "committed@8");
+        assertThat(List.of(underWay.result(), queued.result())).containsExactly("committed@7", "committed@8");
     }
 
     @Test
@@ -241,11 +241,11 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         next(ownLog);
         RecordingCommit waiting = commit("waiting", "b", 1);
         batcher.close();
-        assertThat(List.of(underWay.answer(), waiting.answer())).containsExactly("OUTCOME_UNKNOWN", "UNAVAILABLE");
+        assertThat(List.of(underWay.result(), waiting.result())).containsExactly("OUTCOME_UNKNOWN", "UNAVAILABLE");
     }
 
     @Test
-    void closeAnswersWhatWasReturnedWhileOthersWereUnderWay() throws InterruptedException {
+    void closeCompletesWhatWasReturnedWhileOthersWereUnderWay() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
         RecordingCommit first = commit("first", "a", 1);
@@ -253,11 +253,11 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         RecordingCommit second = commit("second", "b", 2);
         next(ownLog).returned();
         batcher.close();
-        assertThat(List.of(first.answer(), second.answer())).containsExactly("OUTCOME_UNKNOWN", "UNAVAILABLE");
+        assertThat(List.of(first.result(), second.result())).containsExactly("OUTCOME_UNKNOWN", "UNAVAILABLE");
     }
 
     @Test
-    void oneThatCannotBeToldDoesNotKeepTheAnswerFromTheOthers() throws InterruptedException {
+    void oneThatCannotBeToldDoesNotKeepTheResponseFromTheOthers() throws InterruptedException {
         leadership.lead(1);
         commit("fills the window", "z", 1);
         ProposedBatch one = next(ownLog);
@@ -279,10 +279,10 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         RecordingCommit other = commit("other", "b", 1);
         one.applied(1, 1);
         next(ownLog).applied(2, 1);
-        assertThat(other.answer()).isEqualTo("committed@2");
+        assertThat(other.result()).isEqualTo("committed@2");
         RecordingCommit later = commit("later", "c", 1);
         next(ownLog).applied(3, 1);
-        assertThat(later.answer()).isEqualTo("committed@3");
+        assertThat(later.result()).isEqualTo("committed@3");
     }
 
     @Test
@@ -291,7 +291,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         leadership.lead(1);
         RecordingCommit large = new RecordingCommit("large", queuesOf("a", 200));
         batcher.submit(large.pending(batcher.deadlineFromNow()));
-        await().until(() -> large.answer().equals("NO_SPACE"));
+        await().until(() -> large.result().equals("NO_SPACE"));
         assertThat(ownLog).isEmpty();
     }
 }

@@ -7,28 +7,28 @@ import org.jspecify.annotations.Nullable;
 /** An operator's change that remembers its answer. */
 final class RecordingChange implements ChangeListener {
 
-    private volatile @Nullable String answer;
+    private volatile @Nullable String result;
 
     /** {@code changed@REVISION}, a failure's kind, or "" before there is an answer. */
-    String answer() {
-        String now = answer;
+    String result() {
+        String now = result;
         return now == null ? "" : now;
     }
 
     @Override
     public synchronized void changed(long revision, int positions) {
-        answer("changed@" + revision + ":" + positions);
+        setResult("changed@" + revision + ":" + positions);
     }
 
     @Override
     public synchronized void failed(StoreFailure failure) {
-        answer(failure.kind().name());
+        setResult(failure.kind().name());
     }
 
-    private void answer(String next) {
-        if (answer != null) {
-            throw new AssertionError("answered " + answer + " and then " + next);
+    private void setResult(String next) {
+        if (result != null) {
+            throw new AssertionError("answered " + result + " and then " + next);
         }
-        answer = next;
+        result = next;
     }
 }

@@ -12,7 +12,7 @@ public final class RecordingCommit implements CommitListener {
 
     private final String name;
     private final List<Position> positions;
-    private volatile @Nullable String answer;
+    private volatile @Nullable String result;
 
     public RecordingCommit(String name, Position... positions) {
         this.name = name;
@@ -29,25 +29,25 @@ public final class RecordingCommit implements CommitListener {
     }
 
     /** {@code committed@REVISION}, a failure's kind, or "" before there is an answer. */
-    public String answer() {
-        String now = answer;
+    public String result() {
+        String now = result;
         return now == null ? "" : now;
     }
 
     @Override
     public synchronized void committed(long revision) {
-        answer("committed@" + revision);
+        setResult("committed@" + revision);
     }
 
     @Override
     public synchronized void failed(StoreFailure failure) {
-        answer(failure.kind().name());
+        setResult(failure.kind().name());
     }
 
-    private void answer(String next) {
-        if (answer != null) {
-            throw new AssertionError(name + " was answered " + answer + " and then " + next);
+    private void setResult(String next) {
+        if (result != null) {
+            throw new AssertionError(name + " was answered " + result + " and then " + next);
         }
-        answer = next;
+        result = next;
     }
 }

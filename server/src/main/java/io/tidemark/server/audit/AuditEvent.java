@@ -11,10 +11,10 @@ import java.util.Map;
  * @param request its name, as in docs/reference/protocol.md
  * @param about the fields that identify its target, and the positions of a batch; never secrets
  * @param outcome {@code SUCCESS}, or the response's {@code errorKind}
- * @param answer the response's remark and fields, except the revision
+ * @param response the response's remark and fields, except the revision
  */
 public record AuditEvent(
-        Caller caller, String request, Map<String, Object> about, String outcome, Map<String, Object> answer) {
+        Caller caller, String request, Map<String, Object> about, String outcome, Map<String, Object> response) {
 
     public static final String SUCCESS = "SUCCESS";
 
@@ -27,12 +27,12 @@ public record AuditEvent(
         if (caller.isAnonymous() && outcome.equals(ErrorKind.NO_PERMISSION.name())) {
             return new AuditEvent(caller, request, Map.of(), outcome, Map.of());
         }
-        String remark = String.valueOf(answer.get("remark")).replaceAll("\\d+", "");
+        String remark = String.valueOf(response.get("remark")).replaceAll("\\d+", "");
         return isUnfinished() ? new AuditEvent(caller, request, about, outcome, Map.of("remark", remark)) : this;
     }
 
     /** Returns whether this was an intermediate step of a change that is still in progress. */
     public boolean isUnfinished() {
-        return "false".equals(answer.get(FieldName.DONE));
+        return "false".equals(response.get(FieldName.DONE));
     }
 }

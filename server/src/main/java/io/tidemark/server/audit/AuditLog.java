@@ -184,7 +184,7 @@ public final class AuditLog implements AutoCloseable {
                     "revision",
                     revision == AnswerHeader.NO_REVISION ? status.table().index() : revision);
         }
-        line.putAll(event.answer());
+        line.putAll(event.response());
         try {
             LOG.info("{}", JSON.writeValueAsString(line));
         } catch (JacksonException e) {

@@ -54,7 +54,7 @@ public final class ApiResources {
                 RequestCode.LIST_BROKERS,
                 ExtFields.EMPTY,
                 reply,
-                answer -> BrokerListBody.decode(answer.body()));
+                response -> BrokerListBody.decode(response.body()));
     }
 
     private record Snapshots(

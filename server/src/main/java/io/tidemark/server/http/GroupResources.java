@@ -72,10 +72,10 @@ final class GroupResources {
                 RequestCode.LIST_GROUPS,
                 request.extFields().build(),
                 reply,
-                answer -> {
-                    PageResponseHeader page = PageResponseHeader.from(answer.extFields());
+                response -> {
+                    PageResponseHeader page = PageResponseHeader.from(response.extFields());
                     List<GroupListBody.Group> groups =
-                            GroupListBody.decode(answer.body()).groups();
+                            GroupListBody.decode(response.body()).groups();
                     return new Groups(
                             System.currentTimeMillis(),
                             page.revision(),
@@ -88,9 +88,9 @@ final class GroupResources {
     void describe(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(FieldName.AFTER, FieldName.CONSISTENCY);
         ExtFields fields = request.groupFields().build();
-        responses.ask(request.requester(), RequestCode.DESCRIBE_GROUP, fields, reply, answer -> {
-            PageResponseHeader page = PageResponseHeader.from(answer.extFields());
-            GroupOffsetsBody body = GroupOffsetsBody.decode(answer.body());
+        responses.ask(request.requester(), RequestCode.DESCRIBE_GROUP, fields, reply, response -> {
+            PageResponseHeader page = PageResponseHeader.from(response.extFields());
+            GroupOffsetsBody body = GroupOffsetsBody.decode(response.body());
             // All requesters of a page share its rates, and the key must not retain their credentials.
             HttpRequest key = request.by(Requester.UNKNOWN);
             return new Group(

@@ -65,11 +65,11 @@ final class HistoryResources {
     }
 
     private void askForEvents(HttpRequest request, ExtFields fields, HttpReply reply) throws IOException {
-        responses.ask(request.requester(), RequestCode.READ_HISTORY, fields, reply, answer -> {
-            EventsBody body = EventsBody.decode(answer.body());
+        responses.ask(request.requester(), RequestCode.READ_HISTORY, fields, reply, response -> {
+            EventsBody body = EventsBody.decode(response.body());
             return new Events(
                     System.currentTimeMillis(),
-                    revision(answer),
+                    revision(response),
                     body.knownSinceMillis(),
                     body.complete(),
                     body.events(),
@@ -106,24 +106,24 @@ final class HistoryResources {
                 RequestCode.LIST_BOOKMARKS,
                 request.extFields().build(),
                 reply,
-                answer -> new Bookmarks(
+                response -> new Bookmarks(
                         System.currentTimeMillis(),
-                        revision(answer),
-                        BookmarkListBody.decode(answer.body()).bookmarks()));
+                        revision(response),
+                        BookmarkListBody.decode(response.body()).bookmarks()));
     }
 
-    private static Samples samplesOf(RemotingCommand answer) {
-        SamplesBody body = SamplesBody.decode(answer.body());
+    private static Samples samplesOf(RemotingCommand response) {
+        SamplesBody body = SamplesBody.decode(response.body());
         return new Samples(
                 System.currentTimeMillis(),
-                revision(answer),
+                revision(response),
                 body.knownSinceMillis(),
                 body.complete(),
                 body.samples(),
                 RemotingResponses.next(body.next()));
     }
 
-    private static long revision(RemotingCommand answer) {
-        return answer.extFields().requireLong(FieldName.REVISION);
+    private static long revision(RemotingCommand response) {
+        return response.extFields().requireLong(FieldName.REVISION);
     }
 }

@@ -57,7 +57,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest> 
         context.channel().config().setAutoRead(false);
         threads.execute(() -> {
             try {
-                router.answer(request, new HttpReply(context.channel()));
+                router.respond(request, new HttpReply(context.channel()));
                 context.executor().execute(() -> awaitNext(context));
             } catch (RejectedExecutionException e) {
                 LOG.debug("not reading further requests because the node is stopping", e);

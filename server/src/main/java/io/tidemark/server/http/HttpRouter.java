@@ -33,10 +33,10 @@ final class HttpRouter {
     }
 
     /** Handles a request, and returns when its response is written. */
-    void answer(FullHttpRequest request, HttpReply reply) {
+    void respond(FullHttpRequest request, HttpReply reply) {
         try {
             if (request.decoderResult().isSuccess()) {
-                answerWellFormed(request, reply);
+                respondToWellFormed(request, reply);
             } else {
                 reply.header(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE); // the next request cannot be located
                 reply.error(400, "the request is not valid HTTP/1.1, or it is too long");
@@ -46,7 +46,7 @@ final class HttpRouter {
         }
     }
 
-    private void answerWellFormed(FullHttpRequest request, HttpReply reply) throws IOException {
+    private void respondToWellFormed(FullHttpRequest request, HttpReply reply) throws IOException {
         String host = request.headers().get(HttpHeaderNames.HOST);
         if (!hosts.contains(host)) {
             reply.error(403, "Host=" + host + ", expected localhost or an IP address, since httpAddress is loopback");

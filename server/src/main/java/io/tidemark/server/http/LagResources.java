@@ -58,9 +58,9 @@ final class LagResources {
                 RequestCode.LIST_GROUP_LAG,
                 request.extFields().build(),
                 reply,
-                answer -> {
-                    PageResponseHeader page = PageResponseHeader.from(answer.extFields());
-                    GroupLagListBody body = GroupLagListBody.decode(answer.body());
+                response -> {
+                    PageResponseHeader page = PageResponseHeader.from(response.extFields());
+                    GroupLagListBody body = GroupLagListBody.decode(response.body());
                     return new Groups(
                             System.currentTimeMillis(),
                             page.revision(),
@@ -79,9 +79,9 @@ final class LagResources {
                 RequestCode.DESCRIBE_GROUP_LAG,
                 request.groupFields().build(),
                 reply,
-                answer -> {
-                    PageResponseHeader page = PageResponseHeader.from(answer.extFields());
-                    GroupLagBody body = GroupLagBody.decode(answer.body());
+                response -> {
+                    PageResponseHeader page = PageResponseHeader.from(response.extFields());
+                    GroupLagBody body = GroupLagBody.decode(response.body());
                     return new Group(
                             System.currentTimeMillis(),
                             page.revision(),

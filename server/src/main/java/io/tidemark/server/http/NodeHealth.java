@@ -107,7 +107,7 @@ public final class NodeHealth {
         try {
             store.query(QUESTION, new QueryListener() {
                 @Override
-                public void answered(long revision, long[] offsets) {
+                public void completed(long revision, long[] offsets) {
                     passedNanos = asked;
                     rejection = "";
                     asking.set(false);

@@ -22,7 +22,7 @@ final class RemotingResponses {
     @FunctionalInterface
     interface Reader {
 
-        Object read(RemotingCommand answer);
+        Object read(RemotingCommand response);
     }
 
     /** Sends a request to this node, and replies with the converted response or its error. */

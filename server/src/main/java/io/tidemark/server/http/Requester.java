@@ -73,8 +73,8 @@ public final class Requester {
             throws IOException {
         RemotingCommand request = signer.apply(RemotingCommand.request(code, 0, fields));
         // The response counts against the node's limit on unwritten pages until the handler returns.
-        try (LocalRequests.Answer answer = requests.ask(request, connection)) {
-            handler.handle(answer.response());
+        try (LocalRequests.Answer response = requests.ask(request, connection)) {
+            handler.handle(response.response());
         } catch (TimeoutException e) {
             reply.error(503, "the node is too busy to respond in time; try again");
         } catch (InterruptedException e) {

@@ -200,7 +200,7 @@ public final class Lag implements AutoCloseable {
         CompletableFuture<FrozenOffsets> read = new CompletableFuture<>();
         store.readAll(ReadConsistency.STALE, new TableListener() {
             @Override
-            public void answered(FrozenOffsets table) {
+            public void completed(FrozenOffsets table) {
                 read.complete(table);
             }
 

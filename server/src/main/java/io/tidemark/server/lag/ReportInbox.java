@@ -80,7 +80,7 @@ final class ReportInbox implements AutoCloseable {
         if (admit(report)) {
             store.readClaim(broker, new ReadListener<>() {
                 @Override
-                public void answered(long revision, Optional<Claim> claim) {
+                public void completed(long revision, Optional<Claim> claim) {
                     if (claim.isPresent() && claim.get().token() == token) {
                         keep(report, () -> relay(report));
                     } else {

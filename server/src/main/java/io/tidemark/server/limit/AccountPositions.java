@@ -145,7 +145,7 @@ final class AccountPositions implements AutoCloseable {
         }
 
         @Override
-        public void answered(FrozenOffsets table) {
+        public void completed(FrozenOffsets table) {
             try {
                 thread.execute(() -> {
                     try {

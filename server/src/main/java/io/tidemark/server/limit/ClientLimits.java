@@ -302,7 +302,7 @@ public final class ClientLimits implements AutoCloseable {
                 return false;
             }
             if (address.created().add(added, perHourMax, nanoClock.getAsLong())) {
-                exchange.whenAnswered((answer, error) -> {
+                exchange.whenResponded((response, error) -> {
                     if (error != null && error != ErrorKind.OUTCOME_UNKNOWN) {
                         address.created().giveBack(added);
                     }

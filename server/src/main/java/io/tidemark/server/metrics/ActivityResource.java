@@ -51,7 +51,7 @@ final class ActivityResource implements HttpResource {
                         store.figures().changedPositions(),
                         meters.commits(),
                         meters.reads(),
-                        requests.answered(),
+                        requests.completed(),
                         requests.errors(),
                         histogram(meters.commitTimes())));
     }

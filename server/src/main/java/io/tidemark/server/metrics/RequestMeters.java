@@ -17,7 +17,7 @@ final class RequestMeters implements RequestObserver {
 
     private final SlowCommitLog slowCommits;
     private final Counter requests;
-    private final Timer answers;
+    private final Timer responses;
     private final Map<ErrorKind, Counter> errors = new EnumMap<>(ErrorKind.class);
     private final Map<ClientLimit, Counter> rejections = new EnumMap<>(ClientLimit.class);
 
@@ -26,7 +26,7 @@ final class RequestMeters implements RequestObserver {
         this.requests = Counter.builder("tidemark.requests")
                 .description("Completed client requests of all types")
                 .register(registry);
-        this.answers = LatencyTimers.commitStage("answer", registry);
+        this.responses = LatencyTimers.commitStage("answer", registry);
         for (ErrorKind kind : ErrorKind.values()) {
             errors.put(
                     kind,
@@ -47,7 +47,7 @@ final class RequestMeters implements RequestObserver {
                 .register(registry);
     }
 
-    long answered() {
+    long completed() {
         return (long) requests.count();
     }
 
@@ -56,10 +56,10 @@ final class RequestMeters implements RequestObserver {
     }
 
     @Override
-    public void answered(int count, long nanos) {
+    public void completed(int count, long nanos) {
         requests.increment(count);
-        answers.record(nanos, TimeUnit.NANOSECONDS);
-        slowCommits.answered(nanos);
+        responses.record(nanos, TimeUnit.NANOSECONDS);
+        slowCommits.completed(nanos);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class SlowCommitLog {
 
     private long queuedNanos;
     private long loggedNanos;
-    private long answerNanos;
+    private long responseNanos;
 
     /** @param slowCommit the latency from which a commit is slow; zero disables the log */
     SlowCommitLog(Duration slowCommit) {
@@ -45,20 +45,20 @@ final class SlowCommitLog {
     }
 
     /** Records how long responses waited to be written after they were ready. */
-    void answered(long nanos) {
+    void completed(long nanos) {
         if (nanos >= slowNanos) {
-            slowAnswer(nanos);
+            slowResponse(nanos);
         }
     }
 
-    private synchronized void slowAnswer(long nanos) {
-        answerNanos = Math.max(answerNanos, nanos);
+    private synchronized void slowResponse(long nanos) {
+        responseNanos = Math.max(responseNanos, nanos);
     }
 
     /** Logs the slow commits and responses since the last call, if there were any. */
     void write() {
         String commitLine;
-        String answerLine;
+        String responseLine;
         synchronized (this) {
             commitLine = commits == 0
                     ? ""
@@ -68,16 +68,17 @@ final class SlowCommitLog {
                                     millis(queuedNanos + loggedNanos),
                                     millis(queuedNanos),
                                     millis(loggedNanos));
-            answerLine = answerNanos == 0
+            responseLine = responseNanos == 0
                     ? ""
-                    : "slow responses: the longest wait to be written was answer=%d ms".formatted(millis(answerNanos));
+                    : "slow responses: the longest wait to be written was answer=%d ms"
+                            .formatted(millis(responseNanos));
             commits = 0;
             queuedNanos = 0;
             loggedNanos = 0;
-            answerNanos = 0;
+            responseNanos = 0;
         }
         warn(commitLine);
-        warn(answerLine);
+        warn(responseLine);
     }
 
     private static void warn(String line) {

@@ -64,7 +64,7 @@ final class StoreMeters implements StoreObserver {
     }
 
     @Override
-    public void answered(boolean applied, int requests, int positions, long queuedNanos, long loggedNanos) {
+    public void completed(boolean applied, int requests, int positions, long queuedNanos, long loggedNanos) {
         if (requests > 0) {
             // A batch without local requests was forwarded by another node, which counts its commits and their full
             // latency.

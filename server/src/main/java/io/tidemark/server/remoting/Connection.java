@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One client connection: passes its requests to the router and writes the responses. Every method except
- * {@link #answered} runs on the connection's event loop.
+ * {@link #completed} runs on the connection's event loop.
  *
  * <p>Responses can come from any thread; most come in bursts from the thread that applies log entries. They are queued,
  * and one event loop task encodes and writes all queued responses with a single flush.
@@ -74,15 +74,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
      * Requests that completed on the event loop during the current socket read. Their responses are written when that
      * read ends.
      */
-    private final Queue<RequestExchange> answeredAtOnce = new ArrayDeque<>();
+    private final Queue<RequestExchange> completedAtOnce = new ArrayDeque<>();
 
-    /** When the first entry of {@link #answeredAtOnce} was added; meaningless while that queue is empty. */
-    private long answeredAtOnceNanos;
+    /** When the first entry of {@link #completedAtOnce} was added; meaningless while that queue is empty. */
+    private long completedAtOnceNanos;
 
     /** Whether the event loop is currently reading requests from this connection. */
     private boolean inRead;
 
-    private final Queue<RequestExchange> answered = new ConcurrentLinkedQueue<>();
+    private final Queue<RequestExchange> completed = new ConcurrentLinkedQueue<>();
 
     /** Whether a {@link #drain} task is scheduled. Set by the thread that schedules it. */
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -153,8 +153,8 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         inRead = false;
-        if (!answeredAtOnce.isEmpty()) {
-            write(answeredAtOnce, answeredAtOnceNanos);
+        if (!completedAtOnce.isEmpty()) {
+            write(completedAtOnce, completedAtOnceNanos);
         }
         context.fireChannelReadComplete();
     }
@@ -177,15 +177,15 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
     }
 
     @Override
-    public void answered(RequestExchange exchange) {
+    public void completed(RequestExchange exchange) {
         if (channel.eventLoop().inEventLoop() && inRead) {
-            if (answeredAtOnce.isEmpty()) {
-                answeredAtOnceNanos = System.nanoTime();
+            if (completedAtOnce.isEmpty()) {
+                completedAtOnceNanos = System.nanoTime();
             }
-            answeredAtOnce.add(exchange);
+            completedAtOnce.add(exchange);
             return;
         }
-        answered.add(exchange);
+        completed.add(exchange);
         // The plain read avoids a contended compare-and-set when hundreds of responses arrive in a burst.
         if (!drainScheduled.get() && drainScheduled.compareAndSet(false, true)) {
             readyNanos = System.nanoTime();
@@ -202,7 +202,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         long firstReadyNanos = readyNanos;
         // Clear the flag before polling the queue, so that a response added after the last poll schedules a new task.
         drainScheduled.set(false);
-        write(answered, firstReadyNanos);
+        write(completed, firstReadyNanos);
     }
 
     /**
@@ -210,19 +210,19 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
      *
      * @param firstReadyNanos when the first of the responses was ready
      */
-    private void write(Queue<RequestExchange> answers, long firstReadyNanos) {
+    private void write(Queue<RequestExchange> responses, long firstReadyNanos) {
         int written = 0;
         ByteBuf buffer = null;
         boolean disconnect = false;
-        for (RequestExchange next = answers.poll(); next != null; next = answers.poll()) {
+        for (RequestExchange next = responses.poll(); next != null; next = responses.poll()) {
             written++;
             if (next.error() != null) {
                 observer.failed(next.error());
             }
             openRequests--;
             openRequestBytes -= next.frameBytes();
-            watches.answered(next);
-            barrier.answered(next);
+            watches.completed(next);
+            barrier.completed(next);
             RemotingCommand response = deliverable(next);
             disconnect |= response == null && next.response() != null;
             if (response != null && channel.isActive()) {
@@ -245,7 +245,7 @@ final class Connection extends ChannelInboundHandlerAdapter implements ResponseS
         }
         stalled.set(unwrittenBytes);
         if (written > 0) {
-            observer.answered(written, System.nanoTime() - firstReadyNanos);
+            observer.completed(written, System.nanoTime() - firstReadyNanos);
         }
         readOrPause();
     }

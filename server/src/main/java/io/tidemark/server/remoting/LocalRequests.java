@@ -20,7 +20,7 @@ public final class LocalRequests {
      * Timeout in seconds. The store responds within 3 s; the remaining time allows for waiting behind table scans that
      * were queued earlier.
      */
-    private static final int ANSWER_SECONDS_MAX = 10;
+    private static final int RESPONSE_SECONDS_MAX = 10;
 
     private final RequestRouter router;
 
@@ -58,21 +58,21 @@ public final class LocalRequests {
      *
      * @param connection {@link Caller#NODE} to skip the permission checks. Otherwise, the client on whose behalf the
      *     request is made; that client is authenticated by the request's signature
-     * @throws TimeoutException if there is no response after {@value #ANSWER_SECONDS_MAX} s
+     * @throws TimeoutException if there is no response after {@value #RESPONSE_SECONDS_MAX} s
      * @throws InterruptedException if the process is shutting down
      */
     public Answer ask(RemotingCommand request, Caller connection) throws TimeoutException, InterruptedException {
-        CompletableFuture<Answer> answer = new CompletableFuture<>();
+        CompletableFuture<Answer> response = new CompletableFuture<>();
         router.route(
                 request,
                 connection,
-                new RequestExchange(exchange -> answer.complete(new Answer(exchange)), null, request, 0));
+                new RequestExchange(exchange -> response.complete(new Answer(exchange)), null, request, 0));
         try {
-            return answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+            return response.get(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
             throw new IllegalStateException("the response future never completes exceptionally", e);
         } catch (TimeoutException | InterruptedException e) {
-            var unused = answer.thenAccept(Answer::close); // release the permits of a late response
+            var unused = response.thenAccept(Answer::close); // release the permits of a late response
             throw e;
         }
     }

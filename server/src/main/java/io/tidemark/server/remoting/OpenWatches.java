@@ -34,7 +34,7 @@ final class OpenWatches {
     }
 
     /** Records that a request of any kind has completed. */
-    void answered(RequestExchange exchange) {
+    void completed(RequestExchange exchange) {
         // Most connections have no watches, and are spared the identity hash of each request.
         if (!watches.isEmpty()) {
             watches.remove(exchange);

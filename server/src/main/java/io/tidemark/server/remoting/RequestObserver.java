@@ -8,10 +8,10 @@ public interface RequestObserver {
     /**
      * Reports responses that were flushed to one connection together.
      *
-     * @param answers the number of completed requests, including oneway requests, which get no response
+     * @param responses the number of completed requests, including oneway requests, which get no response
      * @param nanos how long the oldest of the responses waited to be flushed
      */
-    default void answered(int answers, long nanos) {}
+    default void completed(int responses, long nanos) {}
 
     /** Reports a request that ended with an error, including a oneway request. */
     default void failed(ErrorKind kind) {}

@@ -14,6 +14,6 @@ public record ChangeResponder(RequestExchange exchange) implements ChangeListene
 
     @Override
     public void failed(StoreFailure failure) {
-        StoreFailures.answer(exchange, failure);
+        StoreFailures.respond(exchange, failure);
     }
 }

@@ -64,7 +64,7 @@ public final class ReadBarrier {
         return current.openWrites > 0 || !ended.isEmpty();
     }
 
-    /** Makes later reads wait until this write is passed to {@link #answered}. */
+    /** Makes later reads wait until this write is passed to {@link #completed}. */
     public void addWrite(RequestExchange write) {
         current.openWrites++;
         write.joinSegment(current);
@@ -92,7 +92,7 @@ public final class ReadBarrier {
      * Records that a request has completed. Must be called for every request. If the request is a write, starts the
      * reads that have no other write left to wait for.
      */
-    public void answered(RequestExchange exchange) {
+    public void completed(RequestExchange exchange) {
         Segment segment = exchange.segment();
         if (segment == null) {
             return;

@@ -12,12 +12,12 @@ public record ReadResponder<T>(RequestExchange exchange, Success<T> success) imp
     }
 
     @Override
-    public void answered(long revision, T result) {
+    public void completed(long revision, T result) {
         success.respond(revision, result);
     }
 
     @Override
     public void failed(StoreFailure failure) {
-        StoreFailures.answer(exchange, failure);
+        StoreFailures.respond(exchange, failure);
     }
 }

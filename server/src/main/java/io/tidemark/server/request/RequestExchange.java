@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RequestExchange {
 
-    private static final AtomicIntegerFieldUpdater<RequestExchange> ANSWERED =
-            AtomicIntegerFieldUpdater.newUpdater(RequestExchange.class, "answered");
+    private static final AtomicIntegerFieldUpdater<RequestExchange> RESPONDED =
+            AtomicIntegerFieldUpdater.newUpdater(RequestExchange.class, "completed");
 
     private final ResponseSink sink;
     private final @Nullable RequestQuota quota;
@@ -38,7 +38,7 @@ public final class RequestExchange {
     private final int frameBytes;
 
     @SuppressWarnings("unused") // by the updater
-    private volatile int answered;
+    private volatile int responded;
 
     /** Written before the exchange is passed to the {@link ResponseSink}, which reads it. */
     private @Nullable RemotingCommand response;
@@ -49,7 +49,7 @@ public final class RequestExchange {
     /** The {@link #whenWritten} action. Set by the handler before it completes the exchange. */
     private @Nullable Runnable afterwards;
 
-    /** The {@link #whenAnswered} callbacks. Set before the exchange is completed. */
+    /** The {@link #whenResponded} callbacks. Set before the exchange is completed. */
     private @Nullable BiConsumer<RemotingCommand, @Nullable ErrorKind> listener;
 
     /** The read barrier segment of a write, otherwise null. Accessed only by the connection's event loop. */
@@ -152,17 +152,17 @@ public final class RequestExchange {
 
     /** Responds with SUCCESS. */
     public boolean succeed(ExtFields extFields) {
-        return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, null, extFields), null);
+        return respond(RemotingCommand.response(request, ResponseCode.SUCCESS, null, extFields), null);
     }
 
     /** Responds with SUCCESS and a human-readable remark. */
     public boolean succeed(ExtFields extFields, String remark) {
-        return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, remark, extFields), null);
+        return respond(RemotingCommand.response(request, ResponseCode.SUCCESS, remark, extFields), null);
     }
 
     /** Responds with SUCCESS and a body. */
     public boolean succeed(ExtFields extFields, byte[] body) {
-        return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, null, extFields, body), null);
+        return respond(RemotingCommand.response(request, ResponseCode.SUCCESS, null, extFields, body), null);
     }
 
     /**
@@ -171,7 +171,7 @@ public final class RequestExchange {
      */
     public boolean rejectAsSuccess(ErrorKind kind, String remark) {
         ExtFields fields = AnswerHeader.error(kind).toFields();
-        return answer(RemotingCommand.response(request, ResponseCode.SUCCESS, remark, fields), kind);
+        return respond(RemotingCommand.response(request, ResponseCode.SUCCESS, remark, fields), kind);
     }
 
     /** Responds with an error that carries no revision. */
@@ -181,7 +181,7 @@ public final class RequestExchange {
 
     /** Responds with an error and the given header. */
     public boolean fail(ErrorKind kind, String remark, AnswerHeader header) {
-        return answer(RemotingCommand.response(request, kind.code(), remark, header.toFields()), kind);
+        return respond(RemotingCommand.response(request, kind.code(), remark, header.toFields()), kind);
     }
 
     /**
@@ -189,7 +189,7 @@ public final class RequestExchange {
      * The callback must not block: it runs on the thread that completes the exchange, which can be the thread that
      * applies log entries.
      */
-    public void whenAnswered(BiConsumer<RemotingCommand, @Nullable ErrorKind> callback) {
+    public void whenResponded(BiConsumer<RemotingCommand, @Nullable ErrorKind> callback) {
         listener = listener == null ? callback : listener.andThen(callback);
     }
 
@@ -205,8 +205,8 @@ public final class RequestExchange {
         return afterwards;
     }
 
-    private boolean answer(RemotingCommand command, @Nullable ErrorKind kind) {
-        if (!ANSWERED.compareAndSet(this, 0, 1)) {
+    private boolean respond(RemotingCommand command, @Nullable ErrorKind kind) {
+        if (!RESPONDED.compareAndSet(this, 0, 1)) {
             return false;
         }
         if (!request.isOneway()) {
@@ -216,7 +216,7 @@ public final class RequestExchange {
         if (listener != null) {
             listener.accept(command, kind);
         }
-        sink.answered(this);
+        sink.completed(this);
         return true;
     }
 }

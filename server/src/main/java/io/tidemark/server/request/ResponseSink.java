@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 public interface ResponseSink {
 
     /** Accepts an exchange whose response is ready. Called once per exchange, on any thread. */
-    void answered(RequestExchange exchange);
+    void completed(RequestExchange exchange);
 
     /**
      * Starts the watch of an exchange, or rejects the exchange. A connection limits its watches, and cancels them when it

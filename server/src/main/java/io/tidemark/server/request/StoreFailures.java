@@ -9,7 +9,7 @@ public final class StoreFailures {
     private StoreFailures() {}
 
     /** Completes the exchange with the failure's error kind and remark. */
-    public static void answer(RequestExchange exchange, StoreFailure failure) {
+    public static void respond(RequestExchange exchange, StoreFailure failure) {
         ErrorKind kind = switch (failure.kind()) {
             case BUSY -> ErrorKind.BUSY;
             case UNAVAILABLE -> ErrorKind.UNAVAILABLE;

@@ -36,6 +36,6 @@ public final class WriteResponder implements ChangeListener {
 
     @Override
     public void failed(StoreFailure failure) {
-        StoreFailures.answer(exchange, failure);
+        StoreFailures.respond(exchange, failure);
     }
 }

@@ -76,12 +76,12 @@ public final class RequestAudit {
     void watch(ServedRequest served, RemotingCommand request, Caller caller, RequestExchange exchange) {
         if (served.isAudited(request)) {
             Map<String, Object> about = about(served, request);
-            exchange.whenAnswered((answer, error) -> answered(served, about, caller, answer, error));
+            exchange.whenResponded((response, error) -> completed(served, about, caller, response, error));
         } else if (served == ServedRequest.READ_OPERATION) {
             // Its handler checks the permissions, after the router has admitted the request.
-            exchange.whenAnswered((answer, error) -> {
+            exchange.whenResponded((response, error) -> {
                 if (error == ErrorKind.NO_PERMISSION) {
-                    rejected(served, caller, String.valueOf(answer.remark()));
+                    rejected(served, caller, String.valueOf(response.remark()));
                 }
             });
         }
@@ -92,21 +92,21 @@ public final class RequestAudit {
                 caller, served.name(), Map.of(), ErrorKind.NO_PERMISSION.name(), Map.of("remark", remark)));
     }
 
-    private void answered(
+    private void completed(
             ServedRequest served,
             Map<String, Object> about,
             Caller caller,
-            RemotingCommand answer,
+            RemotingCommand response,
             @Nullable ErrorKind error) {
-        ExtFields fields = answer.extFields();
+        ExtFields fields = response.extFields();
         Map<String, Object> logged = new LinkedHashMap<>();
         fields.forEach((name, value) -> {
             if (!name.equals(FieldName.REVISION) && !name.equals(FieldName.ERROR_KIND)) {
                 logged.put(name, value);
             }
         });
-        if (answer.remark() != null) {
-            logged.put("remark", answer.remark());
+        if (response.remark() != null) {
+            logged.put("remark", response.remark());
         }
         AuditEvent event =
                 new AuditEvent(caller, served.name(), about, error == null ? AuditEvent.SUCCESS : error.name(), logged);

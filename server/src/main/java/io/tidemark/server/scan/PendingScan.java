@@ -4,8 +4,8 @@ import io.tidemark.core.offset.FrozenOffsets;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.raft.StoreFailure;
-import io.tidemark.server.request.AnswerTooLargeException;
 import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.request.ResponseTooLargeException;
 import io.tidemark.server.request.StoreFailures;
 import java.io.IOException;
 import org.slf4j.Logger;
@@ -47,22 +47,22 @@ final class PendingScan {
         }
     }
 
-    void answer(FrozenOffsets table, boolean stale, int bodyBytesMax) {
+    void respond(FrozenOffsets table, boolean stale, int bodyBytesMax) {
         if (broken) {
             return;
         }
-        TableAnswer answer = new TableAnswer(exchange, table, stale, bodyBytesMax);
+        ScanResponder responder = new ScanResponder(exchange, table, stale, bodyBytesMax);
         try {
-            scan.answer(answer);
-        } catch (AnswerTooLargeException e) {
-            answer.rejectTooLarge();
+            scan.respond(responder);
+        } catch (ResponseTooLargeException e) {
+            responder.rejectTooLarge();
         } catch (IOException | RuntimeException e) {
             broke(e);
         }
     }
 
     void failed(StoreFailure failure) {
-        StoreFailures.answer(exchange, failure);
+        StoreFailures.respond(exchange, failure);
     }
 
     void broke(Exception cause) {

@@ -87,7 +87,7 @@ final class ScanQueue {
             });
         }
         boolean stale = consistency == Consistency.STALE;
-        batch.forEach(scan -> scan.answer(table, stale, bodyBytesMax));
+        batch.forEach(scan -> scan.respond(table, stale, bodyBytesMax));
     }
 
     /** Runs a task on the scan thread. If the node is stopping, fails the batch and all waiting scans instead. */
@@ -134,7 +134,7 @@ final class ScanQueue {
         }
 
         @Override
-        public void answered(FrozenOffsets table) {
+        public void completed(FrozenOffsets table) {
             run(batch, () -> {
                 try {
                     scan(batch, table);

@@ -13,6 +13,6 @@ public interface TableLookup extends TableScan {
 
     @Override
     default void row(String row, OffsetRow offsets) {
-        throw new IllegalStateException("a lookup reads its rows in answer(), but was passed row=" + row);
+        throw new IllegalStateException("a lookup reads its rows in respond(), but was passed row=" + row);
     }
 }

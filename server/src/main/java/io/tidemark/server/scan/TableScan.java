@@ -20,7 +20,7 @@ public interface TableScan {
     }
 
     /** Sends the response. Called once. */
-    void answer(TableAnswer answer) throws IOException;
+    void respond(ScanResponder responder) throws IOException;
 
     /** Returns whether the response may be as large as a frame. */
     default boolean isLarge() {

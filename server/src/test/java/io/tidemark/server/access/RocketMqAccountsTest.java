@@ -82,10 +82,10 @@ class RocketMqAccountsTest {
     @ParameterizedTest
     @EnumSource(SerializeType.class)
     void whatItsAccountMayNotIsRejectedWithTheReason(SerializeType type) throws Exception {
-        RemotingCommand answer = CLIENT.invokeSync(address, commit(type, "payroll", 0, 1), TIMEOUT_MILLIS);
+        RemotingCommand response = CLIENT.invokeSync(address, commit(type, "payroll", 0, 1), TIMEOUT_MILLIS);
 
-        assertThat(answer.getCode()).isEqualTo(16);
-        assertThat(answer.getRemark()).isEqualTo("account=billing lacks the permission COMMIT for orders@payroll");
+        assertThat(response.getCode()).isEqualTo(16);
+        assertThat(response.getRemark()).isEqualTo("account=billing lacks the permission COMMIT for orders@payroll");
     }
 
     @Test

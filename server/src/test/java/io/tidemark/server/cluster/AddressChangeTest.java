@@ -47,8 +47,8 @@ class AddressChangeTest {
         ClusterNode moved = cluster.form();
         String servers = addresses(cluster.nodes());
         try (TidemarkClient client = cluster.client()) {
-            ClaimedGroup claim = Patience.untilAnswered(() -> client.claim("billing", "", "worker"));
-            assertThat(Patience.untilAnswered(() -> claim.commit(new Position(KEY, 7))))
+            ClaimedGroup claim = Patience.untilResponse(() -> client.claim("billing", "", "worker"));
+            assertThat(Patience.untilResponse(() -> claim.commit(new Position(KEY, 7))))
                     .isPositive();
             run("bookmarks", "create", "before-moves", "--group", "billing", "--execute", "--server", servers);
 
@@ -84,7 +84,7 @@ class AddressChangeTest {
             assertThat(client.fetch(KEY).offset()).contains(7L);
             assertThat(client.fetch(PositionKey.of("", "orders", "audit", 0)).offset())
                     .contains(42L);
-            assertThat(Patience.untilAnswered(() -> claim.commit(new Position(KEY, 8))))
+            assertThat(Patience.untilResponse(() -> claim.commit(new Position(KEY, 8))))
                     .isPositive();
         }
         assertThat(run("bookmarks", "list", "--server", servers)).contains("before-moves");

@@ -107,12 +107,12 @@ class BackupAndRecoveryTest {
                         .mapToObj(queue ->
                                 new Position(PositionKey.of("", topic, "billing", queue), 1_000_000_000L + queue))
                         .toList();
-                assertThat(Patience.untilAnswered(() -> client.commitAll(positions)))
+                assertThat(Patience.untilResponse(() -> client.commitAll(positions)))
                         .isPositive();
             }
             Position other = new Position(OF_ANOTHER_BROKER, 5);
-            assertThat(Patience.untilAnswered(() -> client.commit(other))).isPositive();
-            ChangeAnswer reset = Patience.untilAnswered(() -> client.reset(List.of(new Position(RESET, 6))));
+            assertThat(Patience.untilResponse(() -> client.commit(other))).isPositive();
+            ChangeAnswer reset = Patience.untilResponse(() -> client.reset(List.of(new Position(RESET, 6))));
             assertThat(reset.changed()).isEqualTo(1);
         }
     }
@@ -207,7 +207,7 @@ class BackupAndRecoveryTest {
 
     private static void commit(ClusterNode node, Position position) throws Exception {
         try (TidemarkClient client = client(List.of(node))) {
-            assertThat(Patience.untilAnswered(() -> client.commit(position))).isPositive();
+            assertThat(Patience.untilResponse(() -> client.commit(position))).isPositive();
         }
     }
 

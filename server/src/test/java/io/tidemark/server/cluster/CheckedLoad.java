@@ -66,7 +66,7 @@ final class CheckedLoad implements AutoCloseable {
     private List<String> violations() {
         cluster.awaitAllFollow();
         load.awaitAcknowledged(ENOUGH);
-        load.awaitSeen(Checks.ANSWERED_MIN);
+        load.awaitSeen(Checks.COMPLETED_MIN);
         load.finish();
         cluster.awaitEqualReplicas();
         return Checks.judge(observations.finish(), observations);

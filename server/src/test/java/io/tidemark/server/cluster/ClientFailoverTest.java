@@ -128,12 +128,12 @@ class ClientFailoverTest {
 
     /** The next before the last is answered: those that wait are overtaken. */
     private void commitInBursts(TidemarkClient client, ClientLedger ledger) throws InterruptedException {
-        Semaphore unanswered = new Semaphore(BURST);
+        Semaphore inFlight = new Semaphore(BURST);
         while (!stopping) {
-            unanswered.acquire();
+            inFlight.acquire();
             List<Position> next = ledger.next();
             CompletableFuture<Long> unused = client.commitAllAsync(next).whenComplete((revision, failure) -> {
-                unanswered.release();
+                inFlight.release();
                 if (failure == null) {
                     ledger.acknowledged(next);
                 } else {
@@ -141,7 +141,7 @@ class ClientFailoverTest {
                 }
             });
         }
-        unanswered.acquire(BURST);
+        inFlight.acquire(BURST);
     }
 
     private void observe(TidemarkClient client) {

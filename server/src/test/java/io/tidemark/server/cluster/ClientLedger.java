@@ -73,12 +73,12 @@ final class ClientLedger {
      */
     void observe(TidemarkClient client) throws TidemarkException {
         long floor = Math.max(seen, acknowledged.get());
-        OffsetsAnswer answer = client.fetchAll(keys);
+        OffsetsAnswer response = client.fetchAll(keys);
         List<Long> offsets =
-                answer.offsets().stream().map(offset -> offset.orElse(0L)).toList();
-        assertThat(offsets).as("%s at revision %d", this, answer.revision()).containsOnly(offsets.get(0));
+                response.offsets().stream().map(offset -> offset.orElse(0L)).toList();
+        assertThat(offsets).as("%s at revision %d", this, response.revision()).containsOnly(offsets.get(0));
         assertThat(offsets.get(0))
-                .as("%s at revision %d", this, answer.revision())
+                .as("%s at revision %d", this, response.revision())
                 .isBetween(floor, attempted.get());
         seen = offsets.get(0);
     }

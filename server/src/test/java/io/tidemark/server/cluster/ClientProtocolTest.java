@@ -78,7 +78,7 @@ class ClientProtocolTest {
         LocalCluster cluster = clusters.formed(directory);
         Observations observations = new Observations(1_000_000);
         try (ClientLoad load = ClientLoad.start(cluster, "orders", LoadShape.LIGHT, observations, new Random(1))) {
-            load.awaitSeen(Checks.ANSWERED_MIN);
+            load.awaitSeen(Checks.COMPLETED_MIN);
             cluster.killLeader().start();
             cluster.awaitAllFollow();
             load.awaitAcknowledged(COMMITS);
@@ -103,7 +103,7 @@ class ClientProtocolTest {
             client.addRoute("broker-a", address);
             cluster.form();
             try (var connection = node.connect()) {
-                long unused = Patience.untilAnswered(() -> connection.commit(new Position(KEY, 1_000)));
+                long unused = Patience.untilResponse(() -> connection.commit(new Position(KEY, 1_000)));
             }
             assertThat(awaitKnown(client)).isEqualTo(1_000);
 

@@ -91,8 +91,8 @@ class ClusterIdentityTest {
             node.awaitOutput("no response from a leader yet: silent=[] answering=" + cluster.others(node));
             try (RawClient client = WireRequests.connect(node)) {
                 for (Consistency consistency : Consistency.values()) {
-                    RemotingCommand answer = client.call(requests.query(KEY, consistency));
-                    assertThat(answer.code()).as(answer.toString()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
+                    RemotingCommand response = client.call(requests.query(KEY, consistency));
+                    assertThat(response.code()).as(response.toString()).isEqualTo(ResponseCode.SERVICE_NOT_AVAILABLE);
                 }
             }
             assertThat(identity(node)).as("the identity of %s", node).doesNotExist();
@@ -197,7 +197,7 @@ class ClusterIdentityTest {
                                 return connection.query(KEY, Consistency.LINEARIZABLE);
                             }
                         },
-                        answer -> true)
+                        response -> true)
                 .offset();
     }
 

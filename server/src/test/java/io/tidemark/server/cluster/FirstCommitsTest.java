@@ -75,7 +75,7 @@ class FirstCommitsTest {
             for (int group = 0; group < GROUPS; group++) {
                 Position position = new Position(key(group, queueId), offset(group, queueId));
                 atOnce.await(ClusterNode.PATIENCE.toSeconds(), TimeUnit.SECONDS);
-                long revision = Patience.untilAnswered(() -> connection.commit(position));
+                long revision = Patience.untilResponse(() -> connection.commit(position));
                 assertThat(revision).isPositive();
             }
         }
@@ -88,8 +88,8 @@ class FirstCommitsTest {
                 List<PositionKey> keys = IntStream.range(0, THREADS)
                         .mapToObj(queueId -> key(asked, queueId))
                         .toList();
-                OffsetsAnswer answer = Patience.untilAnswered(() -> connection.query(keys, Consistency.LINEARIZABLE));
-                assertThat(answer.offsets())
+                OffsetsAnswer response = Patience.untilResponse(() -> connection.query(keys, Consistency.LINEARIZABLE));
+                assertThat(response.offsets())
                         .as("group %d through %s", group, node)
                         .isEqualTo(IntStream.range(0, THREADS)
                                 .mapToObj(queueId -> Optional.of(offset(asked, queueId)))

@@ -88,7 +88,7 @@ class HungDiskTest {
             leader.awaitOutput("transferred leadership because");
             try (TidemarkConnection next =
                     cluster.awaitLeaderAmong(cluster.others(leader)).connect()) {
-                assertThat(Patience.untilAnswered(() -> next.commit(POSITION))).isPositive();
+                assertThat(Patience.untilResponse(() -> next.commit(POSITION))).isPositive();
             }
             assertThat(hung.begun()).isPositive();
         }

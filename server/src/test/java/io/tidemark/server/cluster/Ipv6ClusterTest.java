@@ -52,7 +52,7 @@ class Ipv6ClusterTest {
         String server = follower.address().toString();
 
         try (TidemarkClient client = TidemarkClient.builder().servers(server).build()) {
-            long unused = Patience.untilAnswered(() -> client.commit(new Position(KEY, 4_711)));
+            long unused = Patience.untilResponse(() -> client.commit(new Position(KEY, 4_711)));
         }
         assertThat(run("groups", "describe", "billing", "--server", server)).containsPattern("4,?711");
         assertThat(run("cluster", "status", "--server", server))

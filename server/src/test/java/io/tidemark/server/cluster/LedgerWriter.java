@@ -109,13 +109,13 @@ final class LedgerWriter implements AutoCloseable {
         List<Entry> entries = entries();
         List<PositionKey> keys =
                 entries.stream().map(entry -> entry.position().key()).toList();
-        OffsetsAnswer answer = await("a linearizable read of the ledger through " + node)
+        OffsetsAnswer response = await("a linearizable read of the ledger through " + node)
                 .atMost(ClusterNode.PATIENCE)
                 .ignoreExceptionsInstanceOf(UnavailableException.class)
                 .until(() -> read(node, keys), read -> true);
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            Optional<Long> offset = answer.offsets().get(i);
+            Optional<Long> offset = response.offsets().get(i);
             Optional<Long> committed = Optional.of(entry.position().offset());
             switch (entry.outcome()) {
                 case ACKNOWLEDGED ->

@@ -91,16 +91,18 @@ class MixedClientsTest {
         for (int i = 1; i <= COMMITS; i++) {
             Position position = new Position(key, i);
             int operation = recorder.commitBegins(type.name(), node.name(), List.of(position));
-            RemotingCommand answer = client.tryCommit(node, type, key, position.offset());
-            assertThat(answer.getSerializeTypeCurrentRPC()).isEqualTo(type);
-            if (answer.getCode() == RocketMqClient.SUCCESS) {
+            RemotingCommand response = client.tryCommit(node, type, key, position.offset());
+            assertThat(response.getSerializeTypeCurrentRPC()).isEqualTo(type);
+            if (response.getCode() == RocketMqClient.SUCCESS) {
                 acknowledged++;
-                recorder.committed(operation, RocketMqClient.revision(answer));
-            } else if (answer.getCode() == RocketMqClient.OUTCOME_UNKNOWN) {
+                recorder.committed(operation, RocketMqClient.revision(response));
+            } else if (response.getCode() == RocketMqClient.OUTCOME_UNKNOWN) {
                 recorder.outcomeUnknown(operation);
             } else {
                 recorder.rejected(operation);
-                assertThat(RocketMqClient.isPassing(answer)).as("%s", answer).isTrue();
+                assertThat(RocketMqClient.isPassing(response))
+                        .as("%s", response)
+                        .isTrue();
             }
             readSingly(client, type, node, key);
         }
@@ -110,13 +112,13 @@ class MixedClientsTest {
     private void readSingly(RocketMqClient client, SerializeType type, ClusterNode node, PositionKey key)
             throws RemotingException, InterruptedException {
         int operation = recorder.queryBegins(type.name(), node.name(), OperationKind.QUERY, List.of(key));
-        RemotingCommand answer = client.query(node, type, key);
+        RemotingCommand response = client.query(node, type, key);
         Optional<Long> offset = Optional.empty();
-        if (answer.getCode() != RocketMqClient.QUERY_NOT_FOUND) {
-            assertThat(answer.getCode()).as("%s", answer).isEqualTo(RocketMqClient.SUCCESS);
-            offset = Optional.of(RocketMqClient.offset(answer));
+        if (response.getCode() != RocketMqClient.QUERY_NOT_FOUND) {
+            assertThat(response.getCode()).as("%s", response).isEqualTo(RocketMqClient.SUCCESS);
+            offset = Optional.of(RocketMqClient.offset(response));
         }
-        recorder.answered(operation, List.of(offset), RocketMqClient.revision(answer));
+        recorder.completed(operation, List.of(offset), RocketMqClient.revision(response));
     }
 
     /** Our own client: commits the same offset of several positions at once, and reads them at once. */
@@ -155,8 +157,8 @@ class MixedClientsTest {
     private void readAtOnce(TidemarkConnection connection, List<PositionKey> keys, ClusterNode node)
             throws TidemarkException {
         int operation = recorder.queryBegins("batches", node.name(), OperationKind.QUERY, keys);
-        OffsetsAnswer answer = Patience.untilAnswered(() -> connection.query(keys, Consistency.LINEARIZABLE));
-        recorder.answered(operation, answer.offsets(), answer.revision());
+        OffsetsAnswer response = Patience.untilResponse(() -> connection.query(keys, Consistency.LINEARIZABLE));
+        recorder.completed(operation, response.offsets(), response.revision());
     }
 
     private PositionKey begin(PositionKey key) {

@@ -109,7 +109,7 @@ class MonitoredClusterTest {
     /** Leaves a member that is down one commit behind, which is far below any lag threshold. */
     private void requireStallIsReported(LocalCluster cluster, ClusterNode down) throws Exception {
         try (TidemarkClient client = cluster.client()) {
-            long unused = Patience.untilAnswered(() -> client.commit(new Position(KEY, 43)));
+            long unused = Patience.untilResponse(() -> client.commit(new Position(KEY, 43)));
         }
         String warning = "followers [" + down + "] are behind and have made no progress";
         await(down + " is reported as stalled").atMost(ClusterNode.PATIENCE).untilAsserted(() -> {

@@ -32,7 +32,7 @@ final class Patience {
      *
      * @throws TidemarkException an error that does not pass, or the last one when patience ends
      */
-    static <T> T untilAnswered(Asking<T> asking) throws TidemarkException {
+    static <T> T untilResponse(Asking<T> asking) throws TidemarkException {
         long deadline = System.nanoTime() + ClusterNode.PATIENCE.toNanos();
         while (true) {
             try {

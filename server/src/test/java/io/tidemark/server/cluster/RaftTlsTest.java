@@ -62,7 +62,7 @@ class RaftTlsTest {
         first.start();
         cluster.awaitAllFollow();
         try (TidemarkConnection connection = first.connect()) {
-            assertThat(Patience.untilAnswered(() -> connection.query(KEY, Consistency.LINEARIZABLE))
+            assertThat(Patience.untilResponse(() -> connection.query(KEY, Consistency.LINEARIZABLE))
                             .offset())
                     .contains(3L);
         }
@@ -110,7 +110,7 @@ class RaftTlsTest {
 
     private static void commit(ClusterNode node, long offset) throws Exception {
         try (TidemarkConnection connection = node.connect()) {
-            long unused = Patience.untilAnswered(() -> connection.commit(new Position(KEY, offset)));
+            long unused = Patience.untilResponse(() -> connection.commit(new Position(KEY, offset)));
         }
     }
 }

@@ -55,9 +55,9 @@ class RejectedBeforeTheLogTest {
             try (RawClient client = WireRequests.connect(node)) {
                 for (SerializeType type : SerializeType.values()) {
                     for (BadRequest bad : BadRequest.all(requests)) {
-                        RemotingCommand answer = client.call(bad.request().withSerializeType(type));
-                        assertThat(answer.code()).as(answer.toString()).isEqualTo(ResponseCode.INVALID_PARAMETER);
-                        assertThat(answer.remark()).contains(bad.field()).hasSizeLessThan(1_000);
+                        RemotingCommand response = client.call(bad.request().withSerializeType(type));
+                        assertThat(response.code()).as(response.toString()).isEqualTo(ResponseCode.INVALID_PARAMETER);
+                        assertThat(response.remark()).contains(bad.field()).hasSizeLessThan(1_000);
                     }
                 }
                 assertThat(client.call(requests.query(KEY)).code())

@@ -45,7 +45,7 @@ final class RocketMqClient implements AutoCloseable {
     /** Commits again until the answer is no passing error; returns the answer. */
     RemotingCommand commit(ClusterNode node, SerializeType type, PositionKey key, long offset)
             throws RemotingException, InterruptedException {
-        return untilAnswered(node, () -> update(type, key, offset));
+        return untilResponse(node, () -> update(type, key, offset));
     }
 
     /** Commits without hearing what becomes of it. */
@@ -57,7 +57,7 @@ final class RocketMqClient implements AutoCloseable {
     /** Asks until the answer is no passing error; returns the answer. */
     RemotingCommand query(ClusterNode node, SerializeType type, PositionKey key)
             throws RemotingException, InterruptedException {
-        return untilAnswered(node, () -> {
+        return untilResponse(node, () -> {
             QueryConsumerOffsetRequestHeader header = new QueryConsumerOffsetRequestHeader();
             header.setConsumerGroup(RowKey.group(key.row()));
             header.setTopic(RowKey.topic(key.row()));
@@ -78,21 +78,21 @@ final class RocketMqClient implements AutoCloseable {
     /** The whole table as a slave of a broker asks for it. */
     ConsumerOffsetSerializeWrapper wholeTable(ClusterNode node, SerializeType type)
             throws RemotingException, InterruptedException {
-        RemotingCommand answer = untilAnswered(node, () -> {
+        RemotingCommand response = untilResponse(node, () -> {
             RemotingCommand request = RemotingCommand.createRequestCommand(RequestCode.GET_ALL_CONSUMER_OFFSET, null);
             request.setSerializeTypeCurrentRPC(type);
             return request;
         });
-        if (answer.getCode() != SUCCESS) {
-            throw new AssertionError("code=" + answer.getCode() + " remark=" + answer.getRemark());
+        if (response.getCode() != SUCCESS) {
+            throw new AssertionError("code=" + response.getCode() + " remark=" + response.getRemark());
         }
-        return ConsumerOffsetSerializeWrapper.decode(answer.getBody(), ConsumerOffsetSerializeWrapper.class);
+        return ConsumerOffsetSerializeWrapper.decode(response.getBody(), ConsumerOffsetSerializeWrapper.class);
     }
 
     /** Asks for anything by its fields until the answer is no passing error; returns the answer. */
     RemotingCommand ask(ClusterNode node, int code, Map<String, String> fields)
             throws RemotingException, InterruptedException {
-        return untilAnswered(node, () -> {
+        return untilResponse(node, () -> {
             RemotingCommand request = RemotingCommand.createRequestCommand(code, null);
             request.setExtFields(new HashMap<>(fields));
             return request;
@@ -100,18 +100,18 @@ final class RocketMqClient implements AutoCloseable {
     }
 
     /** The offset in an answer to a query, as RocketMQ's consumer takes it out. */
-    static long offset(RemotingCommand answer) throws RemotingException {
-        return answer.decodeCommandCustomHeader(QueryConsumerOffsetResponseHeader.class)
+    static long offset(RemotingCommand response) throws RemotingException {
+        return response.decodeCommandCustomHeader(QueryConsumerOffsetResponseHeader.class)
                 .getOffset();
     }
 
-    static long revision(RemotingCommand answer) {
-        return Long.parseLong(answer.getExtFields().get("revision"));
+    static long revision(RemotingCommand response) {
+        return Long.parseLong(response.getExtFields().get("revision"));
     }
 
     /** Whether the answer is one of those that a cluster gives while it elects a leader. */
-    static boolean isPassing(RemotingCommand answer) {
-        int code = answer.getCode();
+    static boolean isPassing(RemotingCommand response) {
+        int code = response.getCode();
         return code == SYSTEM_BUSY || code == SERVICE_NOT_AVAILABLE || code == OUTCOME_UNKNOWN;
     }
 
@@ -124,13 +124,13 @@ final class RocketMqClient implements AutoCloseable {
         RemotingCommand next();
     }
 
-    private RemotingCommand untilAnswered(ClusterNode node, Requests requests)
+    private RemotingCommand untilResponse(ClusterNode node, Requests requests)
             throws RemotingException, InterruptedException {
         long deadline = System.nanoTime() + ClusterNode.PATIENCE.toNanos();
         while (true) {
-            RemotingCommand answer = ask(node, requests.next());
-            if (!isPassing(answer) || System.nanoTime() > deadline) {
-                return answer;
+            RemotingCommand response = ask(node, requests.next());
+            if (!isPassing(response) || System.nanoTime() > deadline) {
+                return response;
             }
             Patience.pause();
         }

@@ -89,7 +89,7 @@ class RocketMqClusterTest {
     }
 
     @Test
-    void everyNodeTakesSyncAndOnewayCommitsInBothHeaderModesAndEveryNodeAnswersThem() throws Exception {
+    void everyNodeTakesSyncAndOnewayCommitsInBothHeaderModesAndEveryNodeReturnsThem() throws Exception {
         LocalCluster cluster = clusters.formed(directory);
         for (ClusterNode node : cluster.nodes()) {
             for (SerializeType type : SerializeType.values()) {
@@ -112,11 +112,13 @@ class RocketMqClusterTest {
         PositionKey key = PositionKey.of("", "orders", "sync-" + node + "-" + type, 3);
         long offset = 123_456_789_012L + committed.size();
         long atBegin = revisions.atBegin();
-        RemotingCommand answer = rocketMq.commit(node, type, key, offset);
+        RemotingCommand response = rocketMq.commit(node, type, key, offset);
 
-        assertThat(answer.getCode()).as("%s through %s: %s", type, node, answer).isEqualTo(RocketMqClient.SUCCESS);
-        assertThat(answer.getSerializeTypeCurrentRPC()).isEqualTo(type);
-        revisions.committed(atBegin, RocketMqClient.revision(answer), key);
+        assertThat(response.getCode())
+                .as("%s through %s: %s", type, node, response)
+                .isEqualTo(RocketMqClient.SUCCESS);
+        assertThat(response.getSerializeTypeCurrentRPC()).isEqualTo(type);
+        revisions.committed(atBegin, RocketMqClient.revision(response), key);
         committed.put(key, offset);
         requireRead(node, type, key, offset);
     }
@@ -145,9 +147,9 @@ class RocketMqClusterTest {
     }
 
     private void requireNotFound(ClusterNode node, SerializeType type) throws Exception {
-        RemotingCommand answer = rocketMq.query(node, type, PositionKey.of("", "orders", "nobody", 0));
-        assertThat(answer.getCode())
-                .as("%s through %s: %s", type, node, answer)
+        RemotingCommand response = rocketMq.query(node, type, PositionKey.of("", "orders", "nobody", 0));
+        assertThat(response.getCode())
+                .as("%s through %s: %s", type, node, response)
                 .isEqualTo(RocketMqClient.QUERY_NOT_FOUND);
     }
 
@@ -166,10 +168,14 @@ class RocketMqClusterTest {
 
     private void requireRead(ClusterNode node, SerializeType type, PositionKey key, long offset) throws Exception {
         long atBegin = revisions.atBegin();
-        RemotingCommand answer = rocketMq.query(node, type, key);
-        assertThat(answer.getCode()).as("%s through %s: %s", key, node, answer).isEqualTo(RocketMqClient.SUCCESS);
-        assertThat(answer.getSerializeTypeCurrentRPC()).isEqualTo(type);
-        assertThat(RocketMqClient.offset(answer)).as("%s through %s", key, node).isEqualTo(offset);
-        revisions.read(atBegin, RocketMqClient.revision(answer), key + " through " + node);
+        RemotingCommand response = rocketMq.query(node, type, key);
+        assertThat(response.getCode())
+                .as("%s through %s: %s", key, node, response)
+                .isEqualTo(RocketMqClient.SUCCESS);
+        assertThat(response.getSerializeTypeCurrentRPC()).isEqualTo(type);
+        assertThat(RocketMqClient.offset(response))
+                .as("%s through %s", key, node)
+                .isEqualTo(offset);
+        revisions.read(atBegin, RocketMqClient.revision(response), key + " through " + node);
     }
 }

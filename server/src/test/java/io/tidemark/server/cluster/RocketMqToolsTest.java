@@ -106,7 +106,7 @@ class RocketMqToolsTest {
         ClusterNode follower = cluster.others(leader).get(0);
         clone(follower, "billing", "copy");
         requireMqAdmin(follower);
-        requireAnswersOfAll(cluster);
+        requireResponsesOfAll(cluster);
 
         leader.kill();
         ClusterNode second = cluster.awaitLeaderAmong(cluster.others(leader));
@@ -115,18 +115,18 @@ class RocketMqToolsTest {
         shipping = 4;
         clone(third, "shipping", "mistake");
         delete(third, "mistake");
-        requireAnswersOfAll(cluster);
+        requireResponsesOfAll(cluster);
 
         leader.start();
         cluster.awaitAllFollow().kill();
         cluster.awaitLeaderAmong(cluster.runningNodes());
-        requireAnswersOfAll(cluster);
+        requireResponsesOfAll(cluster);
         requireMqAdmin(cluster.runningNodes().get(0));
     }
 
-    private void requireAnswersOfAll(LocalCluster cluster) throws Exception {
+    private void requireResponsesOfAll(LocalCluster cluster) throws Exception {
         for (ClusterNode node : cluster.runningNodes()) {
-            requireAnswers(node, cluster);
+            requireResponses(node, cluster);
         }
     }
 
@@ -194,10 +194,10 @@ class RocketMqToolsTest {
 
     // ---- DefaultMQAdminExt ----
 
-    private void requireAnswers(ClusterNode node, LocalCluster cluster) throws Exception {
+    private void requireResponses(ClusterNode node, LocalCluster cluster) throws Exception {
         DefaultMQAdminExt admin = admin(address(node), node.name());
         try {
-            eventually(() -> requireAnswers(admin, address(node)));
+            eventually(() -> requireResponses(admin, address(node)));
             eventually(() -> requireAddresses(admin, cluster));
             eventually(() -> requireSlaveGetsAll(address(node)));
         } finally {
@@ -205,7 +205,7 @@ class RocketMqToolsTest {
         }
     }
 
-    private void requireAnswers(DefaultMQAdminExt admin, String address) throws Exception {
+    private void requireResponses(DefaultMQAdminExt admin, String address) throws Exception {
         assertThat(offsets(admin.examineConsumeStats("billing"))).isEqualTo(BILLING);
         assertThat(offsets(admin.examineConsumeStats("copy"))).isEqualTo(BILLING);
         assertThat(offsets(admin.examineConsumeStats(address, "billing", "bills", TIMEOUT_MILLIS)))
@@ -329,7 +329,7 @@ class RocketMqToolsTest {
     private static ClusterNode leadElsewhere(LocalCluster cluster) throws Exception {
         ClusterNode before = cluster.awaitAllFollow();
         try (TidemarkConnection connection = before.connect()) {
-            StepAnswer unused = Patience.untilAnswered(() -> connection.transferLeadership(Optional.empty()));
+            StepAnswer unused = Patience.untilResponse(() -> connection.transferLeadership(Optional.empty()));
         }
         return await("another leader than " + before)
                 .atMost(ClusterNode.PATIENCE)

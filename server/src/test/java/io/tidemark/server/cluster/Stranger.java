@@ -22,7 +22,7 @@ import javax.net.ssl.SSLSocketFactory;
  */
 final class Stranger {
 
-    private static final int ANSWER_MILLIS_MAX = 20_000;
+    private static final int RESPONSE_MILLIS_MAX = 20_000;
 
     /** The most that TLS says to who speaks none. */
     private static final int ALERT_BYTES = 7;
@@ -74,7 +74,7 @@ final class Stranger {
     /** What comes back until the node ends the connection. */
     private String ask(ServerAddress port, boolean encrypted, String bytes) throws IOException {
         Socket plain = new Socket(port.host(), port.port());
-        plain.setSoTimeout(ANSWER_MILLIS_MAX);
+        plain.setSoTimeout(RESPONSE_MILLIS_MAX);
         try (Socket socket = encrypted ? tls.createSocket(plain, port.host(), port.port(), true) : plain) {
             socket.getOutputStream().write(bytes.getBytes(ISO_8859_1));
             if (bytes.isEmpty()) {

@@ -117,10 +117,10 @@ class TableChangesTest {
 
     /** What the consumer that ran before the reset is told. */
     private void requireHeld(ClusterNode node) throws Exception {
-        RemotingCommand answer = commit(node, KEPT, 101);
-        assertThat(answer.getCode()).as("%s through %s", answer, node).isEqualTo(RocketMqClient.SUCCESS);
-        assertThat(answer.getRemark()).isEqualTo("Offset has been previously reset");
-        assertThat(answer.getExtFields()).containsEntry("errorKind", "HELD");
+        RemotingCommand response = commit(node, KEPT, 101);
+        assertThat(response.getCode()).as("%s through %s", response, node).isEqualTo(RocketMqClient.SUCCESS);
+        assertThat(response.getRemark()).isEqualTo("Offset has been previously reset");
+        assertThat(response.getExtFields()).containsEntry("errorKind", "HELD");
     }
 
     @Test

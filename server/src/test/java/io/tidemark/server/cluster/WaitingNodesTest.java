@@ -55,7 +55,7 @@ class WaitingNodesTest {
         assertThat(run("cluster", "form", "--execute", "--server", servers)).contains("exists. Nothing was changed");
         assertThat(second.logs().resolve("audit.log")).content().contains("FORM_CLUSTER", "install");
         try (TidemarkClient client = cluster.client()) {
-            assertThat(Patience.untilAnswered(() -> client.commit(new Position(KEY, 7))))
+            assertThat(Patience.untilResponse(() -> client.commit(new Position(KEY, 7))))
                     .isPositive();
         }
         String backup = directory.resolve("backup.json").toString();

@@ -189,7 +189,7 @@ class ApiResourcesTest {
     }
 
     @Test
-    void placesForLargeAnswersAreGivenBack() throws Exception {
+    void placesForLargeResponsesAreGivenBack() throws Exception {
         commit(CommitOffsetsBody.builder().add("", "orders", "billing", 0, 1));
 
         for (int i = 0; i < 10; i++) {

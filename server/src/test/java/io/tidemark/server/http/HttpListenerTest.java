@@ -72,7 +72,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void headIsAnsweredAsGetIsButWithoutTheBody() throws Exception {
+    void headIsServedAsGetIsButWithoutTheBody() throws Exception {
         HttpResponse<String> get = client.get("/echo");
         HttpResponse<String> head = client.send("HEAD", "/echo");
 
@@ -84,10 +84,10 @@ class HttpListenerTest {
 
     @Test
     void nothingCanBeChanged() throws Exception {
-        HttpResponse<String> answer = client.send("POST", "/echo");
+        HttpResponse<String> response = client.send("POST", "/echo");
 
-        assertThat(answer.statusCode()).isEqualTo(405);
-        assertThat(answer.headers().firstValue("Allow")).hasValue("GET, HEAD");
+        assertThat(response.statusCode()).isEqualTo(405);
+        assertThat(response.headers().firstValue("Allow")).hasValue("GET, HEAD");
     }
 
     @Test
@@ -103,7 +103,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void requestsThatComeAtOnceAreAnsweredInTheirOrder() throws Exception {
+    void requestsThatComeAtOnceGetResponsesInTheirOrder() throws Exception {
         String first = "GET /echo/1 HTTP/1.1\r\nHost: localhost\r\n\r\n";
         String second = "GET /echo/2 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
 
@@ -160,7 +160,7 @@ class HttpListenerTest {
         "127.0.0.1, 200",
         "[::1]:10923, 200"
     })
-    void onLoopbackOnlyNamesOfThisHostAreAnswered(String host, int status) throws Exception {
+    void onLoopbackOnlyNamesOfThisHostAreServed(String host, int status) throws Exception {
         assertThat(exchange("GET /echo HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n"))
                 .startsWith("HTTP/1.1 " + status + " ");
     }

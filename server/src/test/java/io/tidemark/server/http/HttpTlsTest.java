@@ -69,7 +69,7 @@ class HttpTlsTest {
     }
 
     @Test
-    void whoHasACertificateIsAnsweredAndNobodyElse() throws Exception {
+    void whoHasACertificateIsServedAndNobodyElse() throws Exception {
         TlsFiles prometheus = authority.issue("prometheus");
         TlsFiles stranger =
                 CertificateAuthority.create(directory.resolve("stranger")).issue("prometheus");

@@ -83,7 +83,7 @@ class NodeHealthTest {
     }
 
     @Test
-    void aNodeWhoseReadsAreNotAnsweredIsNotReadyEither() {
+    void aNodeWhoseReadsGetNoResponseIsNotReadyEither() {
         becomeReady();
         Runnable release = store.hold();
 

@@ -188,7 +188,7 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void aNodeThatFallsSilentIsNamedUntilItAnswersAgain() throws Exception {
+    void aNodeThatFallsSilentIsNamedUntilItRespondsAgain() throws Exception {
         show("");
         browser.awaitText("#headline", "The cluster is healthy");
         page.stop();

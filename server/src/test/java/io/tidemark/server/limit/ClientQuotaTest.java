@@ -42,7 +42,7 @@ class ClientQuotaTest {
 
     private final FakeOffsetStore store = new FakeOffsetStore();
     private final List<ClientLimit> limited = new ArrayList<>();
-    private final List<RequestExchange> answered = new ArrayList<>();
+    private final List<RequestExchange> completed = new ArrayList<>();
     private long nanos;
 
     @AfterEach
@@ -71,7 +71,7 @@ class ClientQuotaTest {
 
     private RequestExchange exchange(ClientLimits.Quota quota) {
         return new RequestExchange(
-                answered::add, quota, RemotingCommand.request(RequestCode.HEART_BEAT, 1, ExtFields.EMPTY), 0);
+                completed::add, quota, RemotingCommand.request(RequestCode.HEART_BEAT, 1, ExtFields.EMPTY), 0);
     }
 
     /** How many of a hundred commits are taken. */
@@ -88,7 +88,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void anAccountHasSoManyConnectionsAndOneMoreIsAnsweredAndClosed() {
+    void anAccountHasSoManyConnectionsAndOneMoreIsClosedAfterAResponse() {
         ClientLimits limits = limits(new LimitSettings(0, 1, 0, 0, 0, 1, 0));
         EmbeddedChannel first = new EmbeddedChannel();
         EmbeddedChannel second = new EmbeddedChannel();
@@ -101,7 +101,7 @@ class ClientQuotaTest {
 
         RequestExchange surplus = exchange(secondQuota);
         assertThat(surplus.rejectBeyondQuota(BILLING)).isTrue();
-        assertThat(answered).containsExactly(surplus);
+        assertThat(completed).containsExactly(surplus);
         assertThat(surplus.error()).isEqualTo(ErrorKind.BUSY);
         assertThat(remark(surplus)).contains("account=billing", "connectionsPerAccountMax=1");
         assertThat(limited).containsExactly(ClientLimit.ACCOUNT_CONNECTIONS);
@@ -195,11 +195,11 @@ class ClientQuotaTest {
         ClientLimits.Quota second = connect(limits, new EmbeddedChannel());
 
         assertThat(commits(first, BILLING)).isEqualTo(20);
-        assertThat(remark(answered.get(0))).contains("account=billing", "billing.commitsPerSecondMax=2");
+        assertThat(remark(completed.get(0))).contains("account=billing", "billing.commitsPerSecondMax=2");
         assertThat(commits(second, AUDIT)).isEqualTo(10);
-        answered.clear();
+        completed.clear();
         assertThat(exchange(second).rejectBeyondQuota(BILLING)).isTrue();
-        assertThat(remark(answered.get(0))).contains("account=billing", "billing.connectionsMax=1");
+        assertThat(remark(completed.get(0))).contains("account=billing", "billing.connectionsMax=1");
 
         Files.writeString(file, secret + "billing.commitsPerSecondMax=0\n");
         access.refresh();
@@ -227,10 +227,10 @@ class ClientQuotaTest {
 
             limits.tidy();
             await().untilAsserted(() -> assertThat(isRejected(audit, 3)).isTrue());
-            assertThat(remark(answered.get(0)))
+            assertThat(remark(completed.get(0)))
                     .startsWith("account=audit may commit to 3 positions")
                     .contains("audit.positionsMax=3");
-            assertThat(answered.get(0).error()).isEqualTo(ErrorKind.NO_SPACE);
+            assertThat(completed.get(0).error()).isEqualTo(ErrorKind.NO_SPACE);
             assertThat(limited).containsExactly(ClientLimit.ACCOUNT_POSITIONS);
             assertThat(isRejected(audit, 0, 1, 2)).isFalse();
 

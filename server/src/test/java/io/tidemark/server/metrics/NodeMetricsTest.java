@@ -41,10 +41,10 @@ class NodeMetricsTest {
 
     @Test
     void whatTheStoreDoesIsCountedAndTimed() {
-        metrics.store().answered(true, 5, 3, millis(1), millis(30));
-        metrics.store().answered(true, 1, 1, millis(1), millis(3));
-        metrics.store().answered(true, 0, 2, millis(1), millis(2)); // sent by a follower
-        metrics.store().answered(false, 9, 9, millis(1), millis(2_500)); // nobody knows whether they are applied
+        metrics.store().completed(true, 5, 3, millis(1), millis(30));
+        metrics.store().completed(true, 1, 1, millis(1), millis(3));
+        metrics.store().completed(true, 0, 2, millis(1), millis(2)); // sent by a follower
+        metrics.store().completed(false, 9, 9, millis(1), millis(2_500)); // nobody knows whether they are applied
         metrics.store().read(7, millis(2));
         metrics.store().logged(millis(1));
         metrics.store().leaderFound();
@@ -69,8 +69,8 @@ class NodeMetricsTest {
 
     @Test
     void activityIsThereWithoutAPrometheus() throws Exception {
-        metrics.store().answered(true, 5, 3, millis(1), millis(30));
-        metrics.requests().answered(4, millis(1));
+        metrics.store().completed(true, 5, 3, millis(1), millis(30));
+        metrics.requests().completed(4, millis(1));
         metrics.requests().failed(ErrorKind.BUSY);
 
         try (HttpListener listener = HttpListener.start(
@@ -87,8 +87,8 @@ class NodeMetricsTest {
     }
 
     @Test
-    void whatClientsAreAnsweredIsCountedWithTheReasonsOfErrors() {
-        metrics.requests().answered(4, millis(1));
+    void responsesToClientsAreCountedWithTheReasonsOfErrors() {
+        metrics.requests().completed(4, millis(1));
         metrics.requests().failed(ErrorKind.BUSY);
         metrics.requests().limited(ClientLimit.ADDRESS_COMMITS);
 

@@ -18,8 +18,8 @@ class SlowCommitLogTest {
             log.committed(12, 40 * MILLI, 60 * MILLI);
             log.committed(13, 10 * MILLI, 110 * MILLI);
             log.committed(14, 0, 100 * MILLI);
-            log.answered(99 * MILLI);
-            log.answered(101 * MILLI);
+            log.completed(99 * MILLI);
+            log.completed(101 * MILLI);
             assertThat(captured.lines()).as("on the threads that carry commits").isEmpty();
 
             log.write();

@@ -85,11 +85,11 @@ class ClientLimitsTest {
             assertThat(other.call(served.commit(1, 1)).code()).isZero();
             int rejected = 0;
             for (int i = 0; i < commits; i++) {
-                RemotingCommand answer = greedy.receive();
-                if (answer.code() != ResponseCode.SUCCESS) {
+                RemotingCommand response = greedy.receive();
+                if (response.code() != ResponseCode.SUCCESS) {
                     rejected++;
-                    assertThat(answer.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
-                    assertThat(answer.remark()).contains("address=127.0.0.1", "commitsPerSecondPerAddressMax=1");
+                    assertThat(response.code()).isEqualTo(ResponseCode.SYSTEM_BUSY);
+                    assertThat(response.remark()).contains("address=127.0.0.1", "commitsPerSecondPerAddressMax=1");
                 }
             }
             assertThat(rejected).isBetween(commits / 2, commits - 10);

@@ -64,28 +64,28 @@ class ConnectionTest {
         asked.get(1).fail(ErrorKind.BUSY, "x".repeat(RemotingFrameCodec.HEADER_BYTES_MAX));
         channel.runPendingTasks();
 
-        ByteBuf answers = channel.readOutbound();
-        assertThat(nextErrorKind(answers)).isEqualTo("OUTCOME_UNKNOWN");
-        assertThat(nextErrorKind(answers)).isEqualTo("INTERNAL");
-        answers.release();
+        ByteBuf responses = channel.readOutbound();
+        assertThat(nextErrorKind(responses)).isEqualTo("OUTCOME_UNKNOWN");
+        assertThat(nextErrorKind(responses)).isEqualTo("INTERNAL");
+        responses.release();
     }
 
-    private static String nextErrorKind(ByteBuf answers) throws MalformedFrameException {
-        RemotingCommand answer =
-                RemotingFrameCodec.decode(answers.readSlice(answers.readInt()).nioBuffer());
-        return answer.extFields().require("errorKind");
+    private static String nextErrorKind(ByteBuf responses) throws MalformedFrameException {
+        RemotingCommand response = RemotingFrameCodec.decode(
+                responses.readSlice(responses.readInt()).nioBuffer());
+        return response.extFields().require("errorKind");
     }
 
     @Test
-    void whoseAnswersFindNoMemoryIsClosedAndWhatWaitedForItIsToldSo() {
+    void whoseResponsesFindNoMemoryIsClosedAndWhatWaitedForItIsToldSo() {
         channel.config().setAllocator(memory);
         List<String> over = new ArrayList<>();
         ask(3);
         asked.get(0).succeed(ExtFields.EMPTY);
         channel.runPendingTasks();
-        ByteBuf answer = channel.readOutbound();
-        assertThat(answer.isReadable()).isTrue();
-        answer.release();
+        ByteBuf response = channel.readOutbound();
+        assertThat(response.isReadable()).isTrue();
+        response.release();
 
         memory.used = true;
         asked.get(1).whenWritten(() -> over.add("second"));
@@ -100,7 +100,7 @@ class ConnectionTest {
     }
 
     @Test
-    void whoDoesNotTakeAnAnswerThatKeepsAPlaceIsClosedAndThePlaceComesBack() {
+    void whoDoesNotTakeAResponseThatKeepsAPlaceIsClosedAndThePlaceComesBack() {
         List<String> free = new ArrayList<>();
         channel.freezeTime();
         ask(2);
@@ -134,9 +134,9 @@ class ConnectionTest {
         private boolean reads = true;
 
         @Override
-        protected void doWrite(ChannelOutboundBuffer answers) throws Exception {
+        protected void doWrite(ChannelOutboundBuffer responses) throws Exception {
             if (reads) {
-                super.doWrite(answers);
+                super.doWrite(responses);
             }
         }
     }

@@ -42,7 +42,7 @@ class ConnectionsTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void tenThousandPipelinedRequestsAreAnsweredEachOnce(SerializeType type) throws Exception {
+    void tenThousandPipelinedRequestsGetOneResponseEach(SerializeType type) throws Exception {
         int requests = 10_000;
         try (ServedStore served = ServedStore.withDefaults()) {
             RawClient client = served.connect();
@@ -294,7 +294,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void aConnectionWithTooManyOpenRequestsIsNotReadUntilTheyAreAnswered() throws Exception {
+    void aConnectionWithTooManyOpenRequestsIsNotReadUntilTheyComplete() throws Exception {
         ListenSettings small = new ListenSettings(
                 "127.0.0.1",
                 0,

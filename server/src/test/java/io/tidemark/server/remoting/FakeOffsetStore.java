@@ -330,7 +330,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
                 read.read(view);
                 return true;
             });
-            read.answer(table);
+            read.respond(table);
         });
     }
 
@@ -393,14 +393,14 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
             long[] offsets = table.read(
                     view -> query.keys().stream().mapToLong(view::offset).toArray());
             if (query.times()) {
-                listener.answered(
+                listener.completed(
                         index,
                         offsets,
                         table.read(view -> query.keys().stream()
                                 .mapToLong(view::movedSeconds)
                                 .toArray()));
             } else {
-                listener.answered(index, offsets);
+                listener.completed(index, offsets);
             }
         });
     }
@@ -421,7 +421,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
                 listener.failed(why);
                 return;
             }
-            listener.answered(table.freeze());
+            listener.completed(table.freeze());
         });
     }
 
@@ -468,13 +468,13 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
         });
     }
 
-    private void ask(Runnable answer) {
+    private void ask(Runnable responder) {
         RuntimeException thrown = exception;
         if (thrown != null) {
             throw thrown;
         }
         asked.incrementAndGet();
-        thread.execute(answer);
+        thread.execute(responder);
     }
 
     @Override

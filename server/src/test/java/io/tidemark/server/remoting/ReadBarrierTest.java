@@ -158,7 +158,7 @@ class ReadBarrierTest {
     }
 
     @Test
-    void anInvalidWriteReleasesReadsAndAnInvalidReadIsAnsweredAfterItsWait() {
+    void anInvalidWriteReleasesReadsAndAnInvalidReadGetsAResponseAfterItsWait() {
         send(COMMIT, ExtFields.of("invalid", "true"));
         send(QUERY, COMMIT);
         send(QUERY, ExtFields.of("invalid", "true"));

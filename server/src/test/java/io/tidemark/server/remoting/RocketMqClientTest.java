@@ -102,8 +102,8 @@ class RocketMqClientTest {
     }
 
     @Test
-    void aThousandAsynchronousCommitsAreAllAnswered() throws Exception {
-        CountDownLatch answered = new CountDownLatch(1_000);
+    void aThousandAsynchronousCommitsAllComplete() throws Exception {
+        CountDownLatch completed = new CountDownLatch(1_000);
         AtomicInteger failed = new AtomicInteger();
         for (int i = 0; i < 1_000; i++) {
             SerializeType type = i % 2 == 0 ? SerializeType.JSON : SerializeType.ROCKETMQ;
@@ -118,18 +118,18 @@ class RocketMqClientTest {
                     if (response.getCode() != 0) {
                         failed.incrementAndGet();
                     }
-                    answered.countDown();
+                    completed.countDown();
                 }
 
                 @Override
                 public void operationFail(Throwable throwable) {
                     failed.incrementAndGet();
-                    answered.countDown();
+                    completed.countDown();
                 }
             });
         }
 
-        assertThat(answered.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(completed.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(failed).hasValue(0);
     }
 

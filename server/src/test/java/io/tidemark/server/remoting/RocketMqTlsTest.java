@@ -109,8 +109,8 @@ class RocketMqTlsTest {
     }
 
     private static void assertServes(ServedStore served, NettyRemotingClient client) throws Exception {
-        RemotingCommand answer = ask(served, client);
-        assertThat(answer.getCode()).as(answer.toString()).isZero();
+        RemotingCommand response = ask(served, client);
+        assertThat(response.getCode()).as(response.toString()).isZero();
     }
 
     private static void assertCloses(ServedStore served, NettyRemotingClient client, String reason) {

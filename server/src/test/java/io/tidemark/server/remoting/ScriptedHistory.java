@@ -67,7 +67,7 @@ public final class ScriptedHistory implements History {
 
     @Override
     public void export(String cursor, ReadListener<ExportPart> listener) {
-        listener.answered(REVISION, new ExportPart(("after " + cursor).getBytes(StandardCharsets.UTF_8), next));
+        listener.completed(REVISION, new ExportPart(("after " + cursor).getBytes(StandardCharsets.UTF_8), next));
     }
 
     @Override
@@ -77,6 +77,6 @@ public final class ScriptedHistory implements History {
 
     private <T> void respond(ReadListener<HistoryPage<T>> listener, List<T> items, Object... arguments) {
         reads.add(List.of(arguments));
-        listener.answered(REVISION, new HistoryPage<>(REVISION, KNOWN_SINCE_MILLIS, true, List.copyOf(items), next));
+        listener.completed(REVISION, new HistoryPage<>(REVISION, KNOWN_SINCE_MILLIS, true, List.copyOf(items), next));
     }
 }

@@ -187,7 +187,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void thousandsOfPipelinedRequestsAreAnsweredEachOnce() throws Exception {
+    void thousandsOfPipelinedRequestsGetOneResponseEach() throws Exception {
         int requests = 5_000;
         try (ServedStore served = serve(ServedStore.defaults());
                 RawClient client = RawClient.over(connect(served))) {

@@ -114,11 +114,11 @@ class RequestAuditTest {
     @Test
     void whoIsRejectedAgainAndAgainIsToldOnceAndThenHowOften() throws Exception {
         for (int i = 0; i < 3; i++) {
-            RemotingCommand answer = call(
+            RemotingCommand response = call(
                     "billing",
                     RequestCode.UPDATE_CONSUMER_OFFSET,
                     "topic=orders consumerGroup=pay queueId=0 commitOffset=" + i);
-            assertThat(answer.code()).isEqualTo(16);
+            assertThat(response.code()).isEqualTo(16);
         }
         client.call(served.request(RequestCode.NODE_STATUS, ExtFields.EMPTY));
         assertThat(lines(2)).hasSize(2);

@@ -91,7 +91,7 @@ class RequestsTest {
     }
 
     @Test
-    void aMistakeOfOursIsAnsweredAndTheConnectionStaysUsable() throws Exception {
+    void aMistakeOfOursGetsAResponseAndTheConnectionStaysUsable() throws Exception {
         served.store.throwing(new IllegalStateException("broken"));
         RemotingCommand response = client.call(served.commit(0, 1));
         served.store.throwing(null);
@@ -104,7 +104,7 @@ class RequestsTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void aOnewayRequestIsNeverAnswered(SerializeType type) throws Exception {
+    void aOnewayRequestNeverGetsAResponse(SerializeType type) throws Exception {
         RemotingCommand[] requests = {
             served.commit(0, 5),
             served.commit(65_536, 5),

@@ -76,10 +76,10 @@ class TableScansTest {
         client.send(topics());
         release.run();
 
-        List<RemotingCommand> answers = List.of(client.receive(), client.receive(), client.receive());
+        List<RemotingCommand> responses = List.of(client.receive(), client.receive(), client.receive());
 
-        RemotingCommand last = answers.stream()
-                .filter(answer -> answer.body().length > 0)
+        RemotingCommand last = responses.stream()
+                .filter(response -> response.body().length > 0)
                 .max((one, other) -> Integer.compare(one.opaque(), other.opaque()))
                 .orElseThrow();
         assertThat(new String(last.body(), UTF_8)).contains("\"topic\"");
@@ -101,7 +101,7 @@ class TableScansTest {
     }
 
     @Test
-    void largeAnswersAreFewerAndLeavePlacesToTheSmall() throws Exception {
+    void largeResponsesAreFewerAndLeavePlacesToTheSmall() throws Exception {
         Runnable release = served.store.hold();
         for (int i = 0; i < LARGE_MAX; i++) {
             client.send(topics());
@@ -119,7 +119,7 @@ class TableScansTest {
 
     /** What several collect at once would not fit the memory that is set aside for them. */
     @Test
-    void eachLargeAnswerHasAReadingOfItsOwn() throws Exception {
+    void eachLargeResponseHasAReadingOfItsOwn() throws Exception {
         Runnable release = served.store.hold();
         for (int i = 0; i < LARGE_MAX; i++) {
             client.send(topics());

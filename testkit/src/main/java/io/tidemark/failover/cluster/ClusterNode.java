@@ -39,7 +39,7 @@ public final class ClusterNode {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
     /** Longer than the 3 s in which a node answers everything. */
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** The exit code of a process that was ended by SIGKILL. */
     public static final int KILLED = 128 + 9;
@@ -370,7 +370,7 @@ public final class ClusterNode {
 
     /** A new connection, through the entrance; the caller closes it. */
     public TidemarkConnection connect() throws UnavailableException {
-        return TidemarkConnection.open(entrance, ANSWER_TIMEOUT);
+        return TidemarkConnection.open(entrance, RESPONSE_TIMEOUT);
     }
 
     /** Has its clients connect to what stands before it, from their next connection on; what it says of itself comes directly. */

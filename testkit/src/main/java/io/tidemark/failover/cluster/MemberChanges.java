@@ -70,11 +70,11 @@ public final class MemberChanges {
         String told = "";
         while (System.nanoTime() < deadline) {
             try {
-                StepAnswer answer = once(step);
-                if (answer.done()) {
+                StepAnswer response = once(step);
+                if (response.done()) {
                     return;
                 }
-                told = answer.remark();
+                told = response.remark();
             } catch (BusyException | UnavailableException | OutcomeUnknownException | RefusedException e) {
                 // A refusal too: while another node is being missed.
                 told = String.valueOf(e.getMessage());

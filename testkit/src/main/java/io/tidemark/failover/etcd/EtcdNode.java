@@ -34,7 +34,7 @@ public final class EtcdNode {
     private static final JsonMapper JSON = new JsonMapper();
 
     /** As long as clients of Tidemark's nodes wait in the same rounds. */
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
@@ -144,12 +144,12 @@ public final class EtcdNode {
      * @throws IOException when it is refused or not answered; it may happen all the same
      */
     void put(String key, long value) throws IOException {
-        call("/v3/kv/put", Map.of("key", base64(key), "value", base64(Long.toString(value))), ANSWER_TIMEOUT);
+        call("/v3/kv/put", Map.of("key", base64(key), "value", base64(Long.toString(value))), RESPONSE_TIMEOUT);
     }
 
     /** Reads a value, linearizably. */
     void get(String key) throws IOException {
-        call("/v3/kv/range", Map.of("key", base64(key)), ANSWER_TIMEOUT);
+        call("/v3/kv/range", Map.of("key", base64(key)), RESPONSE_TIMEOUT);
     }
 
     /** Whether it says that it leads; nothing when it says nothing, or knows no leader. */
@@ -177,11 +177,11 @@ public final class EtcdNode {
                 .POST(HttpRequest.BodyPublishers.ofByteArray(JSON.writeValueAsBytes(body)))
                 .build();
         try {
-            HttpResponse<byte[]> answer = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
-            if (answer.statusCode() != OK) {
-                throw new IOException(name + ": " + answer.statusCode() + " " + new String(answer.body(), UTF_8));
+            HttpResponse<byte[]> response = http.send(request, HttpResponse.BodyHandlers.ofByteArray());
+            if (response.statusCode() != OK) {
+                throw new IOException(name + ": " + response.statusCode() + " " + new String(response.body(), UTF_8));
             }
-            return JSON.readTree(answer.body());
+            return JSON.readTree(response.body());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UncheckedIOException(new IOException("interrupted while " + name + " was asked", e));

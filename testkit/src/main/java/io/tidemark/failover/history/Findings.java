@@ -42,15 +42,15 @@ final class Findings {
     }
 
     /** The verdict, when all has been looked at. */
-    Verdict verdict(long answeredMin) {
+    Verdict verdict(long completedMin) {
         if (best != null) {
             return best;
         }
-        long commits = history.answered(OperationKind.COMMIT);
-        long queries = history.answered(OperationKind.QUERY);
-        if (Math.min(commits, queries) < answeredMin) {
+        long commits = history.completed(OperationKind.COMMIT);
+        long queries = history.completed(OperationKind.QUERY);
+        if (Math.min(commits, queries) < completedMin) {
             return unknown("only %d acknowledged commits and %d answered queries, expected at least %d of each"
-                    .formatted(commits, queries, answeredMin));
+                    .formatted(commits, queries, completedMin));
         }
         return new Verdict.Valid(checker, history.size());
     }

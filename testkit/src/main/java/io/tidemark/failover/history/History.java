@@ -63,7 +63,7 @@ public final class History {
     }
 
     /** How many operations of this kind were answered with success. */
-    public long answered(OperationKind kind) {
+    public long completed(OperationKind kind) {
         return IntStream.range(0, size)
                 .filter(operation -> kind(operation) == kind && outcome(operation) == Outcome.OK)
                 .count();

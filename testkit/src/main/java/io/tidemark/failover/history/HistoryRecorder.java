@@ -81,7 +81,7 @@ public final class HistoryRecorder {
      *
      * @param offsets one for each position asked for, in their order
      */
-    public void answered(int operation, List<Optional<Long>> offsets, long revision) {
+    public void completed(int operation, List<Optional<Long>> offsets, long revision) {
         end(operation, Outcome.OK, revision, offsets);
     }
 
@@ -124,9 +124,9 @@ public final class HistoryRecorder {
             }
             requireArgument(revision >= 0, "revision=" + revision + ", expected at least 0");
             int slot = history.slotBegin(operation);
-            boolean isAnswer = outcome == Outcome.OK && !history.isCommit(operation);
+            boolean hasResult = outcome == Outcome.OK && !history.isCommit(operation);
             requireArgument(
-                    offsets.size() == (isAnswer ? history.slotEnd(operation) - slot : 0),
+                    offsets.size() == (hasResult ? history.slotEnd(operation) - slot : 0),
                     offsets.size() + " offsets, expected one for each position of a query");
             for (Optional<Long> offset : offsets) {
                 history.setOffset(slot++, offset.orElse(History.NOTHING));

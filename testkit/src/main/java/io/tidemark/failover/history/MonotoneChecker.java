@@ -29,7 +29,7 @@ public final class MonotoneChecker {
     private @Nullable Fault fault;
 
     private @Nullable String misuse;
-    private long answered;
+    private long completed;
 
     /** @param acknowledged the commit that was acknowledged before, or -1 */
     private record Fault(Rule rule, String explanation, int acknowledged, int read) {}
@@ -73,7 +73,7 @@ public final class MonotoneChecker {
      *
      * @param offsets one for each position, in the order in which they were asked for
      */
-    public void answered(int operation, ReadMark mark, List<Optional<Long>> offsets) {
+    public void completed(int operation, ReadMark mark, List<Optional<Long>> offsets) {
         List<Fault> faults = new ArrayList<>();
         for (int i = 0; i < offsets.size(); i++) {
             long offset = offsets.get(i).orElse(History.NOTHING);
@@ -92,7 +92,7 @@ public final class MonotoneChecker {
             }
         }
         synchronized (this) {
-            answered++;
+            completed++;
             if (fault == null && !faults.isEmpty()) {
                 fault = faults.get(0);
             }
@@ -105,7 +105,7 @@ public final class MonotoneChecker {
     }
 
     /** The verdict when the run has ended, with the operations of its history. */
-    public synchronized Verdict verdict(History history, long answeredMin) {
+    public synchronized Verdict verdict(History history, long completedMin) {
         Findings findings = new Findings(MonotoneChecker.class, history);
         String wrong = misuse;
         if (wrong != null) {
@@ -114,10 +114,10 @@ public final class MonotoneChecker {
         Fault first = fault;
         if (first != null) {
             findings.add(first.rule, first.explanation, first.acknowledged, first.read);
-        } else if (answered < answeredMin) {
-            return findings.unknown("only %d answered reads, expected at least %d".formatted(answered, answeredMin));
+        } else if (completed < completedMin) {
+            return findings.unknown("only %d answered reads, expected at least %d".formatted(completed, completedMin));
         }
-        return findings.verdict(answeredMin);
+        return findings.verdict(completedMin);
     }
 
     private WatchedPosition watched(PositionKey key) {

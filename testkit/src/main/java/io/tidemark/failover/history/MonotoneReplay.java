@@ -14,11 +14,11 @@ import java.util.Optional;
  */
 public final class MonotoneReplay implements HistoryChecker {
 
-    private final long answeredMin;
+    private final long completedMin;
 
-    /** @param answeredMin how many commits and how many queries must have been answered for a history to be valid */
-    public MonotoneReplay(long answeredMin) {
-        this.answeredMin = answeredMin;
+    /** @param completedMin how many commits and how many queries must have been answered for a history to be valid */
+    public MonotoneReplay(long completedMin) {
+        this.completedMin = completedMin;
     }
 
     @Override
@@ -43,7 +43,7 @@ public final class MonotoneReplay implements HistoryChecker {
                     checker.commitBegins(operation.client(), committed);
                 }
             } else if (isEnd(event)) {
-                checker.answered(number, Objects.requireNonNull(reads.remove(number)), offsets(operation));
+                checker.completed(number, Objects.requireNonNull(reads.remove(number)), offsets(operation));
             } else {
                 reads.put(
                         number,
@@ -54,7 +54,7 @@ public final class MonotoneReplay implements HistoryChecker {
                                         .toList()));
             }
         }
-        return checker.verdict(history, answeredMin);
+        return checker.verdict(history, completedMin);
     }
 
     private static List<Optional<Long>> offsets(Operation operation) {

@@ -20,11 +20,11 @@ package io.tidemark.failover.history;
  */
 public final class RevisionOrderChecker implements HistoryChecker {
 
-    private final long answeredMin;
+    private final long completedMin;
 
-    /** @param answeredMin how many commits and how many queries must have been answered for a history to be valid */
-    public RevisionOrderChecker(long answeredMin) {
-        this.answeredMin = answeredMin;
+    /** @param completedMin how many commits and how many queries must have been answered for a history to be valid */
+    public RevisionOrderChecker(long completedMin) {
+        this.completedMin = completedMin;
     }
 
     @Override
@@ -41,7 +41,7 @@ public final class RevisionOrderChecker implements HistoryChecker {
         }
         clusters.findImpossibleReads(findings);
         if (!findings.isEmpty()) {
-            return findings.verdict(answeredMin);
+            return findings.verdict(completedMin);
         }
         RealTimeOrder realTime = new RealTimeOrder(history);
         realTime.findBackwardSteps(findings);
@@ -52,7 +52,7 @@ public final class RevisionOrderChecker implements HistoryChecker {
             timelines[key].check(findings);
         }
         if (!findings.isEmpty()) {
-            return findings.verdict(answeredMin);
+            return findings.verdict(completedMin);
         }
         UnknownCommits unknown = new UnknownCommits(history, clusters, runs, timelines, realTime);
         if (!unknown.narrow(findings)) {
@@ -61,6 +61,6 @@ public final class RevisionOrderChecker implements HistoryChecker {
         if (findings.isEmpty()) {
             new BatchOrder(history, clusters, runs, timelines, unknown).findCircle(findings);
         }
-        return findings.verdict(answeredMin);
+        return findings.verdict(completedMin);
     }
 }

@@ -39,8 +39,8 @@ final class WindowText {
     }
 
     private static String told(Operation operation, OperationPosition position) {
-        boolean unanswered = operation.kind() != OperationKind.COMMIT && operation.outcome() != Outcome.OK;
-        return unanswered ? position.key().row() + "/" + position.key().queueId() : position.toString();
+        boolean withoutResponse = operation.kind() != OperationKind.COMMIT && operation.outcome() != Outcome.OK;
+        return withoutResponse ? position.key().row() + "/" + position.key().queueId() : position.toString();
     }
 
     private static String millis(long nanos) {

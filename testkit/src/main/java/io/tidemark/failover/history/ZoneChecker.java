@@ -23,11 +23,11 @@ import java.util.Arrays;
  */
 public final class ZoneChecker implements HistoryChecker {
 
-    private final long answeredMin;
+    private final long completedMin;
 
-    /** @param answeredMin how many commits and how many queries must have been answered for a history to be valid */
-    public ZoneChecker(long answeredMin) {
-        this.answeredMin = answeredMin;
+    /** @param completedMin how many commits and how many queries must have been answered for a history to be valid */
+    public ZoneChecker(long completedMin) {
+        this.completedMin = completedMin;
     }
 
     /**
@@ -60,7 +60,7 @@ public final class ZoneChecker implements HistoryChecker {
                 check.position(clusters.first(key), clusters.first(key + 1));
             }
         }
-        return findings.verdict(answeredMin);
+        return findings.verdict(completedMin);
     }
 
     /** The check of one history, position by position. */

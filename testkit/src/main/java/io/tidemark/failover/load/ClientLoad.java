@@ -133,7 +133,7 @@ public final class ClientLoad implements AutoCloseable {
     public void awaitSeen(long each) {
         await(
                 each + " acknowledged commits and answered queries since the round began",
-                () -> Math.min(observations.acknowledged(), observations.answered()) >= each);
+                () -> Math.min(observations.acknowledged(), observations.completed()) >= each);
     }
 
     /** Waits until each client was told what became of all that it has asked for by now, be it by its own patience. */
@@ -162,7 +162,7 @@ public final class ClientLoad implements AutoCloseable {
         end();
         readAllThrough(cluster.nodes().get(0));
         for (Writer writer : writers) {
-            untilAnswered(writer::commitAll, writer::leave);
+            untilResponse(writer::commitAll, writer::leave);
         }
         cluster.nodes().forEach(this::readAllThrough);
         closeClients();
@@ -172,7 +172,7 @@ public final class ClientLoad implements AutoCloseable {
         Random any = new Random(0);
         try (RoamingConnection connection = new RoamingConnection(() -> List.of(node), node, any);
                 Reader last = new Reader("last-reader", positions(), observations, connection, any)) {
-            untilAnswered(last::readAll, last::leave);
+            untilResponse(last::readAll, last::leave);
         }
     }
 
@@ -239,7 +239,7 @@ public final class ClientLoad implements AutoCloseable {
         return failure instanceof OutcomeUnknownException && failure.getCause() == null;
     }
 
-    private static void untilAnswered(Step step, Runnable again) {
+    private static void untilResponse(Step step, Runnable again) {
         Awaitility.await("the last operations of a round")
                 .atMost(ClusterNode.PATIENCE)
                 .pollDelay(Duration.ZERO)

@@ -24,7 +24,7 @@ public final class Observations {
     private final HistoryRecorder recorder;
     private final MonotoneChecker monotone = new MonotoneChecker();
     private final AtomicLong acknowledged = new AtomicLong();
-    private final AtomicLong answered = new AtomicLong();
+    private final AtomicLong completed = new AtomicLong();
 
     /** Guarded by this. */
     private final List<ClientError> errors = new ArrayList<>();
@@ -61,8 +61,8 @@ public final class Observations {
     }
 
     /** How many linearizable queries were answered so far. */
-    public long answered() {
-        return answered.get();
+    public long completed() {
+        return completed.get();
     }
 
     /** All errors so far, refusals and unknown outcomes alike, in the order in which clients were told. */
@@ -112,10 +112,10 @@ public final class Observations {
         int operation = recorder.queryBegins(client, node, kind, keys);
         try {
             Read read = query.send();
-            recorder.answered(operation, read.offsets(), read.revision());
-            monotone.answered(operation, mark, read.offsets());
+            recorder.completed(operation, read.offsets(), read.revision());
+            monotone.completed(operation, mark, read.offsets());
             if (kind == OperationKind.QUERY) {
-                answered.incrementAndGet();
+                completed.incrementAndGet();
             }
         } catch (TidemarkException e) {
             recorder.rejected(operation);
@@ -158,8 +158,8 @@ public final class Observations {
         }
 
         void read(Optional<Long> offset, long revision) {
-            recorder.answered(read, List.of(offset), revision);
-            monotone.answered(read, mark, List.of(offset));
+            recorder.completed(read, List.of(offset), revision);
+            monotone.completed(read, mark, List.of(offset));
         }
 
         /** The recorder ignores the second end of an operation. */

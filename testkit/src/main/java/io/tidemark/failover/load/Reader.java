@@ -67,15 +67,15 @@ final class Reader implements AutoCloseable {
 
     private void readOne(PositionKey key, Consistency consistency) throws TidemarkException {
         observe(List.of(key), consistency, () -> {
-            OffsetAnswer answer = connection.open().query(key, consistency);
-            return new Observations.Read(List.of(answer.offset()), answer.revision());
+            OffsetAnswer response = connection.open().query(key, consistency);
+            return new Observations.Read(List.of(response.offset()), response.revision());
         });
     }
 
     private void readSeveral(List<PositionKey> asked, Consistency consistency) throws TidemarkException {
         observe(asked, consistency, () -> {
-            OffsetsAnswer answer = connection.open().query(asked, consistency);
-            return new Observations.Read(answer.offsets(), answer.revision());
+            OffsetsAnswer response = connection.open().query(asked, consistency);
+            return new Observations.Read(response.offsets(), response.revision());
         });
     }
 

@@ -17,17 +17,17 @@ import java.util.stream.Collectors;
 public final class Checks {
 
     /** Fewer answered commits or linearizable queries than this say nothing. */
-    public static final long ANSWERED_MIN = 100;
+    public static final long COMPLETED_MIN = 100;
 
-    private static final List<HistoryChecker> CHECKERS =
-            List.of(new RevisionOrderChecker(ANSWERED_MIN), new ZoneChecker(ANSWERED_MIN), new ReadYourWritesChecker());
+    private static final List<HistoryChecker> CHECKERS = List.of(
+            new RevisionOrderChecker(COMPLETED_MIN), new ZoneChecker(COMPLETED_MIN), new ReadYourWritesChecker());
 
     private Checks() {}
 
     /** What the checkers have against the history, and the watcher of its observations; empty when it is valid for all. */
     public static List<String> judge(History history, Observations observations) {
         List<String> failures = new ArrayList<>(judge(history));
-        failures.addAll(failure(observations.monotone().verdict(history, ANSWERED_MIN)));
+        failures.addAll(failure(observations.monotone().verdict(history, COMPLETED_MIN)));
         return failures;
     }
 

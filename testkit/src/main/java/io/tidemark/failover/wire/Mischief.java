@@ -10,7 +10,7 @@ public final class Mischief {
     private static final int DELAY_MILLIS_MAX = 150;
     private static final int REPEATED_ONE_IN = 4;
     private static final int COPIES_MAX = 3;
-    private static final int ANSWER_LOST_ONE_IN = 60;
+    private static final int RESPONSE_LOST_ONE_IN = 60;
 
     /** A client that hears nothing waits for seconds, one whose connection breaks goes on. */
     private static final int SILENT_ONE_IN = 8;
@@ -25,11 +25,11 @@ public final class Mischief {
     private int overtaken;
     private int repeated;
     private int repeatedElsewhere;
-    private int answersLost;
-    private int unanswered;
+    private int responsesLost;
+    private int missingResponses;
 
     /** What becomes of an answer. */
-    enum Answer {
+    enum ResponseFate {
         PASSED_ON,
         /** The client's connection stays, and it hears nothing. */
         SWALLOWED,
@@ -43,9 +43,9 @@ public final class Mischief {
      * @param copies how often it reaches nodes
      * @param elsewhere whether all copies but the first go to other nodes
      */
-    record Fate(Duration delay, int copies, boolean elsewhere, Answer answer) {
+    record Fate(Duration delay, int copies, boolean elsewhere, ResponseFate response) {
 
-        static final Fate ORDINARY = new Fate(Duration.ZERO, 1, false, Answer.PASSED_ON);
+        static final Fate ORDINARY = new Fate(Duration.ZERO, 1, false, ResponseFate.PASSED_ON);
 
         boolean isOrdinary() {
             return equals(ORDINARY);
@@ -60,8 +60,8 @@ public final class Mischief {
         overtaken = 0;
         repeated = 0;
         repeatedElsewhere = 0;
-        answersLost = 0;
-        unanswered = 0;
+        responsesLost = 0;
+        missingResponses = 0;
     }
 
     /** No request that comes from now on meets anything. */
@@ -80,20 +80,20 @@ public final class Mischief {
     }
 
     /** Answers that came from a node and never reached their client. */
-    public synchronized int answersLost() {
-        return answersLost;
+    public synchronized int responsesLost() {
+        return responsesLost;
     }
 
     /** Copies that no node has answered in the time in which it must. */
-    public synchronized int unanswered() {
-        return unanswered;
+    public synchronized int missingResponses() {
+        return missingResponses;
     }
 
     /** For people: all that was done. */
     @Override
     public synchronized String toString() {
         return "%d requests delayed, %d overtaken, %d repeated, %d of them through another node, %d answers lost"
-                .formatted(delayed, overtaken, repeated, repeatedElsewhere, answersLost);
+                .formatted(delayed, overtaken, repeated, repeatedElsewhere, responsesLost);
     }
 
     synchronized Fate next() {
@@ -104,15 +104,15 @@ public final class Mischief {
                 oneIn(DELAYED_ONE_IN) ? Duration.ofMillis(1 + random.nextInt(DELAY_MILLIS_MAX)) : Duration.ZERO;
         int copies = oneIn(REPEATED_ONE_IN) ? 2 + random.nextInt(COPIES_MAX - 1) : 1;
         boolean elsewhere = copies > 1 && random.nextBoolean();
-        Answer answer = Answer.PASSED_ON;
-        if (oneIn(ANSWER_LOST_ONE_IN)) {
-            answer = oneIn(SILENT_ONE_IN) ? Answer.SWALLOWED : Answer.CONNECTION_ENDED;
+        ResponseFate response = ResponseFate.PASSED_ON;
+        if (oneIn(RESPONSE_LOST_ONE_IN)) {
+            response = oneIn(SILENT_ONE_IN) ? ResponseFate.SWALLOWED : ResponseFate.CONNECTION_ENDED;
         }
         delayed += delay.isZero() ? 0 : 1;
         repeated += copies > 1 ? 1 : 0;
         repeatedElsewhere += elsewhere ? 1 : 0;
-        answersLost += answer == Answer.PASSED_ON ? 0 : 1;
-        return new Fate(delay, copies, elsewhere, answer);
+        responsesLost += response == ResponseFate.PASSED_ON ? 0 : 1;
+        return new Fate(delay, copies, elsewhere, response);
     }
 
     /** A request has come from its client; returns its number. */
@@ -126,8 +126,8 @@ public final class Mischief {
         newestHandedOn = Math.max(newestHandedOn, number);
     }
 
-    synchronized void wasNotAnswered() {
-        unanswered++;
+    synchronized void countMissingResponse() {
+        missingResponses++;
     }
 
     private boolean oneIn(int many) {

@@ -22,7 +22,7 @@ public final class NodeLink implements Closeable {
     private final Map<Integer, Sent> waiting = new ConcurrentHashMap<>();
     private volatile boolean ended;
 
-    private record Sent(int opaque, CompletableFuture<Frame> answer) {}
+    private record Sent(int opaque, CompletableFuture<Frame> response) {}
 
     private NodeLink(Socket socket) {
         this.socket = socket;
@@ -32,7 +32,7 @@ public final class NodeLink implements Closeable {
         Socket socket = new Socket(node.host(), node.port());
         socket.setTcpNoDelay(true);
         NodeLink link = new NodeLink(socket);
-        Thread reader = new Thread(link::readAnswers, "answers-of-" + node);
+        Thread reader = new Thread(link::readResponses, "answers-of-" + node);
         reader.setDaemon(true);
         reader.start();
         return link;
@@ -41,19 +41,19 @@ public final class NodeLink implements Closeable {
     /** Sends a request behind those that were sent before. Its answer fails when the connection ends first. */
     public CompletableFuture<Frame> send(Frame request) {
         int opaque = opaques.incrementAndGet();
-        CompletableFuture<Frame> answer = new CompletableFuture<>();
-        waiting.put(opaque, new Sent(request.opaque(), answer));
+        CompletableFuture<Frame> response = new CompletableFuture<>();
+        waiting.put(opaque, new Sent(request.opaque(), response));
         try {
             synchronized (this) {
                 request.withOpaque(opaque).write(socket.getOutputStream());
             }
         } catch (IOException e) {
-            answer.completeExceptionally(e);
+            response.completeExceptionally(e);
         }
         if (ended) {
             failAll(); // it may have ended before this request waited
         }
-        return answer;
+        return response;
     }
 
     @Override
@@ -61,13 +61,13 @@ public final class NodeLink implements Closeable {
         socket.close();
     }
 
-    private void readAnswers() {
+    private void readResponses() {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(socket.getInputStream()))) {
             while (true) {
-                Frame answer = Frame.read(in);
-                Sent sent = waiting.remove(answer.opaque());
+                Frame response = Frame.read(in);
+                Sent sent = waiting.remove(response.opaque());
                 if (sent != null) {
-                    sent.answer.complete(answer.withOpaque(sent.opaque));
+                    sent.response.complete(response.withOpaque(sent.opaque));
                 }
             }
         } catch (IOException e) {
@@ -77,6 +77,6 @@ public final class NodeLink implements Closeable {
     }
 
     private void failAll() {
-        waiting.values().forEach(sent -> sent.answer.completeExceptionally(new IOException("the connection ended")));
+        waiting.values().forEach(sent -> sent.response.completeExceptionally(new IOException("the connection ended")));
     }
 }

@@ -24,7 +24,7 @@ public final class PipelinedCommits implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
 
     /** Guarded by this: how often each code was answered. */
-    private final Map<Integer, Long> answers = new TreeMap<>();
+    private final Map<Integer, Long> responses = new TreeMap<>();
 
     private volatile boolean closed;
 
@@ -40,13 +40,13 @@ public final class PipelinedCommits implements AutoCloseable {
     }
 
     /** How often each code was answered so far. */
-    public synchronized Map<Integer, Long> answers() {
-        return new TreeMap<>(answers);
+    public synchronized Map<Integer, Long> responses() {
+        return new TreeMap<>(responses);
     }
 
     /** How many batches were answered with this code so far. */
-    public synchronized long answers(int code) {
-        return answers.getOrDefault(code, 0L);
+    public synchronized long responses(int code) {
+        return responses.getOrDefault(code, 0L);
     }
 
     private void start(Runnable work) {
@@ -76,7 +76,7 @@ public final class PipelinedCommits implements AutoCloseable {
             while (!closed) {
                 int code = client.receive().code();
                 synchronized (this) {
-                    answers.merge(code, 1L, Long::sum);
+                    responses.merge(code, 1L, Long::sum);
                 }
             }
         } catch (IOException e) {

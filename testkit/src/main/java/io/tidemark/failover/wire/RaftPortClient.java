@@ -27,7 +27,7 @@ public final class RaftPortClient implements AutoCloseable {
     private static final int REQUEST_HEADER_BYTES = 24;
     private static final byte REQUEST = 1;
     private static final short RPC_REQUEST = 1;
-    private static final int ANSWER_MILLIS_MAX = 3_000;
+    private static final int RESPONSE_MILLIS_MAX = 3_000;
     private static final int CONTENT_BYTES_MAX = 1 << 20;
 
     private final AtomicInteger ids = new AtomicInteger();
@@ -60,7 +60,7 @@ public final class RaftPortClient implements AutoCloseable {
                 node.raftAddress().substring(0, colon),
                 Integer.parseInt(node.raftAddress().substring(colon + 1)));
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(ANSWER_MILLIS_MAX);
+        socket.setSoTimeout(RESPONSE_MILLIS_MAX);
         return new RaftPortClient(socket);
     }
 
@@ -84,7 +84,7 @@ public final class RaftPortClient implements AutoCloseable {
                         .putInt(id)
                         .put((byte) codec)
                         .put((byte) 0)
-                        .putInt(ANSWER_MILLIS_MAX)
+                        .putInt(RESPONSE_MILLIS_MAX)
                         .putShort((short) name.length)
                         .putShort((short) 0)
                         .putInt(content.length)
@@ -97,13 +97,13 @@ public final class RaftPortClient implements AutoCloseable {
     private Answer receive(int id) throws IOException {
         byte[] fixed = new byte[12];
         in.readFully(fixed);
-        int answered = ByteBuffer.wrap(fixed).getInt(6);
+        int responseId = ByteBuffer.wrap(fixed).getInt(6);
         int status = in.readShort();
         byte[] name = new byte[in.readUnsignedShort()];
         byte[] header = new byte[in.readUnsignedShort()];
         int length = in.readInt();
-        if (answered != id || length < 0 || length > CONTENT_BYTES_MAX) {
-            throw new IOException("id=%d bytes=%d of an answer, expected id=%d".formatted(answered, length, id));
+        if (responseId != id || length < 0 || length > CONTENT_BYTES_MAX) {
+            throw new IOException("id=%d bytes=%d of an answer, expected id=%d".formatted(responseId, length, id));
         }
         byte[] content = new byte[length];
         in.readFully(name);

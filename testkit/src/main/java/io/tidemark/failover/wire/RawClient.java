@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 /** A blocking socket that speaks frames, or whatever bytes a test wants. */
 public final class RawClient implements AutoCloseable {
 
-    private static final int ANSWER_MILLIS_MAX = 20_000;
+    private static final int RESPONSE_MILLIS_MAX = 20_000;
 
     private final Socket socket;
     private final DataInputStream in;
@@ -33,7 +33,7 @@ public final class RawClient implements AutoCloseable {
     /** Over a connection that stands; it is closed with the client. */
     public static RawClient over(Socket socket) throws IOException {
         socket.setTcpNoDelay(true);
-        socket.setSoTimeout(ANSWER_MILLIS_MAX);
+        socket.setSoTimeout(RESPONSE_MILLIS_MAX);
         return new RawClient(socket);
     }
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class RelayedConnection implements Closeable {
 
     /** Longer than the 3 s in which a node answers everything. */
-    private static final long ANSWER_SECONDS = 20;
+    private static final long RESPONSE_SECONDS = 20;
 
     private final Socket client;
     private final ServerAddress node;
@@ -84,41 +84,41 @@ final class RelayedConnection implements Closeable {
 
     private void handOn(Frame request, long number, Mischief.Fate fate) {
         mischief.handedOn(number);
-        List<CompletableFuture<Frame>> answers = new ArrayList<>();
+        List<CompletableFuture<Frame>> responses = new ArrayList<>();
         try {
             for (int copy = 0; copy < fate.copies(); copy++) {
-                answers.add(link(copy, fate.elsewhere()).send(request));
+                responses.add(link(copy, fate.elsewhere()).send(request));
             }
         } catch (IOException e) {
             close();
             return;
         }
-        CompletableFuture<Void> unused = CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-                .whenComplete((all, failure) -> answered(answers, failure, fate));
+        CompletableFuture<Void> unused = CompletableFuture.allOf(responses.toArray(CompletableFuture[]::new))
+                .orTimeout(RESPONSE_SECONDS, TimeUnit.SECONDS)
+                .whenComplete((all, failure) -> completed(responses, failure, fate));
     }
 
-    private void answered(List<CompletableFuture<Frame>> answers, @Nullable Throwable failure, Mischief.Fate fate) {
+    private void completed(List<CompletableFuture<Frame>> responses, @Nullable Throwable failure, Mischief.Fate fate) {
         if (failure != null) {
             if (!fate.isOrdinary()) {
-                mischief.wasNotAnswered();
+                mischief.countMissingResponse();
             }
             close();
             return;
         }
-        switch (fate.answer()) {
+        switch (fate.response()) {
             case PASSED_ON ->
-                passOn(RepeatedAnswers.choose(
-                        answers.stream().map(CompletableFuture::join).toList()));
+                passOn(RepeatedResponses.choose(
+                        responses.stream().map(CompletableFuture::join).toList()));
             case SWALLOWED -> {}
             case CONNECTION_ENDED -> close();
         }
     }
 
-    private void passOn(Frame answer) {
+    private void passOn(Frame response) {
         try {
             synchronized (client) {
-                answer.write(client.getOutputStream());
+                response.write(client.getOutputStream());
             }
         } catch (IOException e) {
             close();

@@ -41,21 +41,21 @@ class EtcdNodeTest {
 
     @Test
     void leadsWhenItNamesItselfAsTheLeader() {
-        answer("/v3/maintenance/status", 200, "{\"header\":{\"member_id\":\"17\"},\"leader\":\"17\"}");
+        respond("/v3/maintenance/status", 200, "{\"header\":{\"member_id\":\"17\"},\"leader\":\"17\"}");
 
         assertThat(node.leads()).contains(true);
     }
 
     @Test
     void followsWhenItNamesAnother() {
-        answer("/v3/maintenance/status", 200, "{\"header\":{\"member_id\":\"17\"},\"leader\":\"18\"}");
+        respond("/v3/maintenance/status", 200, "{\"header\":{\"member_id\":\"17\"},\"leader\":\"18\"}");
 
         assertThat(node.leads()).contains(false);
     }
 
     @Test
     void doesNeitherWithoutLeader() {
-        answer("/v3/maintenance/status", 200, "{\"header\":{\"member_id\":\"17\"}}");
+        respond("/v3/maintenance/status", 200, "{\"header\":{\"member_id\":\"17\"}}");
 
         assertThat(node.leads()).isEmpty();
     }
@@ -69,7 +69,7 @@ class EtcdNodeTest {
 
     @Test
     void putsKeyAndValueInBase64() throws IOException {
-        answer("/v3/kv/put", 200, "{\"header\":{\"revision\":\"2\"}}");
+        respond("/v3/kv/put", 200, "{\"header\":{\"revision\":\"2\"}}");
 
         node.put("writer-1/7", 42);
 
@@ -78,7 +78,7 @@ class EtcdNodeTest {
 
     @Test
     void tellsWhatEtcdRejected() {
-        answer("/v3/kv/put", 503, "{\"error\":\"etcdserver: no leader\"}");
+        respond("/v3/kv/put", 503, "{\"error\":\"etcdserver: no leader\"}");
 
         assertThatThrownBy(() -> node.put("writer-1/7", 42))
                 .isInstanceOf(IOException.class)
@@ -86,7 +86,7 @@ class EtcdNodeTest {
                 .hasMessageContaining("no leader");
     }
 
-    private void answer(String path, int status, String body) {
+    private void respond(String path, int status, String body) {
         server.createContext(path, exchange -> {
             asked = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             byte[] bytes = body.getBytes(UTF_8);

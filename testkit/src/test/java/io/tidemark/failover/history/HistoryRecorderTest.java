@@ -31,7 +31,7 @@ class HistoryRecorderTest {
         int commit = recorder.commitBegins("w", "n1", List.of(new Position(A, 5), new Position(B, 6)));
         int query = recorder.queryBegins("r", "n2", OperationKind.QUERY, List.of(A, B));
         recorder.committed(commit, 7);
-        recorder.answered(query, List.of(Optional.of(5L), Optional.empty()), 8);
+        recorder.completed(query, List.of(Optional.of(5L), Optional.empty()), 8);
         recorder.rejected(recorder.commitBegins("w", "n3", List.of(new Position(A, 6))));
         recorder.outcomeUnknown(recorder.commitBegins("w", "n3", List.of(new Position(A, 7))));
         recorder.rejected(recorder.queryBegins("r", "n3", OperationKind.STALE_QUERY, List.of(B)));
@@ -53,12 +53,12 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void anAnswerAfterTheClientGaveUpIsNotTaken() {
+    void aResponseAfterTheClientGaveUpIsNotTaken() {
         int commit = recorder.commitBegins("w", "n1", List.of(new Position(A, 5)));
         recorder.outcomeUnknown(commit);
         recorder.committed(commit, 7);
         int query = recorder.queryBegins("r", "n1", OperationKind.QUERY, List.of(A));
-        recorder.answered(query, List.of(Optional.of(5L)), 7);
+        recorder.completed(query, List.of(Optional.of(5L)), 7);
         recorder.outcomeUnknown(query);
 
         requireHistory("w@n1  1..2  commit a=5  unknown", "r@n1  4..5  query a=5  ok 7");
@@ -83,7 +83,7 @@ class HistoryRecorderTest {
         HistoryRecorder small = new HistoryRecorder(1);
         int commit = small.commitBegins("w", "n1", List.of(new Position(A, 5)));
         int query = small.queryBegins("r", "n1", OperationKind.QUERY, List.of(A));
-        small.answered(query, List.of(Optional.empty()), 7);
+        small.completed(query, List.of(Optional.empty()), 7);
         small.committed(commit, 7);
 
         History history = small.finish();
@@ -97,9 +97,9 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void anAnswerOfMinusOneIsNotTheAnswerThatThereIsNone() {
+    void aResponseOfMinusOneIsNotTheResponseThatThereIsNone() {
         int query = recorder.queryBegins("r", "n1", OperationKind.QUERY, List.of(A));
-        recorder.answered(query, List.of(Optional.of(-1L)), 7);
+        recorder.completed(query, List.of(Optional.of(-1L)), 7);
 
         Verdicts.requireViolation(new RevisionOrderChecker(0).check(recorder.finish()), Rule.FROM_NOWHERE, 0);
         Verdicts.requireViolation(new MonotoneReplay(0).check(recorder.finish()), Rule.ABOVE_ATTEMPTED, 0);
@@ -108,11 +108,12 @@ class HistoryRecorderTest {
     @Test
     void whatMakesNoSenseIsRejected() {
         int query = recorder.queryBegins("r", "n1", OperationKind.QUERY, List.of(A, B));
-        requireRejected(() -> recorder.answered(query, List.of(Optional.of(5L)), 7), "1 offsets");
+        requireRejected(() -> recorder.completed(query, List.of(Optional.of(5L)), 7), "1 offsets");
         requireRejected(() -> recorder.committed(query, 7), "0 offsets");
-        requireRejected(() -> recorder.answered(query, List.of(Optional.empty(), Optional.empty()), -1), "revision=-1");
+        requireRejected(
+                () -> recorder.completed(query, List.of(Optional.empty(), Optional.empty()), -1), "revision=-1");
         int commit = recorder.commitBegins("w", "n1", List.of(new Position(A, 5)));
-        requireRejected(() -> recorder.answered(commit, List.of(Optional.of(5L)), 7), "1 offsets");
+        requireRejected(() -> recorder.completed(commit, List.of(Optional.of(5L)), 7), "1 offsets");
         requireRejected(() -> recorder.commitBegins("w", "n1", List.of()), "no position");
         requireRejected(() -> recorder.queryBegins("w", "n1", OperationKind.QUERY, List.of()), "no position");
         requireRejected(() -> recorder.queryBegins("w", "n1", OperationKind.COMMIT, List.of(A)), "kind COMMIT");
@@ -139,7 +140,7 @@ class HistoryRecorderTest {
         History history = shared.finish();
         assertThat(history.size()).isEqualTo(2 * threads * rounds);
         assertThat(history.dropped()).isZero();
-        assertThat(history.answered(OperationKind.COMMIT)).isEqualTo((long) threads * rounds);
+        assertThat(history.completed(OperationKind.COMMIT)).isEqualTo((long) threads * rounds);
         Verdicts.requireValid(new MonotoneReplay(1).check(history));
         Verdicts.requireValid(new ZoneChecker(1).check(history));
         for (int i = 1; i < history.size(); i++) {
@@ -154,7 +155,7 @@ class HistoryRecorderTest {
             for (long round = 1; round <= rounds; round++) {
                 recorder.committed(recorder.commitBegins(client, "n1", List.of(new Position(key, round))), round);
                 int query = recorder.queryBegins(client, "n1", OperationKind.QUERY, List.of(key));
-                recorder.answered(query, List.of(Optional.of(round)), round);
+                recorder.completed(query, List.of(Optional.of(round)), round);
             }
             return null;
         };

@@ -21,7 +21,7 @@ final class LegalHistory {
 
     private final List<Operation> operations;
     private final Random random;
-    private final List<Operation> answered;
+    private final List<Operation> completed;
     private final List<Sight> sights;
     private final Map<PositionKey, List<Sight>> queries;
     private final Map<PositionKey, List<Value>> values = new HashMap<>();
@@ -63,10 +63,10 @@ final class LegalHistory {
     LegalHistory(History history, Random random) {
         this.operations = history.operations();
         this.random = random;
-        this.answered = new ArrayList<>(operations.stream()
+        this.completed = new ArrayList<>(operations.stream()
                 .filter(operation -> operation.outcome() == Outcome.OK)
                 .toList());
-        Collections.shuffle(answered, random);
+        Collections.shuffle(completed, random);
         Map<OperationPosition, Value> tried = new HashMap<>();
         for (Operation operation : operations) {
             for (OperationPosition position : operation.positions()) {
@@ -78,7 +78,7 @@ final class LegalHistory {
         }
         tried.forEach((position, value) ->
                 values.computeIfAbsent(position.key(), key -> new ArrayList<>()).add(value));
-        this.sights = answered.stream()
+        this.sights = completed.stream()
                 .filter(operation -> operation.kind() != OperationKind.COMMIT)
                 .flatMap(read -> read.positions().stream()
                         .map(position -> new Sight(read, tried.getOrDefault(position, new Value(position, null)))))
@@ -106,8 +106,8 @@ final class LegalHistory {
     }
 
     /** The operations that were answered with success. */
-    Stream<Operation> answered() {
-        return answered.stream();
+    Stream<Operation> completed() {
+        return completed.stream();
     }
 
     /** One read returns another value of its position. */

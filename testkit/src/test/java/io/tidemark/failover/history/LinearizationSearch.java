@@ -42,7 +42,7 @@ final class LinearizationSearch {
             Operation operation = operations.get(i);
             complete &= operation.outcome() == Outcome.UNKNOWN;
             if (mayComeNext(operation, state)
-                    && answersRightly(operation, state)
+                    && hasCorrectResult(operation, state)
                     && search(after(operation, i, state))) {
                 return true;
             }
@@ -63,7 +63,7 @@ final class LinearizationSearch {
         return true;
     }
 
-    private boolean answersRightly(Operation operation, State state) {
+    private boolean hasCorrectResult(Operation operation, State state) {
         return switch (operation.kind()) {
             case COMMIT -> true;
             case QUERY -> state.table.has(operation.positions());

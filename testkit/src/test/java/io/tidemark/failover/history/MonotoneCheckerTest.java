@@ -98,7 +98,7 @@ class MonotoneCheckerTest {
     }
 
     @Test
-    void tooFewAnswersAreUndecided() {
+    void tooFewResponsesAreUndecided() {
         Verdicts.requireUnknown(
                 new MonotoneReplay(1).check(HistoryScript.of("w@n1  0..1  commit a=2  ok 1")), "only 0 answered reads");
     }
@@ -112,7 +112,7 @@ class MonotoneCheckerTest {
         MonotoneChecker.ReadMark mark = checker.queryBegins(OperationKind.QUERY, List.of(position.key()));
         assertThat(checker.isFaultless()).isTrue();
 
-        checker.answered(1, mark, List.of(Optional.empty()));
+        checker.completed(1, mark, List.of(Optional.empty()));
 
         assertThat(checker.isFaultless()).isFalse();
     }

@@ -112,7 +112,7 @@ final class Mutations {
     }
 
     private static long newestRevisionBefore(Operation operation, LegalHistory history) {
-        return history.answered()
+        return history.completed()
                 .filter(before -> precedes(before, operation))
                 .mapToLong(Operation::revision)
                 .max()
@@ -149,9 +149,9 @@ final class Mutations {
 
     /** A read claims a smaller revision than one that was answered before it began. */
     static Stream<LegalHistory> lowerTheRevisionOfARead(LegalHistory history) {
-        return history.answered()
+        return history.completed()
                 .filter(read -> read.kind() == OperationKind.QUERY)
-                .flatMap(read -> history.answered()
+                .flatMap(read -> history.completed()
                         .filter(before -> precedes(before, read) && before.revision() > 0)
                         .map(before -> history.withRevision(read, before.revision() - 1)));
     }
@@ -167,9 +167,9 @@ final class Mutations {
 
     /** Of two commits that followed each other, each claims the other one's revision. */
     static Stream<LegalHistory> swapTwoRevisions(LegalHistory history) {
-        return history.answered()
+        return history.completed()
                 .filter(commit -> commit.kind() == OperationKind.COMMIT)
-                .flatMap(first -> history.answered()
+                .flatMap(first -> history.completed()
                         .filter(second -> second.kind() == OperationKind.COMMIT && precedes(first, second))
                         .map(second ->
                                 history.withRevision(first, second.revision()).withRevision(second, first.revision())));

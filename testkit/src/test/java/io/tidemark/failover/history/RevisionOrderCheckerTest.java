@@ -116,7 +116,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aStaleReadIsBehindWhatWasAnswered() {
+        void aStaleReadIsBehindWhatWasReturned() {
             requireValid(
                     "0..1  commit a=1      ok 1",
                     "2..3  commit a=2 b=2  ok 2",
@@ -126,7 +126,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aQueryWithoutAnAnswerSaysNothing() {
+        void aQueryWithoutAResponseSaysNothing() {
             requireValid("0..1  commit a=1  ok 1", "2..3  query a=nothing  refused", "2..3  query a=nothing  unknown");
         }
     }
@@ -166,7 +166,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aCommitWithTheRevisionOfAnEntryThatWasAnswered() {
+        void aCommitWithTheRevisionOfAnEntryThatWasAcknowledged() {
             requireViolation(Rule.REAL_TIME, lines(0, 1), "0..1  commit a=1  ok 3", "2..3  commit b=1  ok 3");
         }
 
@@ -186,7 +186,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aReadAtARevisionBeforeOneThatWasAnswered() {
+        void aReadAtARevisionBeforeOneThatWasReturned() {
             requireViolation(
                     Rule.REAL_TIME,
                     lines(1, 2),
@@ -399,7 +399,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownCommitInAnEntryThatWasAnsweredBeforeItBegan() {
+        void anUnknownCommitInAnEntryThatWasAcknowledgedBeforeItBegan() {
             requireViolation(
                     Rule.REAL_TIME,
                     lines(0, 1, 2),
@@ -428,7 +428,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void tooFewAnswers() {
+        void tooFewResponses() {
             Verdicts.requireUnknown(
                     new RevisionOrderChecker(2)
                             .check(HistoryScript.of(
@@ -437,7 +437,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aViolationIsOneHoweverFewAnswersThereWere() {
+        void aViolationIsOneHoweverFewResponsesThereWere() {
             Verdicts.requireViolation(
                     new RevisionOrderChecker(1_000).check(HistoryScript.of("4..5  query a=2  ok 2")),
                     Rule.FROM_NOWHERE,

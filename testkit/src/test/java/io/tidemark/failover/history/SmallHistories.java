@@ -53,12 +53,12 @@ final class SmallHistories {
                                 operation, random.nextInt(4) == 0 ? Outcome.REFUSED : Outcome.UNKNOWN, 0)
                         : ChangedOperation.withKind(
                                 operation, random.nextBoolean() ? OperationKind.QUERY : OperationKind.STALE_QUERY);
-            default -> operation.kind() == OperationKind.COMMIT ? operation : answeredOtherwise(operation, others);
+            default -> operation.kind() == OperationKind.COMMIT ? operation : withOtherResult(operation, others);
         };
     }
 
     /** The read, with another value for one of its positions. */
-    private Operation answeredOtherwise(Operation read, List<Operation> others) {
+    private Operation withOtherResult(Operation read, List<Operation> others) {
         OperationPosition position = any(read.positions());
         return ChangedOperation.withOffset(read, position, anyOffset(position.key(), others));
     }

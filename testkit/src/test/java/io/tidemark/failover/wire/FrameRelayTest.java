@@ -54,7 +54,7 @@ class FrameRelayTest {
     }
 
     @Test
-    void answersWhenAllCopiesHaveArrivedAndLosesSomeAnswers() throws Exception {
+    void respondsWhenAllCopiesHaveArrivedAndLosesSomeResponses() throws Exception {
         mischief.begin(1);
         int lost = 0;
         TidemarkConnection client = connect();
@@ -73,12 +73,12 @@ class FrameRelayTest {
             assertThat(arrivedAt).hasSize(copies);
         }
         client.close();
-        assertThat(lost).isPositive().isEqualTo(mischief.answersLost());
+        assertThat(lost).isPositive().isEqualTo(mischief.responsesLost());
         assertThat(mischief.repeated()).isPositive();
         assertThat(arrivedAt)
                 .hasSizeGreaterThan(COMMITS + mischief.repeated() - 1)
                 .contains(0, 1, 2);
-        assertThat(mischief.unanswered()).isZero();
+        assertThat(mischief.missingResponses()).isZero();
     }
 
     private TidemarkConnection connect() throws Exception {

@@ -74,7 +74,7 @@ final class HistoryReads implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
         linearizableRead.accept(new ReadListener<>() {
             @Override
-            public void answered(long revision, TableSummary table) {
+            public void completed(long revision, TableSummary table) {
                 try {
                     threads.execute(() -> run(job, new Access(Mark.of(table), deadlineNanos), listener));
                 } catch (RejectedExecutionException e) {
@@ -105,7 +105,7 @@ final class HistoryReads implements AutoCloseable {
         } finally {
             permits.release();
         }
-        listener.answered(access.now.index(), result);
+        listener.completed(access.now.index(), result);
     }
 
     /** One job's access to the store. */
@@ -153,7 +153,7 @@ final class HistoryReads implements AutoCloseable {
             CompletableFuture<Optional<StoreFailure>> outcome = new CompletableFuture<>();
             linearizableRead.accept(new ReadListener<>() {
                 @Override
-                public void answered(long revision, TableSummary table) {
+                public void completed(long revision, TableSummary table) {
                     outcome.complete(Optional.empty());
                 }
 

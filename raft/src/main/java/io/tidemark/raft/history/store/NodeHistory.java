@@ -211,7 +211,7 @@ public final class NodeHistory implements History, AutoCloseable {
                 view -> HistoryExport.newestPiece(view, Span.read(in).intersect(new Span(Mark.ORIGIN, view.now))),
                 new ReadListener<>() {
                     @Override
-                    public void answered(long revision, ExportPart part) {
+                    public void completed(long revision, ExportPart part) {
                         response.complete(new ByteWriter()
                                 .text(part.next())
                                 .sized(part.bytes())

@@ -103,7 +103,7 @@ final class SimulatedNode implements AutoCloseable {
         synchronized (applying) {
             summary = table.summary();
         }
-        listener.answered(summary.index(), summary);
+        listener.completed(summary.index(), summary);
     }
 
     NodeHistory history() {
@@ -168,7 +168,7 @@ final class SimulatedNode implements AutoCloseable {
         CompletableFuture<Object> outcome = new CompletableFuture<>();
         request.send(history(), new ReadListener<>() {
             @Override
-            public void answered(long revision, T result) {
+            public void completed(long revision, T result) {
                 outcome.complete(result);
             }
 

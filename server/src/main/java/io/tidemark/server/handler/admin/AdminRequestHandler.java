@@ -93,11 +93,11 @@ public final class AdminRequestHandler implements RequestHandler {
 
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        store.administer(reader.apply(request.extFields()), new Answer(exchange));
+        store.administer(reader.apply(request.extFields()), new Responder(exchange));
     }
 
     /** Sends the response when the store completes the operation, or one step of it. */
-    private record Answer(RequestExchange exchange) implements AdminListener {
+    private record Responder(RequestExchange exchange) implements AdminListener {
 
         @Override
         public void completed(boolean done, String remark) {
@@ -106,7 +106,7 @@ public final class AdminRequestHandler implements RequestHandler {
 
         @Override
         public void failed(StoreFailure failure) {
-            StoreFailures.answer(exchange, failure);
+            StoreFailures.respond(exchange, failure);
         }
     }
 }

@@ -11,7 +11,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerStates;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.List;
@@ -44,8 +44,8 @@ public final class ListBrokersHandler implements RequestHandler {
             }
 
             @Override
-            public void answer(TableAnswer answer) {
-                answer.succeed(AnswerHeader.success(answer.revision()).toFields(), list().encode());
+            public void respond(ScanResponder responder) {
+                responder.succeed(AnswerHeader.success(responder.revision()).toFields(), list().encode());
             }
         });
     }

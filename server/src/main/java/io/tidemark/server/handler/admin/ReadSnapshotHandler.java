@@ -35,14 +35,14 @@ public final class ReadSnapshotHandler implements RequestHandler {
         }
         boolean levelFour = header.formatLevelMax() < FormatLevel.LINEAGE;
         if (header.revision() == ReadSnapshotRequestHeader.NEW) {
-            store.beginCopy(levelFour, new Answer(exchange));
+            store.beginCopy(levelFour, new Responder(exchange));
         } else {
-            store.continueCopy(header.revision(), header.from(), levelFour, new Answer(exchange));
+            store.continueCopy(header.revision(), header.from(), levelFour, new Responder(exchange));
         }
     }
 
     /** Sends the part as the response. */
-    private record Answer(RequestExchange exchange) implements SnapshotPartListener {
+    private record Responder(RequestExchange exchange) implements SnapshotPartListener {
 
         @Override
         public void read(long revision, long fileBytes, byte[] part) {
@@ -51,7 +51,7 @@ public final class ReadSnapshotHandler implements RequestHandler {
 
         @Override
         public void failed(StoreFailure failure) {
-            StoreFailures.answer(exchange, failure);
+            StoreFailures.respond(exchange, failure);
         }
     }
 }

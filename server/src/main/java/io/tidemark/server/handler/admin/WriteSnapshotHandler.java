@@ -29,7 +29,7 @@ public final class WriteSnapshotHandler implements RequestHandler {
     /** Handles {@code WRITE_SNAPSHOT} (11014). */
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
-        store.saveSnapshot(new Answer(exchange));
+        store.saveSnapshot(new Responder(exchange));
     }
 
     /** Handles {@code EXPORT_ROCKSDB_CONFIG_TO_JSON} (355). */
@@ -38,11 +38,11 @@ public final class WriteSnapshotHandler implements RequestHandler {
         if (!List.of(types.split(";", -1)).contains(CONSUMER_OFFSETS)) {
             throw InvalidFieldException.bad(FieldName.CONFIG_TYPE, types, "a list that includes " + CONSUMER_OFFSETS);
         }
-        store.saveSnapshot(new Answer(exchange));
+        store.saveSnapshot(new Responder(exchange));
     }
 
     /** Sends the response when the snapshot is published. */
-    private record Answer(RequestExchange exchange) implements SnapshotListener {
+    private record Responder(RequestExchange exchange) implements SnapshotListener {
 
         @Override
         public void saved(long revision) {
@@ -51,7 +51,7 @@ public final class WriteSnapshotHandler implements RequestHandler {
 
         @Override
         public void failed(StoreFailure failure) {
-            StoreFailures.answer(exchange, failure);
+            StoreFailures.respond(exchange, failure);
         }
     }
 }

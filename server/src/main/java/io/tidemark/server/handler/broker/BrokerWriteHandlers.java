@@ -83,7 +83,7 @@ public final class BrokerWriteHandlers {
         boolean mayWait = request.extFields().flag(FieldName.MAY_WAIT);
         StoreFailure overload = store.overload();
         if (overload != null) {
-            StoreFailures.answer(exchange, overload);
+            StoreFailures.respond(exchange, overload);
             return;
         }
         AdmittedRows admitted = new AdmittedRows(broker, BrokerRowsBody.decodeRequest(request.body()));

@@ -19,7 +19,7 @@ import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.request.StoreFailures;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.concurrent.Semaphore;
@@ -101,19 +101,19 @@ public final class ListBrokerOffsetsHandler implements RequestHandler {
 
         @Override
         public void row(String row, OffsetRow offsets) {
-            throw new IllegalStateException("a page reads its rows in answer(), but was passed row=" + row);
+            throw new IllegalStateException("a page reads its rows in respond(), but was passed row=" + row);
         }
 
         @Override
-        public void answer(TableAnswer answer) {
-            int level = answer.table().summary().formatLevel();
+        public void respond(ScanResponder responder) {
+            int level = responder.table().summary().formatLevel();
             if (level < FormatLevel.CLAIMS) {
-                StoreFailures.answer(answer.exchange(), StoreFailure.claimsUnsupported(level));
+                StoreFailures.respond(responder.exchange(), StoreFailure.claimsUnsupported(level));
                 return;
             }
-            answer.table().forEachRowOfBrokerAfter(broker, after, this::take);
-            answer.succeed(
-                    new PageResponseHeader(answer.revision(), false, full).toFields(),
+            responder.table().forEachRowOfBrokerAfter(broker, after, this::take);
+            responder.succeed(
+                    new PageResponseHeader(responder.revision(), false, full).toFields(),
                     body.build().encode());
         }
 

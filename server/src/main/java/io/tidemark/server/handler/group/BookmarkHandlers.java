@@ -25,7 +25,7 @@ import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.ResponsePermits;
 import io.tidemark.server.request.StoreFailures;
 import io.tidemark.server.request.WireNames;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableLookup;
 import io.tidemark.server.scan.TableScans;
 import java.util.List;
@@ -95,19 +95,19 @@ public final class BookmarkHandlers {
         String name = name(request);
         String group = NameFields.optionalGroup(request.extFields());
         String after = BookmarkRequestHeader.from(request.extFields()).after();
-        TableLookup lookup = answer -> readPage(answer, name, group, after);
+        TableLookup lookup = responder -> readPage(responder, name, group, after);
         scans.submit(exchange, Consistency.LINEARIZABLE, lookup);
     }
 
-    private static void readPage(TableAnswer answer, String name, String group, String after) {
-        FrozenOffsets table = answer.table();
+    private static void readPage(ScanResponder responder, String name, String group, String after) {
+        FrozenOffsets table = responder.table();
         int level = table.summary().formatLevel();
         if (level < FormatLevel.HISTORY) {
-            StoreFailures.answer(answer.exchange(), StoreFailure.unsupported(FormatLevel.HISTORY, level));
+            StoreFailures.respond(responder.exchange(), StoreFailure.unsupported(FormatLevel.HISTORY, level));
         } else if (find(table.bookmarks(), name, group).isEmpty()) {
-            answer.missing(ErrorKind.NOT_FOUND, missing(name, group));
+            responder.missing(ErrorKind.NOT_FOUND, missing(name, group));
         } else {
-            OrderedPage page = new OrderedPage(answer);
+            OrderedPage page = new OrderedPage(responder);
             table.forEachBookmarkedRowAfter(name, after, (row, offsets) -> {
                 boolean wanted = group.isEmpty() || RowKey.isOfGroup(row, group);
                 return !wanted || page.take(row, offsets);

@@ -12,7 +12,7 @@ import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.Map;
@@ -82,15 +82,15 @@ public final class DescribeGroupHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) {
+        public void respond(ScanResponder responder) {
             if (!groupExists) {
-                answer.missing(ErrorKind.NOT_FOUND, "the group has no positions");
+                responder.missing(ErrorKind.NOT_FOUND, "the group has no positions");
                 return;
             }
             GroupOffsetsBody.Builder body = GroupOffsetsBody.builder();
             rows.forEach((row, offsets) -> PageRows.add(body, row, offsets));
-            answer.succeed(
-                    new PageResponseHeader(answer.revision(), answer.stale(), end != null).toFields(),
+            responder.succeed(
+                    new PageResponseHeader(responder.revision(), responder.stale(), end != null).toFields(),
                     body.build().encode());
         }
     }

@@ -8,7 +8,7 @@ import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
@@ -76,11 +76,11 @@ public final class ListGroupsHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) {
+        public void respond(ScanResponder responder) {
             List<GroupListBody.Group> page = new ArrayList<>(groups.size());
             groups.forEach((name, counted) -> page.add(counted.result(name)));
-            answer.succeed(
-                    new PageResponseHeader(answer.revision(), answer.stale(), more).toFields(),
+            responder.succeed(
+                    new PageResponseHeader(responder.revision(), responder.stale(), more).toFields(),
                     new GroupListBody(page).encode());
         }
     }

@@ -22,9 +22,9 @@ public final class ListOffsetsHandler implements RequestHandler {
     @Override
     public void handle(RemotingCommand request, RequestExchange exchange) {
         ListOffsetsRequestHeader header = ListOffsetsRequestHeader.from(request.extFields());
-        TableLookup lookup = answer -> {
-            OrderedPage page = new OrderedPage(answer);
-            answer.table().forEachRowAfter(header.after(), page);
+        TableLookup lookup = responder -> {
+            OrderedPage page = new OrderedPage(responder);
+            responder.table().forEachRowAfter(header.after(), page);
             page.send();
         };
         scans.submit(exchange, header.consistency(), lookup);

@@ -5,12 +5,12 @@ import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.GroupOffsetsBody;
 import io.tidemark.core.protocol.PageResponseHeader;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 
 /** One page of rows that are offered in cursor order. It takes whole rows until it is full. */
 final class OrderedPage implements FrozenOffsets.RowTaker {
 
-    private final TableAnswer answer;
+    private final ScanResponder responder;
     private final GroupOffsetsBody.Builder body = GroupOffsetsBody.builder();
     private long positions;
     private long bytes;
@@ -18,8 +18,8 @@ final class OrderedPage implements FrozenOffsets.RowTaker {
     /** Whether a row was left out because the page was full. */
     private boolean full;
 
-    OrderedPage(TableAnswer answer) {
-        this.answer = answer;
+    OrderedPage(ScanResponder responder) {
+        this.responder = responder;
     }
 
     @Override
@@ -27,7 +27,7 @@ final class OrderedPage implements FrozenOffsets.RowTaker {
         boolean first = positions == 0;
         positions += offsets.size();
         bytes += PageRows.bytesMax(row, offsets);
-        full = !first && (positions > CommitOffsetsBody.POSITIONS_MAX || bytes > answer.bodyBytesMax());
+        full = !first && (positions > CommitOffsetsBody.POSITIONS_MAX || bytes > responder.bodyBytesMax());
         if (full) {
             return false;
         }
@@ -37,8 +37,8 @@ final class OrderedPage implements FrozenOffsets.RowTaker {
 
     /** Sends the page as the response. */
     void send() {
-        answer.succeed(
-                new PageResponseHeader(answer.revision(), answer.stale(), full).toFields(),
+        responder.succeed(
+                new PageResponseHeader(responder.revision(), responder.stale(), full).toFields(),
                 body.build().encode());
     }
 }

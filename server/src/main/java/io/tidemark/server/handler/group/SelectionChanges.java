@@ -10,7 +10,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.ChangeResponder;
 import io.tidemark.server.request.ObservingBrokers;
 import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.HashSet;
@@ -55,7 +55,7 @@ final class SelectionChanges {
             }
 
             @Override
-            public void answer(TableAnswer table) {
+            public void respond(ScanResponder table) {
                 affected.retainAll(observers.names());
                 if (!observers.rejectFor(affected, exchange)) {
                     store.change(change, new ChangeResponder(exchange));

@@ -16,7 +16,7 @@ import io.tidemark.server.lag.RowLag;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
@@ -86,9 +86,9 @@ public final class DescribeGroupLagHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) {
+        public void respond(ScanResponder responder) {
             if (view == null) {
-                answer.missing(ErrorKind.NOT_FOUND, "the group has no positions");
+                responder.missing(ErrorKind.NOT_FOUND, "the group has no positions");
                 return;
             }
             GroupLagBody body = new GroupLagBody(
@@ -101,7 +101,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
                             .sorted(Comparator.comparing(item -> item.row().key()))
                             .map(QueueItem::toPosition)
                             .toList());
-            page.respond(answer, answer.revision(), body.encode());
+            page.respond(responder, responder.revision(), body.encode());
         }
     }
 }

@@ -7,7 +7,7 @@ import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagOrder;
 import io.tidemark.core.protocol.lag.LagPaging;
 import io.tidemark.server.lag.Standing;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -117,7 +117,7 @@ final class LagPage<T> {
         return more ? items.lastKey().cursor() : "";
     }
 
-    void respond(TableAnswer answer, long revision, byte[] body) {
-        answer.succeed(new PageResponseHeader(revision, answer.stale(), more).toFields(), body);
+    void respond(ScanResponder responder, long revision, byte[] body) {
+        responder.succeed(new PageResponseHeader(revision, responder.stale(), more).toFields(), body);
     }
 }

@@ -19,7 +19,7 @@ import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.Collection;
@@ -88,23 +88,23 @@ public final class ListGroupLagHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) {
+        public void respond(ScanResponder responder) {
             boolean allRows = scope.all() && header.topic().isEmpty() && header.idleMillis() == 0;
             Optional<TableTally> sampled =
-                    answer.stale() && allRows ? lag.recentIfLarge(answer.table()) : Optional.empty();
+                    responder.stale() && allRows ? lag.recentIfLarge(responder.table()) : Optional.empty();
             if (sampled.isPresent()) {
                 sampled.get().groups().values().stream()
                         .filter(tally -> matches(tally.group()))
                         .forEach(this::offer);
             } else {
-                scan(answer.table());
+                scan(responder.table());
             }
             List<GroupLagSummary> groups = page.items().stream()
                     .map(tally -> tally.summary(lag.shortSeries(tally.group())))
                     .toList();
-            long revision = sampled.map(TableTally::revision).orElse(answer.revision());
+            long revision = sampled.map(TableTally::revision).orElse(responder.revision());
             page.respond(
-                    answer,
+                    responder,
                     revision,
                     new GroupLagListBody(groups, page.statuses(), page.next(), page.unknown()).encode());
         }

@@ -40,7 +40,7 @@ public final class ReportQueuesHandler implements RequestHandler {
                         LOG.error("cannot process the queue report of broker='{}'", broker, error);
                         exchange.fail(ErrorKind.INTERNAL, "internal error, see the node's log");
                     } else if (failure.isPresent()) {
-                        StoreFailures.answer(exchange, failure.get());
+                        StoreFailures.respond(exchange, failure.get());
                     } else {
                         exchange.succeed(ExtFields.EMPTY);
                     }

@@ -16,6 +16,6 @@ record CommitResponder(RequestExchange exchange) implements CommitListener {
 
     @Override
     public void failed(StoreFailure failure) {
-        StoreFailures.answer(exchange, failure);
+        StoreFailures.respond(exchange, failure);
     }
 }

@@ -55,7 +55,7 @@ public final class QueryConsumerOffsetHandler implements RequestHandler {
         // result. That is why the query releases a held position by default.
         boolean takeOver = !stale && takesOver(request.extFields().getOr(FieldName.TAKE_OVER, "true"));
         OffsetQuery query = new OffsetQuery(List.of(key(header)), ReadConsistencies.of(header.consistency()), takeOver);
-        store.query(query, new Answer(exchange, stale));
+        store.query(query, new Responder(exchange, stale));
     }
 
     /** Parses {@code takeOver} strictly, because a mistyped "false" must not release a held position. */
@@ -77,10 +77,10 @@ public final class QueryConsumerOffsetHandler implements RequestHandler {
     }
 
     /** Sends the response when the store completes the read. */
-    private record Answer(RequestExchange exchange, boolean stale) implements QueryListener {
+    private record Responder(RequestExchange exchange, boolean stale) implements QueryListener {
 
         @Override
-        public void answered(long revision, long[] offsets) {
+        public void completed(long revision, long[] offsets) {
             if (offsets[0] != OffsetView.NONE) {
                 exchange.succeed(new QueryConsumerOffsetResponseHeader(offsets[0], revision, stale).toFields());
             } else if (stale) {
@@ -92,7 +92,7 @@ public final class QueryConsumerOffsetHandler implements RequestHandler {
 
         @Override
         public void failed(StoreFailure failure) {
-            StoreFailures.answer(exchange, failure);
+            StoreFailures.respond(exchange, failure);
         }
     }
 }

@@ -62,21 +62,21 @@ public final class QueryOffsetsHandler implements RequestHandler {
                         ReadConsistencies.of(consistency),
                         takeOver,
                         request.extFields().flag(FieldName.TIMES)),
-                new Answer(exchange, consistency == Consistency.STALE));
+                new Responder(exchange, consistency == Consistency.STALE));
     }
 
     /** Sends the response when the store completes the read. */
-    private record Answer(RequestExchange exchange, boolean stale) implements QueryListener {
+    private record Responder(RequestExchange exchange, boolean stale) implements QueryListener {
 
         @Override
-        public void answered(long revision, long[] offsets) {
+        public void completed(long revision, long[] offsets) {
             exchange.succeed(
                     AnswerHeader.read(revision, stale).toFields(),
                     QueryOffsetsResponseBody.of(offsets).encode());
         }
 
         @Override
-        public void answered(long revision, long[] offsets, long[] movedSeconds) {
+        public void completed(long revision, long[] offsets, long[] movedSeconds) {
             exchange.succeed(
                     AnswerHeader.read(revision, stale).toFields(),
                     QueryOffsetsResponseBody.of(offsets, movedSeconds).encode());
@@ -84,7 +84,7 @@ public final class QueryOffsetsHandler implements RequestHandler {
 
         @Override
         public void failed(StoreFailure failure) {
-            StoreFailures.answer(exchange, failure);
+            StoreFailures.respond(exchange, failure);
         }
     }
 }

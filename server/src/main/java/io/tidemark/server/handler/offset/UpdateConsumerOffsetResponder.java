@@ -28,7 +28,7 @@ record UpdateConsumerOffsetResponder(RequestExchange exchange) implements Commit
         if (failure.kind() == FailureKind.HELD) {
             exchange.rejectAsSuccess(ErrorKind.HELD, RESET_BEFORE);
         } else {
-            StoreFailures.answer(exchange, failure);
+            StoreFailures.respond(exchange, failure);
         }
     }
 }

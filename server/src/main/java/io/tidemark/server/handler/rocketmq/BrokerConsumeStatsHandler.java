@@ -11,7 +11,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.Map;
@@ -71,12 +71,12 @@ public final class BrokerConsumeStatsHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) {
-            if (bytes > answer.bodyBytesMax()) {
-                answer.rejectTooLarge();
+        public void respond(ScanResponder responder) {
+            if (bytes > responder.bodyBytesMax()) {
+                responder.rejectTooLarge();
                 return;
             }
-            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+            RocketMqJson json = new RocketMqJson(responder.bodyBytesMax()).beginObject();
             json.name("brokerAddr").value(clientAddress);
             json.name("consumeStatsList").beginArray();
             LagView view = lag.view();
@@ -94,7 +94,7 @@ public final class BrokerConsumeStatsHandler implements RequestHandler {
                     .value(total)
                     .name("totalInflightDiff")
                     .value(0);
-            answer.succeed(json.endObject().toBytes());
+            responder.succeed(json.endObject().toBytes());
         }
     }
 }

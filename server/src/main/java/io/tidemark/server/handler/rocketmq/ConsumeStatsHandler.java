@@ -13,7 +13,7 @@ import io.tidemark.server.request.ClientVersions;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.Arrays;
@@ -99,14 +99,14 @@ public final class ConsumeStatsHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) {
+        public void respond(ScanResponder responder) {
             if (oldTool && scope.all() && rows.keySet().stream().anyMatch(row -> !RowKey.isOfBroker(row, ""))) {
-                answer.reject(OLD_TOOL);
+                responder.reject(OLD_TOOL);
                 return;
             }
-            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax());
+            RocketMqJson json = new RocketMqJson(responder.bodyBytesMax());
             ConsumeStatsJson.write(json, brokers, lag.view(), rows);
-            answer.succeed(json.toBytes());
+            responder.succeed(json.toBytes());
         }
     }
 }

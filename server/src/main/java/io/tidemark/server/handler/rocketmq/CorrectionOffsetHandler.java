@@ -10,7 +10,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.Arrays;
@@ -87,17 +87,17 @@ public final class CorrectionOffsetHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) {
+        public void respond(ScanResponder responder) {
             compared.forEach((queueId, offset) -> {
                 if (least.getOrDefault(queueId, NONE) > offset) {
                     least.put(queueId, NONE);
                 }
             });
-            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+            RocketMqJson json = new RocketMqJson(responder.bodyBytesMax()).beginObject();
             json.name("correctionOffsets").beginObject();
             least.forEach(
                     (queueId, offset) -> json.name(Integer.toString(queueId)).value(offset));
-            answer.succeed(json.endObject().endObject().toBytes());
+            responder.succeed(json.endObject().endObject().toBytes());
         }
     }
 }

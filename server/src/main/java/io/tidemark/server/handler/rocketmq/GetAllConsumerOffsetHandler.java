@@ -8,7 +8,7 @@ import io.tidemark.core.snapshot.OffsetSnapshotWriter;
 import io.tidemark.core.snapshot.OffsetTableTooLargeException;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.io.ByteArrayOutputStream;
@@ -42,22 +42,22 @@ public final class GetAllConsumerOffsetHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer answer) throws IOException {
+        public void respond(ScanResponder responder) throws IOException {
             if (!hasDefaultRow) {
                 // RocketMQ's exact remark and code.
-                answer.reject("No consumer offset in this broker");
+                responder.reject("No consumer offset in this broker");
                 return;
             }
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             try {
-                new OffsetSnapshotWriter().writeOffsetTable(answer.table(), body, answer.bodyBytesMax());
+                new OffsetSnapshotWriter().writeOffsetTable(responder.table(), body, responder.bodyBytesMax());
             } catch (OffsetTableTooLargeException e) {
-                answer.reject("the table does not fit in one frame: positions="
-                        + answer.table().summary().positions() + " bodyBytesMax=" + answer.bodyBytesMax()
+                responder.reject("the table does not fit in one frame: positions="
+                        + responder.table().summary().positions() + " bodyBytesMax=" + responder.bodyBytesMax()
                         + "; read consumerOffset.json, or query positions");
                 return;
             }
-            answer.succeed(body.toByteArray());
+            responder.succeed(body.toByteArray());
         }
     }
 }

@@ -84,10 +84,10 @@ public final class NameHandlers {
             BiConsumer<RocketMqJson, SortedSet<String>> members) {
         ExtFields fields = request.extFields();
         NamesScan scan =
-                new NamesScan(BrokerScope.of(fields, brokers), scans.bodyBytesMax(), picker, (answer, names) -> {
-                    RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+                new NamesScan(BrokerScope.of(fields, brokers), scans.bodyBytesMax(), picker, (response, names) -> {
+                    RocketMqJson json = new RocketMqJson(response.bodyBytesMax()).beginObject();
                     members.accept(json, names);
-                    answer.succeed(json.endObject().toBytes());
+                    response.succeed(json.endObject().toBytes());
                 });
         scans.submit(exchange, Consistency.from(fields), scan);
     }

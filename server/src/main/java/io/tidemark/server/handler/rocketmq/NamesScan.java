@@ -2,7 +2,7 @@ package io.tidemark.server.handler.rocketmq;
 
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -18,7 +18,7 @@ final class NamesScan implements TableScan {
     private final BrokerScope scope;
     private final int bytesMax;
     private final Picker picker;
-    private final BiConsumer<TableAnswer, SortedSet<String>> listed;
+    private final BiConsumer<ScanResponder, SortedSet<String>> listed;
 
     private final SortedSet<String> names = new TreeSet<>();
 
@@ -29,7 +29,7 @@ final class NamesScan implements TableScan {
      * @param bytesMax the size limit of the list
      * @param listed receives the names and sends the response
      */
-    NamesScan(BrokerScope scope, int bytesMax, Picker picker, BiConsumer<TableAnswer, SortedSet<String>> listed) {
+    NamesScan(BrokerScope scope, int bytesMax, Picker picker, BiConsumer<ScanResponder, SortedSet<String>> listed) {
         this.scope = scope;
         this.bytesMax = bytesMax;
         this.picker = picker;
@@ -57,11 +57,11 @@ final class NamesScan implements TableScan {
     }
 
     @Override
-    public void answer(TableAnswer answer) {
+    public void respond(ScanResponder responder) {
         if (bytes > bytesMax) {
-            answer.rejectTooLarge();
+            responder.rejectTooLarge();
         } else {
-            listed.accept(answer, names);
+            listed.accept(responder, names);
         }
     }
 }

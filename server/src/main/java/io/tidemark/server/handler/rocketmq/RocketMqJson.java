@@ -1,6 +1,6 @@
 package io.tidemark.server.handler.rocketmq;
 
-import io.tidemark.server.request.AnswerTooLargeException;
+import io.tidemark.server.request.ResponseTooLargeException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -18,7 +18,7 @@ final class RocketMqJson {
     /** Whether the next value or member needs a comma before it. */
     private boolean follows;
 
-    /** @param bytesMax the size above which writing throws {@link AnswerTooLargeException} */
+    /** @param bytesMax the size above which writing throws {@link ResponseTooLargeException} */
     RocketMqJson(int bytesMax) {
         this.bytesMax = bytesMax;
     }
@@ -121,7 +121,7 @@ final class RocketMqJson {
 
     private RocketMqJson bounded() {
         if (text.length() > bytesMax) {
-            throw new AnswerTooLargeException(bytesMax);
+            throw new ResponseTooLargeException(bytesMax);
         }
         return this;
     }

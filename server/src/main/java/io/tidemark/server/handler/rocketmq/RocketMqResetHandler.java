@@ -18,15 +18,15 @@ import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
-import io.tidemark.server.request.AnswerTooLargeException;
 import io.tidemark.server.request.Authors;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.ObservingBrokers;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.RequestHandler;
+import io.tidemark.server.request.ResponseTooLargeException;
 import io.tidemark.server.request.StoreFailures;
 import io.tidemark.server.request.WireNames;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
@@ -71,7 +71,7 @@ public final class RocketMqResetHandler implements RequestHandler {
                     Integer.toString(queueId),
                     "0 to " + PositionKey.QUEUE_ID_MAX + ", or -1 for all");
         }
-        Answer answer = new Answer(
+        Responder responder = new Responder(
                 exchange,
                 Authors.of(ChangeKind.RESET, request, exchange),
                 brokers.told(brokers.resolve(broker)),
@@ -81,7 +81,7 @@ public final class RocketMqResetHandler implements RequestHandler {
         }
         if (fields.get(FieldName.SHIFT) != null) {
             long shift = fields.requireLong(FieldName.SHIFT);
-            scans.submit(exchange, Consistency.LINEARIZABLE, new Shift(store, row, queueId, shift, answer));
+            scans.submit(exchange, Consistency.LINEARIZABLE, new Shift(store, row, queueId, shift, responder));
             return;
         }
         long offset = fields.get(FieldName.OFFSET) == null ? NONE : fields.requireLong(FieldName.OFFSET);
@@ -92,7 +92,7 @@ public final class RocketMqResetHandler implements RequestHandler {
         if (offset < 0) {
             throw InvalidFieldException.bad(FieldName.OFFSET, Long.toString(offset), "0 or more");
         }
-        answer.resetWithinRate(store, List.of(new Position(new PositionKey(row, queueId), offset)));
+        responder.resetWithinRate(store, List.of(new Position(new PositionKey(row, queueId), offset)));
     }
 
     private String row(String broker, String topic, String group) {
@@ -114,15 +114,15 @@ public final class RocketMqResetHandler implements RequestHandler {
         private final String key;
         private final int queueId;
         private final long shift;
-        private final Answer answer;
+        private final Responder responder;
         private final List<Position> positions = new ArrayList<>();
 
-        Shift(OffsetStore store, String key, int queueId, long shift, Answer answer) {
+        Shift(OffsetStore store, String key, int queueId, long shift, Responder responder) {
             this.store = store;
             this.key = key;
             this.queueId = queueId;
             this.shift = shift;
-            this.answer = answer;
+            this.responder = responder;
         }
 
         @Override
@@ -138,11 +138,11 @@ public final class RocketMqResetHandler implements RequestHandler {
         }
 
         @Override
-        public void answer(TableAnswer table) {
+        public void respond(ScanResponder table) {
             if (positions.isEmpty()) {
                 table.reject("No queues to reset.");
             } else {
-                answer.resetWithinRate(store, positions);
+                responder.resetWithinRate(store, positions);
             }
         }
 
@@ -161,7 +161,7 @@ public final class RocketMqResetHandler implements RequestHandler {
      * @param broker the broker name to use in the response
      * @param bodyBytesMax the largest body that fits in a frame
      */
-    private record Answer(RequestExchange exchange, Author author, String broker, int bodyBytesMax) {
+    private record Responder(RequestExchange exchange, Author author, String broker, int bodyBytesMax) {
 
         void resetWithinRate(OffsetStore store, List<Position> positions) {
             if (!exchange.rejectBeyondRate(positions.size())) {
@@ -169,7 +169,7 @@ public final class RocketMqResetHandler implements RequestHandler {
             }
         }
 
-        /** @throws AnswerTooLargeException before proposing, so that an applied reset is never reported as rejected */
+        /** @throws ResponseTooLargeException before proposing, so that an applied reset is never reported as rejected */
         private void reset(OffsetStore store, List<Position> positions) {
             byte[] body = body(positions);
             store.change(TableChange.reset(positions).by(author), new ChangeListener() {
@@ -180,7 +180,7 @@ public final class RocketMqResetHandler implements RequestHandler {
 
                 @Override
                 public void failed(StoreFailure failure) {
-                    StoreFailures.answer(exchange, failure);
+                    StoreFailures.respond(exchange, failure);
                 }
             });
         }

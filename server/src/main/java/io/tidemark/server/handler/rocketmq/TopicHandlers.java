@@ -11,7 +11,7 @@ import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.BrokerScope;
 import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.RequestExchange;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScans;
 import java.util.SortedMap;
 
@@ -37,13 +37,13 @@ public final class TopicHandlers {
 
     /** Handles request 105. */
     public void route(RemotingCommand request, RequestExchange exchange) {
-        handle(request, exchange, (topic, queues, answer) -> {
+        handle(request, exchange, (topic, queues, responder) -> {
             SortedMap<Integer, String> addresses = BrokerAddresses.of(store.status());
             if (addresses.isEmpty()) {
-                BrokerAddresses.reject(answer.exchange());
+                BrokerAddresses.reject(responder.exchange());
                 return;
             }
-            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+            RocketMqJson json = new RocketMqJson(responder.bodyBytesMax()).beginObject();
             json.name("brokerDatas").beginArray();
             queues.keySet().forEach(broker -> BrokerAddresses.write(json, brokers.told(broker), addresses));
             json.endArray().name("filterServerTable").beginObject().endObject();
@@ -55,15 +55,15 @@ public final class TopicHandlers {
                 json.name("topicSysFlag").value(0);
                 json.name("writeQueueNums").value(count).endObject();
             });
-            answer.succeed(json.endArray().endObject().toBytes());
+            responder.succeed(json.endArray().endObject().toBytes());
         });
     }
 
     /** Handles request 351 for the named broker, or for the default broker if none is named. */
     public void configuration(RemotingCommand request, RequestExchange exchange) {
-        handle(request, exchange, (topic, queues, answer) -> {
+        handle(request, exchange, (topic, queues, responder) -> {
             int count = queues.values().iterator().next();
-            RocketMqJson json = new RocketMqJson(answer.bodyBytesMax()).beginObject();
+            RocketMqJson json = new RocketMqJson(responder.bodyBytesMax()).beginObject();
             json.name("attributes").beginObject().endObject();
             json.name("order").value(false);
             json.name("perm").value(PERM_READ);
@@ -72,11 +72,11 @@ public final class TopicHandlers {
             json.name("topicName").value(topic);
             json.name("topicSysFlag").value(0);
             json.name("writeQueueNums").value(count);
-            answer.succeed(json.endObject().toBytes());
+            responder.succeed(json.endObject().toBytes());
         });
     }
 
-    private void handle(RemotingCommand request, RequestExchange exchange, TopicAnswer answer) {
+    private void handle(RemotingCommand request, RequestExchange exchange, TopicResponder responder) {
         ExtFields fields = request.extFields();
         Consistency consistency = Consistency.from(fields);
         BrokerScope scope = BrokerScope.of(fields, brokers);
@@ -91,13 +91,15 @@ public final class TopicHandlers {
             return;
         }
         scans.submit(
-                exchange, consistency, new TopicQueues(topic, scope, (to, queues) -> answer.answer(topic, queues, to)));
+                exchange,
+                consistency,
+                new TopicQueues(topic, scope, (to, queues) -> responder.respond(topic, queues, to)));
     }
 
     /** Builds the response from a topic's queue counts. */
     @FunctionalInterface
-    private interface TopicAnswer {
+    private interface TopicResponder {
 
-        void answer(String topic, SortedMap<String, Integer> queues, TableAnswer to);
+        void respond(String topic, SortedMap<String, Integer> queues, ScanResponder to);
     }
 }

@@ -4,7 +4,7 @@ import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.server.request.BrokerScope;
-import io.tidemark.server.scan.TableAnswer;
+import io.tidemark.server.scan.ScanResponder;
 import io.tidemark.server.scan.TableScan;
 import java.util.NavigableMap;
 import java.util.SortedMap;
@@ -32,7 +32,7 @@ final class TopicQueues implements TableScan {
 
     private final String topic;
     private final BrokerScope scope;
-    private final BiConsumer<TableAnswer, SortedMap<String, Integer>> found;
+    private final BiConsumer<ScanResponder, SortedMap<String, Integer>> found;
 
     /** The group whose retry topic is requested, or "". */
     private final String retriedGroup;
@@ -41,7 +41,7 @@ final class TopicQueues implements TableScan {
     private final NavigableMap<String, Integer> queues = new TreeMap<>();
 
     /** @param found receives the number of queues, at least 1, by broker; the scope's own broker is always the first */
-    TopicQueues(String topic, BrokerScope scope, BiConsumer<TableAnswer, SortedMap<String, Integer>> found) {
+    TopicQueues(String topic, BrokerScope scope, BiConsumer<ScanResponder, SortedMap<String, Integer>> found) {
         this.topic = topic;
         this.scope = scope;
         this.found = found;
@@ -70,14 +70,14 @@ final class TopicQueues implements TableScan {
     }
 
     @Override
-    public void answer(TableAnswer answer) {
+    public void respond(ScanResponder responder) {
         if (queues.isEmpty() && !retriedGroup.isEmpty()) {
-            answer.missing(ErrorKind.NO_TOPIC, "No topic route info in name server for the topic: " + topic);
+            responder.missing(ErrorKind.NO_TOPIC, "No topic route info in name server for the topic: " + topic);
             return;
         }
         if (!queues.containsKey(scope.broker())) {
             add(scope.broker(), retriedGroup.isEmpty() ? DEFAULT : RETRY_DEFAULT);
         }
-        found.accept(answer, queues);
+        found.accept(responder, queues);
     }
 }

@@ -61,9 +61,9 @@ class GroupPagesTest {
                 served.request(DESCRIBE_GROUP, new DescribeGroupRequestHeader(group, after, consistency).toFields()));
     }
 
-    private static List<String> positions(RemotingCommand answer) {
-        assertThat(answer.code()).as(answer.remark()).isZero();
-        GroupOffsetsBody body = GroupOffsetsBody.decode(answer.body());
+    private static List<String> positions(RemotingCommand response) {
+        assertThat(response.code()).as(response.remark()).isZero();
+        GroupOffsetsBody body = GroupOffsetsBody.decode(response.body());
         PositionList positions = body.positions();
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < positions.size(); i++) {
@@ -84,10 +84,10 @@ class GroupPagesTest {
                 .add("", "bills", "g1", 0, 1)
                 .add("broker-b", "orders", "g1", 0, 1));
 
-        RemotingCommand answer = list("", 1_000, Consistency.LINEARIZABLE);
+        RemotingCommand response = list("", 1_000, Consistency.LINEARIZABLE);
 
-        assertThat(PageResponseHeader.from(answer.extFields())).isEqualTo(new PageResponseHeader(1, false, false));
-        assertThat(new String(answer.body(), UTF_8))
+        assertThat(PageResponseHeader.from(response.extFields())).isEqualTo(new PageResponseHeader(1, false, false));
+        assertThat(new String(response.body(), UTF_8))
                 .isEqualTo("{\"groups\":[{\"group\":\"g1\",\"topics\":2,\"positions\":4,\"brokers\":2,"
                         + "\"movedMillis\":1000,\"committedMillis\":1000},"
                         + "{\"group\":\"g2\",\"topics\":1,\"positions\":1,\"brokers\":1,"
@@ -111,12 +111,12 @@ class GroupPagesTest {
             boolean more = true;
             while (more) {
                 String after = found.isEmpty() ? "" : found.get(found.size() - 1);
-                RemotingCommand answer = list(after, max, Consistency.LINEARIZABLE);
+                RemotingCommand response = list(after, max, Consistency.LINEARIZABLE);
                 List<GroupListBody.Group> page =
-                        GroupListBody.decode(answer.body()).groups();
+                        GroupListBody.decode(response.body()).groups();
                 assertThat(page).hasSizeBetween(1, max);
                 page.forEach(group -> found.add(group.group()));
-                more = PageResponseHeader.from(answer.extFields()).more();
+                more = PageResponseHeader.from(response.extFields()).more();
             }
             assertThat(found).as("max %d, seed %d", max, SEED).containsExactlyElementsOf(expected);
         }
@@ -138,9 +138,9 @@ class GroupPagesTest {
     @Test
     void aBadMaximumIsNamed() throws Exception {
         for (String max : List.of("0", "10001", "-1", "x", "")) {
-            RemotingCommand answer = client.call(served.request(LIST_GROUPS, ExtFields.of("max", max)));
-            assertThat(answer.code()).as(max).isEqualTo(29);
-            assertThat(answer.remark()).startsWith("max=" + max + ", expected");
+            RemotingCommand response = client.call(served.request(LIST_GROUPS, ExtFields.of("max", max)));
+            assertThat(response.code()).as(max).isEqualTo(29);
+            assertThat(response.remark()).startsWith("max=" + max + ", expected");
         }
     }
 
@@ -153,10 +153,10 @@ class GroupPagesTest {
                 .add("", "bills", "g1", 0, 123_456_789_012L)
                 .add("", "orders", "g11", 0, 1));
 
-        RemotingCommand answer = describe("g1", "", Consistency.LINEARIZABLE);
+        RemotingCommand response = describe("g1", "", Consistency.LINEARIZABLE);
 
-        assertThat(PageResponseHeader.from(answer.extFields())).isEqualTo(new PageResponseHeader(1, false, false));
-        assertThat(positions(answer))
+        assertThat(PageResponseHeader.from(response.extFields())).isEqualTo(new PageResponseHeader(1, false, false));
+        assertThat(positions(response))
                 .containsExactly(
                         "bills@g1@/0=123456789012", "orders@g1@/2=3", "orders@g1@/9=4", "orders@g1@broker-b/0=5");
         assertThat(positions(describe("g1", "orders@g1", Consistency.STALE))).containsExactly("orders@g1@broker-b/0=5");
@@ -183,10 +183,10 @@ class GroupPagesTest {
     void behindTheLastRowAPageIsEmptyAndTheGroupIsStillThere() throws Exception {
         client.call(served.commit(0, 1));
 
-        RemotingCommand answer = describe("group", "topic@group", Consistency.LINEARIZABLE);
+        RemotingCommand response = describe("group", "topic@group", Consistency.LINEARIZABLE);
 
-        assertThat(positions(answer)).isEmpty();
-        assertThat(PageResponseHeader.from(answer.extFields()).more()).isFalse();
+        assertThat(positions(response)).isEmpty();
+        assertThat(PageResponseHeader.from(response.extFields()).more()).isFalse();
     }
 
     @Test
@@ -211,13 +211,13 @@ class GroupPagesTest {
         String after = "";
         boolean more = true;
         while (more) {
-            RemotingCommand answer = describe("group", after, Consistency.LINEARIZABLE);
-            List<String> page = positions(answer);
+            RemotingCommand response = describe("group", after, Consistency.LINEARIZABLE);
+            List<String> page = positions(response);
             found.addAll(page);
             pages.add(page.size());
             String last = page.get(page.size() - 1);
             after = last.substring(0, last.indexOf("@/"));
-            more = PageResponseHeader.from(answer.extFields()).more();
+            more = PageResponseHeader.from(response.extFields()).more();
         }
 
         assertThat(pages).containsExactly(60_000, 65_000, 65_536, 1);
@@ -246,7 +246,7 @@ class GroupPagesTest {
     }
 
     @Test
-    void withoutALeaderNoPageIsAnswered() throws Exception {
+    void withoutALeaderNoPageIsServed() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
         assertThat(list("", 10, Consistency.LINEARIZABLE).code()).isEqualTo(14);

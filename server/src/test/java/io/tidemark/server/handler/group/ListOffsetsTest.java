@@ -51,10 +51,10 @@ class ListOffsetsTest {
                         .code())
                 .isZero();
 
-        RemotingCommand answer = list("", Consistency.LINEARIZABLE);
+        RemotingCommand response = list("", Consistency.LINEARIZABLE);
 
-        assertThat(PageResponseHeader.from(answer.extFields())).isEqualTo(new PageResponseHeader(2, false, false));
-        assertThat(positions(answer))
+        assertThat(PageResponseHeader.from(response.extFields())).isEqualTo(new PageResponseHeader(2, false, false));
+        assertThat(positions(response))
                 .containsExactlyInAnyOrder(
                         "orders@billing/0=5", "orders@billing@broker-b/3=6", "refunds@audit/0=1 held");
     }
@@ -76,13 +76,13 @@ class ListOffsetsTest {
         String after = "";
         boolean more = true;
         while (more) {
-            RemotingCommand answer = list(after, Consistency.LINEARIZABLE);
-            List<String> page = positions(answer);
+            RemotingCommand response = list(after, Consistency.LINEARIZABLE);
+            List<String> page = positions(response);
             found.addAll(page);
             pages.add(page.size());
             String last = page.get(page.size() - 1);
             after = last.substring(0, last.indexOf('/'));
-            more = PageResponseHeader.from(answer.extFields()).more();
+            more = PageResponseHeader.from(response.extFields()).more();
         }
 
         assertThat(pages).containsExactly(60_000, 60_000, 60_000);
@@ -92,14 +92,14 @@ class ListOffsetsTest {
 
     @Test
     void anEmptyTableIsAnEmptyPage() throws Exception {
-        RemotingCommand answer = list("", Consistency.STALE);
+        RemotingCommand response = list("", Consistency.STALE);
 
-        assertThat(positions(answer)).isEmpty();
-        assertThat(PageResponseHeader.from(answer.extFields())).isEqualTo(new PageResponseHeader(0, true, false));
+        assertThat(positions(response)).isEmpty();
+        assertThat(PageResponseHeader.from(response.extFields())).isEqualTo(new PageResponseHeader(0, true, false));
     }
 
     @Test
-    void withoutALeaderNoPageIsAnswered() throws Exception {
+    void withoutALeaderNoPageIsServed() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
         assertThat(list("", Consistency.LINEARIZABLE).code()).isEqualTo(14);
@@ -114,9 +114,9 @@ class ListOffsetsTest {
                 served.request(RequestCode.LIST_OFFSETS, new ListOffsetsRequestHeader(after, consistency).toFields()));
     }
 
-    private static List<String> positions(RemotingCommand answer) {
-        assertThat(answer.code()).as(answer.remark()).isZero();
-        GroupOffsetsBody body = GroupOffsetsBody.decode(answer.body());
+    private static List<String> positions(RemotingCommand response) {
+        assertThat(response.code()).as(response.remark()).isZero();
+        GroupOffsetsBody body = GroupOffsetsBody.decode(response.body());
         PositionList list = body.positions();
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < list.size(); i++) {

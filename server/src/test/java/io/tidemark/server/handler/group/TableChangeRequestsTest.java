@@ -58,8 +58,8 @@ class TableChangeRequestsTest {
     }
 
     private String offset(String broker, int queueId) throws Exception {
-        RemotingCommand answer = client.call(served.query(broker, queueId, Consistency.STALE));
-        return answer.code() == 0 ? String.valueOf(answer.extFields().get("offset")) : "none";
+        RemotingCommand response = client.call(served.query(broker, queueId, Consistency.STALE));
+        return response.code() == 0 ? String.valueOf(response.extFields().get("offset")) : "none";
     }
 
     @ParameterizedTest
@@ -86,11 +86,11 @@ class TableChangeRequestsTest {
 
     @Test
     void aGroupIsDeletedWithItsOffsetsFromTheNamedBroker() throws Exception {
-        RemotingCommand answer =
+        RemotingCommand response =
                 ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true,bname=broker-a");
 
-        assertThat(answer.code()).isZero();
-        assertThat(answer.extFields().get("changed")).isEqualTo("3");
+        assertThat(response.code()).isZero();
+        assertThat(response.extFields().get("changed")).isEqualTo("3");
         assertThat(offset("", 0)).isEqualTo("none");
         assertThat(offset("broker-b", 0)).isEqualTo("7");
     }
@@ -136,9 +136,9 @@ class TableChangeRequestsTest {
     @ParameterizedTest
     @ValueSource(strings = {"srcGroup=group,destGroup=other", "srcGroup=group,destGroup=other,topic=,offline=true"})
     void withoutATopicAllOfAGroupIsCloned(String fields) throws Exception {
-        RemotingCommand answer = ask(RequestCode.CLONE_GROUP_OFFSET, fields);
+        RemotingCommand response = ask(RequestCode.CLONE_GROUP_OFFSET, fields);
 
-        assertThat(answer.extFields().get("changed")).isEqualTo("4");
+        assertThat(response.extFields().get("changed")).isEqualTo("4");
         ExtFields position = ExtFields.builder()
                 .add("consumerGroup", "other")
                 .add("topic", "topic")
@@ -151,13 +151,13 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void aResetByQueueAndOffsetIsAnsweredAsRocketMqReadsIt() throws Exception {
-        RemotingCommand answer = ask(
+    void aResetByQueueAndOffsetGetsAResponseAsRocketMqReadsIt() throws Exception {
+        RemotingCommand response = ask(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=topic,group=group,queueId=1,offset=5,timestamp=0,isForce=false");
 
-        assertThat(answer.code()).isZero();
-        ResetOffsetBody body = ResetOffsetBody.decode(answer.body(), ResetOffsetBody.class);
+        assertThat(response.code()).isZero();
+        ResetOffsetBody body = ResetOffsetBody.decode(response.body(), ResetOffsetBody.class);
         assertThat(body.getOffsetTable()).containsOnly(Map.entry(new MessageQueue("topic", ServedStore.BROKER, 1), 5L));
         assertThat(offset("", 1)).isEqualTo("5");
         assertThat(served.store.held()).isEqualTo(1);
@@ -166,11 +166,11 @@ class TableChangeRequestsTest {
     @ParameterizedTest
     @CsvSource({"-1, -5, 95 96 97", "-1, -101, 0 0 1", "2, 9223372036854775807, 100 101 9223372036854775807"})
     void aResetByAShiftIsOfOneQueueOrOfAll(int queueId, long shift, String expected) throws Exception {
-        RemotingCommand answer = ask(
+        RemotingCommand response = ask(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=topic,group=group,queueId=%d,shift=%d".formatted(queueId, shift));
 
-        assertThat(answer.code()).as("%s", answer).isZero();
+        assertThat(response.code()).as("%s", response).isZero();
         assertThat(offset("", 0) + " " + offset("", 1) + " " + offset("", 2)).isEqualTo(expected);
     }
 
@@ -182,17 +182,17 @@ class TableChangeRequestsTest {
                 "topic=topic,group=group,queueId=-1,offset=5",
             })
     void aResetByTimeIsRejectedWithTheReason(String fields) throws Exception {
-        RemotingCommand answer = ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
+        RemotingCommand response = ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, fields);
 
-        assertThat(answer.code()).isEqualTo(1);
-        assertThat(answer.remark()).contains("no messages").contains("queueId and offset");
-        assertThat(answer.extFields().get("errorKind")).isEqualTo("REFUSED");
+        assertThat(response.code()).isEqualTo(1);
+        assertThat(response.remark()).contains("no messages").contains("queueId and offset");
+        assertThat(response.extFields().get("errorKind")).isEqualTo("REFUSED");
         assertThat(served.store.held()).isZero();
     }
 
     /** The answer names each queue; that it cannot has to be found before the reset. */
     @Test
-    void aShiftWhoseAnswerFitsNoFrameIsRejectedAndNothingIsReset() throws Exception {
+    void aShiftWhoseResponseFitsNoFrameIsRejectedAndNothingIsReset() throws Exception {
         String topic = "t".repeat(127);
         CommitOffsetsBody.Builder queues = CommitOffsetsBody.builder();
         for (int queueId = 0; queueId <= PositionKey.QUEUE_ID_MAX; queueId++) {
@@ -200,11 +200,11 @@ class TableChangeRequestsTest {
         }
         assertThat(client.call(served.commitBatch(queues)).code()).isZero();
 
-        RemotingCommand answer = ask(
+        RemotingCommand response = ask(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=%s,group=group,bname=%s,shift=-1".formatted(topic, "b".repeat(127)));
 
-        assertThat(answer.extFields().get("errorKind")).as("%s", answer).isEqualTo("REFUSED");
+        assertThat(response.extFields().get("errorKind")).as("%s", response).isEqualTo("REFUSED");
         assertThat(served.store.held()).isZero();
     }
 
@@ -256,9 +256,9 @@ class TableChangeRequestsTest {
                 .build()
                 .encode();
 
-        RemotingCommand answer = client.call(served.request(RequestCode.RESET_OFFSETS, ExtFields.EMPTY, body));
+        RemotingCommand response = client.call(served.request(RequestCode.RESET_OFFSETS, ExtFields.EMPTY, body));
 
-        assertThat(answer.extFields().get("changed")).isEqualTo("2");
+        assertThat(response.extFields().get("changed")).isEqualTo("2");
         assertThat(offset("broker-b", 0)).isEqualTo("2");
         assertThat(served.store.held()).isEqualTo(2);
     }
@@ -307,10 +307,10 @@ class TableChangeRequestsTest {
     void aBadFieldIsNamedAndNothingIsDone(int code, String fields, String field) throws Exception {
         int asked = served.store.asked();
 
-        RemotingCommand answer = ask(code, fields);
+        RemotingCommand response = ask(code, fields);
 
-        assertThat(answer.code()).as("%s", answer).isEqualTo(29);
-        assertThat(answer.remark()).startsWith(field);
+        assertThat(response.code()).as("%s", response).isEqualTo(29);
+        assertThat(response.remark()).startsWith(field);
         assertThat(served.store.asked()).isEqualTo(asked);
     }
 
@@ -318,9 +318,9 @@ class TableChangeRequestsTest {
     void whatTheStoreRejectsIsToldByKind() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.OUTCOME_UNKNOWN, "nobody knows"));
 
-        RemotingCommand answer = ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true");
+        RemotingCommand response = ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true");
 
-        assertThat(answer.code()).isEqualTo(4001);
-        assertThat(answer.extFields().get("errorKind")).isEqualTo("OUTCOME_UNKNOWN");
+        assertThat(response.code()).isEqualTo(4001);
+        assertThat(response.extFields().get("errorKind")).isEqualTo("OUTCOME_UNKNOWN");
     }
 }

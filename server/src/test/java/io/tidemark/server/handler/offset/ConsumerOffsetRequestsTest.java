@@ -40,7 +40,7 @@ class ConsumerOffsetRequestsTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void aCommitIsReadBackAndBothAnswersCarryTheirRevision(SerializeType type) throws Exception {
+    void aCommitIsReadBackAndBothResponsesCarryTheirRevision(SerializeType type) throws Exception {
         RemotingCommand committed =
                 client.call(served.commit(3, 123_456_789_012L).withSerializeType(type));
         RemotingCommand read = client.call(served.query(3).withSerializeType(type));
@@ -109,7 +109,7 @@ class ConsumerOffsetRequestsTest {
     }
 
     @Test
-    void theWholeTableOfTheDefaultBrokerIsAnswered() throws Exception {
+    void theWholeTableOfTheDefaultBrokerIsReturned() throws Exception {
         client.call(served.commit(3, 7));
         client.call(served.commit("broker-b", 0, 9));
 

@@ -85,9 +85,9 @@ class NameServerTest {
     }
 
     private TopicRouteData route(String topic) throws Exception {
-        RemotingCommand answer = ask(GET_ROUTEINFO_BY_TOPIC, "topic", topic);
-        assertThat(answer.code()).as(answer.remark()).isZero();
-        return RemotingSerializable.decode(answer.body(), TopicRouteData.class);
+        RemotingCommand response = ask(GET_ROUTEINFO_BY_TOPIC, "topic", topic);
+        assertThat(response.code()).as(response.remark()).isZero();
+        return RemotingSerializable.decode(response.body(), TopicRouteData.class);
     }
 
     private int queues(String topic) throws Exception {
@@ -169,9 +169,9 @@ class NameServerTest {
     }
 
     private TopicConfig topicConfig(String topic) throws Exception {
-        RemotingCommand answer = ask(GET_TOPIC_CONFIG, "topic", topic, "lo", "true");
-        assertThat(answer.code()).as(answer.remark()).isZero();
-        return RemotingSerializable.decode(answer.body(), TopicConfig.class);
+        RemotingCommand response = ask(GET_TOPIC_CONFIG, "topic", topic, "lo", "true");
+        assertThat(response.code()).as(response.remark()).isZero();
+        return RemotingSerializable.decode(response.body(), TopicConfig.class);
     }
 
     @Test
@@ -198,10 +198,10 @@ class NameServerTest {
 
     @Test
     void thatATopicIsMissingIsNotConcludedFromAStaleRead() throws Exception {
-        RemotingCommand answer = ask(GET_ROUTEINFO_BY_TOPIC, "topic", "%RETRY%g1", "consistency", "stale");
+        RemotingCommand response = ask(GET_ROUTEINFO_BY_TOPIC, "topic", "%RETRY%g1", "consistency", "stale");
 
-        assertThat(answer.code()).isEqualTo(4002);
-        assertThat(answer.extFields().get("stale")).isEqualTo("true");
+        assertThat(response.code()).isEqualTo(4002);
+        assertThat(response.extFields().get("stale")).isEqualTo("true");
     }
 
     @ParameterizedTest
@@ -215,9 +215,9 @@ class NameServerTest {
     @Test
     void aMissingTopicIsTheCallersError() throws Exception {
         for (int code : new int[] {GET_ROUTEINFO_BY_TOPIC, GET_TOPIC_CONFIG}) {
-            RemotingCommand answer = ask(code);
-            assertThat(answer.code()).isEqualTo(29);
-            assertThat(answer.remark()).isEqualTo("topic is missing");
+            RemotingCommand response = ask(code);
+            assertThat(response.code()).isEqualTo(29);
+            assertThat(response.remark()).isEqualTo("topic is missing");
         }
     }
 
@@ -225,12 +225,12 @@ class NameServerTest {
     void withoutALeaderNothingIsToldOfTopics() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
-        for (RemotingCommand answer : List.of(
+        for (RemotingCommand response : List.of(
                 ask(GET_ROUTEINFO_BY_TOPIC, "topic", "%RETRY%g1"),
                 ask(GET_TOPIC_CONFIG, "topic", "orders"),
                 ask(GET_ALL_TOPIC_LIST_FROM_NAMESERVER))) {
-            assertThat(answer.code()).isEqualTo(14);
-            assertThat(answer.remark()).isEqualTo("no leader");
+            assertThat(response.code()).isEqualTo(14);
+            assertThat(response.remark()).isEqualTo("no leader");
         }
         assertThat(ask(GET_BROKER_CLUSTER_INFO).code()).isZero();
     }
@@ -249,8 +249,8 @@ class NameServerTest {
     }
 
     private Set<String> topics(String... namesAndValues) throws Exception {
-        RemotingCommand answer = ask(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, namesAndValues);
-        return RemotingSerializable.decode(answer.body(), TopicList.class).getTopicList();
+        RemotingCommand response = ask(GET_ALL_TOPIC_LIST_FROM_NAMESERVER, namesAndValues);
+        return RemotingSerializable.decode(response.body(), TopicList.class).getTopicList();
     }
 
     @Test

@@ -74,10 +74,10 @@ class ToolQueriesTest {
     }
 
     private <T> T read(Class<T> type, int code, String... namesAndValues) throws Exception {
-        RemotingCommand answer = ask(code, namesAndValues);
-        assertThat(answer.code()).as(answer.remark()).isZero();
-        assertThat(answer.extFields().get("revision")).isEqualTo("1");
-        return RemotingSerializable.decode(answer.body(), type);
+        RemotingCommand response = ask(code, namesAndValues);
+        assertThat(response.code()).as(response.remark()).isZero();
+        assertThat(response.extFields().get("revision")).isEqualTo("1");
+        return RemotingSerializable.decode(response.body(), type);
     }
 
     @Test
@@ -227,10 +227,10 @@ class ToolQueriesTest {
                     fields.add(name, value);
                 }
             }
-            RemotingCommand answer = client.call(served.request(code, fields.build()));
+            RemotingCommand response = client.call(served.request(code, fields.build()));
 
-            assertThat(answer.code()).isEqualTo(29);
-            assertThat(answer.remark()).startsWith(field);
+            assertThat(response.code()).isEqualTo(29);
+            assertThat(response.remark()).startsWith(field);
         }
     }
 
@@ -274,12 +274,12 @@ class ToolQueriesTest {
             assertThat(other.call(bounded.commitBatch(batch)).code()).isZero();
 
             for (int code : new int[] {GET_CONSUME_STATS, GET_BROKER_CONSUME_STATS}) {
-                RemotingCommand answer = other.call(bounded.request(code, ExtFields.of("consumerGroup", "group")));
-                assertThat(answer.code()).isEqualTo(1);
-                assertThat(answer.extFields().get("errorKind")).isEqualTo("REFUSED");
-                assertThat(answer.extFields().get("revision")).isEqualTo("1");
-                assertThat(answer.remark()).contains("does not fit in one frame");
-                assertThat(answer.body()).isEmpty();
+                RemotingCommand response = other.call(bounded.request(code, ExtFields.of("consumerGroup", "group")));
+                assertThat(response.code()).isEqualTo(1);
+                assertThat(response.extFields().get("errorKind")).isEqualTo("REFUSED");
+                assertThat(response.extFields().get("revision")).isEqualTo("1");
+                assertThat(response.remark()).contains("does not fit in one frame");
+                assertThat(response.body()).isEmpty();
             }
         }
     }
@@ -287,9 +287,9 @@ class ToolQueriesTest {
     /** The text that a RocketMQ broker writes, and no JSON: the map's keys are objects. */
     @Test
     void aMapOfQueuesHasObjectsForNames() throws Exception {
-        RemotingCommand answer = ask(GET_CONSUME_STATS, "consumerGroup", "g3", "bname", "broker-b");
+        RemotingCommand response = ask(GET_CONSUME_STATS, "consumerGroup", "g3", "bname", "broker-b");
 
-        assertThat(new String(answer.body(), UTF_8))
+        assertThat(new String(response.body(), UTF_8))
                 .isEqualTo("{\"consumeTps\":0,\"offsetTable\":{"
                         + "{\"brokerName\":\"broker-b\",\"queueId\":0,\"topic\":\"orders\"}:"
                         + "{\"brokerOffset\":77,\"consumerOffset\":77,\"lastTimestamp\":0,\"pullOffset\":77}}}");

@@ -9,33 +9,33 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The in-flight requests of one connection, keyed by opaque. Thread-safe. */
-final class PendingAnswers {
+final class PendingResponses {
 
     private final Map<Integer, CompletableFuture<RemotingCommand>> byOpaque = new ConcurrentHashMap<>();
 
     private final AtomicReference<@Nullable Throwable> end = new AtomicReference<>();
 
-    private volatile boolean anyAnswer;
+    private volatile boolean anyResponse;
     private volatile boolean ended;
 
     CompletableFuture<RemotingCommand> expect(int opaque) {
-        CompletableFuture<RemotingCommand> answer = new CompletableFuture<>();
-        byOpaque.put(opaque, answer);
-        return answer;
+        CompletableFuture<RemotingCommand> response = new CompletableFuture<>();
+        byOpaque.put(opaque, response);
+        return response;
     }
 
     /** Completes the matching request. A late response, whose request has timed out, is dropped. */
-    void complete(RemotingCommand answer) {
-        anyAnswer = true;
-        CompletableFuture<RemotingCommand> waiting = byOpaque.remove(answer.opaque());
+    void complete(RemotingCommand response) {
+        anyResponse = true;
+        CompletableFuture<RemotingCommand> waiting = byOpaque.remove(response.opaque());
         if (waiting != null) {
-            waiting.complete(answer);
+            waiting.complete(response);
         }
     }
 
     /** Returns whether any response has arrived on the connection. */
-    boolean hasHadAnswer() {
-        return anyAnswer;
+    boolean hasHadResponse() {
+        return anyResponse;
     }
 
     boolean isEmpty() {
@@ -66,6 +66,6 @@ final class PendingAnswers {
     void failAll() {
         ended = true;
         Throwable cause = end();
-        byOpaque.values().forEach(answer -> answer.completeExceptionally(cause));
+        byOpaque.values().forEach(response -> response.completeExceptionally(cause));
     }
 }

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * Application callbacks run here and not on the network thread, so a callback that blocks delays other futures but not
  * connections, deadlines or blocking calls.
  */
-final class AnswerThread implements AutoCloseable {
+final class ResponseThread implements AutoCloseable {
 
     /** How long {@link #close} waits for callbacks that are still running. */
-    private static final Duration LAST_ANSWERS = Duration.ofSeconds(1);
+    private static final Duration LAST_RESPONSES = Duration.ofSeconds(1);
 
     private final EventExecutor executor =
             new DefaultEventExecutor(new DefaultThreadFactory("tidemark-client-answers", true));
@@ -37,7 +37,7 @@ final class AnswerThread implements AutoCloseable {
      *
      * @param positionsMax the number of queued positions at which {@link #requireCapacity} fails
      */
-    AnswerThread(int positionsMax) {
+    ResponseThread(int positionsMax) {
         this.positionsMax = positionsMax;
     }
 
@@ -56,9 +56,9 @@ final class AnswerThread implements AutoCloseable {
     }
 
     /** Returns a future for the application, completed on this thread. Cancelling it does not cancel the request. */
-    <T> CompletableFuture<T> handOut(int positions, CompletableFuture<T> answer) {
+    <T> CompletableFuture<T> handOut(int positions, CompletableFuture<T> result) {
         HandedOut<T> seen = new HandedOut<>(executor);
-        CompletableFuture<T> unused = answer.whenComplete((value, failure) -> {
+        CompletableFuture<T> unused = result.whenComplete((value, failure) -> {
             positionsWaiting.addAndGet(positions);
             execute(() -> {
                 positionsWaiting.addAndGet(-positions);
@@ -80,9 +80,9 @@ final class AnswerThread implements AutoCloseable {
     /** Delivers the queued results and stops the thread. */
     @Override
     public void close() {
-        Future<?> ended = executor.shutdownGracefully(0, LAST_ANSWERS.toMillis(), TimeUnit.MILLISECONDS);
+        Future<?> ended = executor.shutdownGracefully(0, LAST_RESPONSES.toMillis(), TimeUnit.MILLISECONDS);
         if (!executor.inEventLoop()) {
-            ended.awaitUninterruptibly(LAST_ANSWERS.toMillis());
+            ended.awaitUninterruptibly(LAST_RESPONSES.toMillis());
         }
     }
 

@@ -33,13 +33,13 @@ import org.jspecify.annotations.Nullable;
  * A response, with one decoding method per kind of request. Each method throws the {@link TidemarkException} that
  * matches an error response, or {@link InvalidFieldException} if the response is malformed.
  */
-final class Answer {
+final class NodeResponse {
 
     private final Request request;
     private final RemotingCommand command;
     private final ServerAddress from;
 
-    Answer(Request request, RemotingCommand command, ServerAddress from) {
+    NodeResponse(Request request, RemotingCommand command, ServerAddress from) {
         this.request = request;
         this.command = command;
         this.from = from;
@@ -47,7 +47,7 @@ final class Answer {
 
     /** Decodes the result of a request from its response. */
     interface Reader<T> {
-        T read(Answer answer) throws TidemarkException;
+        T read(NodeResponse response) throws TidemarkException;
     }
 
     /** Decodes this response with the reader. A malformed response counts as no response. */
@@ -55,7 +55,7 @@ final class Answer {
         try {
             return reader.read(this);
         } catch (InvalidFieldException | InvalidPositionException e) {
-            throw request.unanswered("the response from " + from + " cannot be read: " + e.getMessage(), e);
+            throw request.noResponse("the response from " + from + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -146,14 +146,14 @@ final class Answer {
         BrokerListBody body = BrokerListBody.decode(command.body());
         return new BrokerList(
                 body.supported(),
-                body.brokers().stream().map(Answer::brokerStatus).toList());
+                body.brokers().stream().map(NodeResponse::brokerStatus).toList());
     }
 
     /** Returns the brokers that are observing. A node that does not know the request has none. */
     List<BrokerStatus> observingBrokers() throws TidemarkException {
         return listedBrokers().stream()
                 .filter(BrokerListBody.Broker::observing)
-                .map(Answer::brokerStatus)
+                .map(NodeResponse::brokerStatus)
                 .toList();
     }
 

@@ -1,11 +1,11 @@
 package io.tidemark.server.request;
 
 /** A response body would not fit in one frame, so the request is rejected. */
-public final class AnswerTooLargeException extends RuntimeException {
+public final class ResponseTooLargeException extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
 
-    public AnswerTooLargeException(int bodyBytesMax) {
+    public ResponseTooLargeException(int bodyBytesMax) {
         super("bodyBytesMax=" + bodyBytesMax);
     }
 }

@@ -11,7 +11,7 @@ import io.tidemark.core.protocol.ResponseCode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class RepeatedAnswersTest {
+class RepeatedResponsesTest {
 
     private static final RemotingCommand REQUEST =
             RemotingCommand.request(RequestCode.UPDATE_CONSUMER_OFFSET, 7, ExtFields.EMPTY);
@@ -19,38 +19,38 @@ class RepeatedAnswersTest {
     @Test
     void theFirstOfSeveralCommitsIsTheOneThatCounted() {
         Frame first = committed(11);
-        assertThat(RepeatedAnswers.choose(List.of(committed(12), first, committed(14))))
+        assertThat(RepeatedResponses.choose(List.of(committed(12), first, committed(14))))
                 .isSameAs(first);
     }
 
     @Test
     void aRejectedCopyDidNothingWhenAnotherOneWasCarriedOut() {
         Frame carriedOut = committed(12);
-        assertThat(RepeatedAnswers.choose(List.of(rejected(), carriedOut))).isSameAs(carriedOut);
+        assertThat(RepeatedResponses.choose(List.of(rejected(), carriedOut))).isSameAs(carriedOut);
     }
 
     @Test
     void nobodyKnowsTheWholeWhenOneOutcomeIsUnknown() {
-        Frame unknown = answer(ResponseCode.OUTCOME_UNKNOWN, AnswerHeader.error(ErrorKind.OUTCOME_UNKNOWN));
-        assertThat(RepeatedAnswers.choose(List.of(rejected(), committed(12), unknown)))
+        Frame unknown = response(ResponseCode.OUTCOME_UNKNOWN, AnswerHeader.error(ErrorKind.OUTCOME_UNKNOWN));
+        assertThat(RepeatedResponses.choose(List.of(rejected(), committed(12), unknown)))
                 .isSameAs(unknown);
     }
 
     @Test
     void nothingWasDoneWhenAllCopiesWereRejected() {
         Frame rejected = rejected();
-        assertThat(RepeatedAnswers.choose(List.of(rejected, rejected()))).isSameAs(rejected);
+        assertThat(RepeatedResponses.choose(List.of(rejected, rejected()))).isSameAs(rejected);
     }
 
     private static Frame committed(long revision) {
-        return answer(ResponseCode.SUCCESS, AnswerHeader.success(revision));
+        return response(ResponseCode.SUCCESS, AnswerHeader.success(revision));
     }
 
     private static Frame rejected() {
-        return answer(ResponseCode.SERVICE_NOT_AVAILABLE, AnswerHeader.error(ErrorKind.UNAVAILABLE));
+        return response(ResponseCode.SERVICE_NOT_AVAILABLE, AnswerHeader.error(ErrorKind.UNAVAILABLE));
     }
 
-    private static Frame answer(int code, AnswerHeader header) {
+    private static Frame response(int code, AnswerHeader header) {
         return Frame.of(RemotingCommand.response(REQUEST, code, null, header.toFields()));
     }
 }

@@ -14,11 +14,11 @@ import java.io.IOException;
  * Completes the pending request for each response frame. Any other input closes the connection. Runs on the network
  * thread.
  */
-final class AnswerHandler extends ChannelInboundHandlerAdapter {
+final class ResponseHandler extends ChannelInboundHandlerAdapter {
 
-    private final PendingAnswers pending;
+    private final PendingResponses pending;
 
-    AnswerHandler(PendingAnswers pending) {
+    ResponseHandler(PendingResponses pending) {
         this.pending = pending;
     }
 
@@ -31,11 +31,11 @@ final class AnswerHandler extends ChannelInboundHandlerAdapter {
     public void channelRead(ChannelHandlerContext context, Object message) throws MalformedFrameException, IOException {
         ByteBuf frame = (ByteBuf) message;
         try {
-            RemotingCommand answer = RemotingFrameCodec.decode(frame.nioBuffer());
-            if (!answer.isResponse()) {
-                throw new IOException("expected a response, got " + answer);
+            RemotingCommand response = RemotingFrameCodec.decode(frame.nioBuffer());
+            if (!response.isResponse()) {
+                throw new IOException("expected a response, got " + response);
             }
-            pending.complete(answer);
+            pending.complete(response);
         } finally {
             frame.release();
         }

@@ -12,7 +12,7 @@ import io.tidemark.server.request.RequestExchange;
  * @param stale whether the read was stale instead of linearizable
  * @param bodyBytesMax the largest body that fits in a frame
  */
-public record TableAnswer(RequestExchange exchange, FrozenOffsets table, boolean stale, int bodyBytesMax) {
+public record ScanResponder(RequestExchange exchange, FrozenOffsets table, boolean stale, int bodyBytesMax) {
 
     public long revision() {
         return table.summary().index();

@@ -11,24 +11,24 @@ import java.util.List;
  * <p>When one outcome is unknown, nobody knows the whole. Otherwise the request was carried out for the first time at
  * the least revision, and each copy after that changed nothing; and if all were refused, nothing was done.
  */
-final class RepeatedAnswers {
+final class RepeatedResponses {
 
-    private RepeatedAnswers() {}
+    private RepeatedResponses() {}
 
-    static Frame choose(List<Frame> answers) {
-        return answers.stream()
-                .min(Comparator.comparingInt(RepeatedAnswers::rank).thenComparingLong(RepeatedAnswers::revision))
+    static Frame choose(List<Frame> responses) {
+        return responses.stream()
+                .min(Comparator.comparingInt(RepeatedResponses::rank).thenComparingLong(RepeatedResponses::revision))
                 .orElseThrow();
     }
 
-    private static int rank(Frame answer) {
-        if (answer.command().code() == ResponseCode.OUTCOME_UNKNOWN) {
+    private static int rank(Frame response) {
+        if (response.command().code() == ResponseCode.OUTCOME_UNKNOWN) {
             return 0;
         }
-        return revision(answer) == AnswerHeader.NO_REVISION ? 2 : 1;
+        return revision(response) == AnswerHeader.NO_REVISION ? 2 : 1;
     }
 
-    private static long revision(Frame answer) {
-        return AnswerHeader.from(answer.command().extFields()).revision();
+    private static long revision(Frame response) {
+        return AnswerHeader.from(response.command().extFields()).revision();
     }
 }
