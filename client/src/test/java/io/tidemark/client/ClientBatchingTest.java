@@ -21,7 +21,7 @@ class ClientBatchingTest {
     private final ScriptedMember n1 = cluster.n1;
 
     @Test
-    void onlyTheNewestOfWhatWaitsIsSentAndOneIsUnderWay() throws Exception {
+    void onlyTheNewestOfWhatWaitsIsSentAndOneIsInFlight() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().build()) {
             CompletableFuture<Long> first = client.commitAsync(at(0, 1));
@@ -42,7 +42,7 @@ class ClientBatchingTest {
     }
 
     @Test
-    void whatComesWhileBatchesAreUnderWayGoesInOneFrame() throws Exception {
+    void whatComesWhileBatchesAreInFlightGoesInOneFrame() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().batchesUnderWayMax(1).build()) {
             CompletableFuture<Long> first = client.commitAsync(at(0, 1));

@@ -57,7 +57,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void onlyOneCommitOfAPositionIsUnderWay() {
+    void onlyOneCommitOfAPositionIsInFlight() {
         CommitFrame sent = frame("a=1", first);
         add("a=2");
         add("b=1");

@@ -84,7 +84,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void closeCompletesWhatIsUnderWayAndLetsNobodyElseIn() throws Exception {
+    void closeCompletesWhatIsInFlightAndLetsNobodyElseIn() throws Exception {
         Holding holding = new Holding(n1);
         TidemarkClient client = cluster.client().batchesUnderWayMax(1).build();
         CompletableFuture<Long> inFlight = client.commitAsync(at(0, 1));

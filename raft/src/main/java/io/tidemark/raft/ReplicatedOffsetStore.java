@@ -364,7 +364,7 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
                 parts.tableCapacity.filled(),
                 batcher.queuedPositions(),
                 batcher.queuedBytes(),
-                batcher.entriesUnderWay(),
+                batcher.entriesInFlight(),
                 reads.queuedPositions(),
                 parts.diskSpace.logBytes(),
                 parts.diskSpace.freeBytes(),

@@ -13,7 +13,7 @@ import java.util.List;
  *     cannot create positions
  * @param queuedPositions positions of commits that wait to be proposed
  * @param queuedBytes the encoded size of those commits
- * @param entriesUnderWay batches in flight: proposed, but without a result
+ * @param entriesInFlight batches in flight: proposed, but without a result
  * @param queuedReadPositions positions requested by waiting reads
  * @param logBytes the log's size on disk, updated every second
  * @param logDiskFreeBytes free space on the log's disk
@@ -26,7 +26,7 @@ public record StoreFigures(
         double tableFilled,
         long queuedPositions,
         long queuedBytes,
-        int entriesUnderWay,
+        int entriesInFlight,
         long queuedReadPositions,
         long logBytes,
         long logDiskFreeBytes,

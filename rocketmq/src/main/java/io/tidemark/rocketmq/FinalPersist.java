@@ -20,14 +20,14 @@ final class FinalPersist {
 
     private final String group;
     private final LocalOffsets offsets;
-    private final CommitsUnderWay underWay;
+    private final CommitsInFlight inFlight;
     private final QueueCommits commits;
     private final Duration waitMax;
 
-    FinalPersist(String group, LocalOffsets offsets, CommitsUnderWay underWay, QueueCommits commits, Duration waitMax) {
+    FinalPersist(String group, LocalOffsets offsets, CommitsInFlight inFlight, QueueCommits commits, Duration waitMax) {
         this.group = group;
         this.offsets = offsets;
-        this.underWay = underWay;
+        this.inFlight = inFlight;
         this.commits = commits;
         this.waitMax = waitMax;
     }
@@ -40,7 +40,7 @@ final class FinalPersist {
                 if (!mqs.isEmpty()) {
                     commits.persistAll(mqs, !again);
                 }
-                again = underWay.awaitAll(deadlineNanos)
+                again = inFlight.awaitAll(deadlineNanos)
                         && isWorthAnotherTry(mqs)
                         && System.nanoTime() + PAUSE.toNanos() < deadlineNanos;
                 if (again) {
@@ -59,7 +59,7 @@ final class FinalPersist {
     }
 
     private void logUncommitted() {
-        for (MessageQueue mq : underWay.pending()) {
+        for (MessageQueue mq : inFlight.pending()) {
             LOG.warn(
                     "group={} {}: the last offset={} got no response within {}; it may or may not be committed",
                     group,

@@ -29,7 +29,7 @@ final class QueueCommits {
     private final String group;
     private final ClusterOffsets cluster;
     private final LocalOffsets offsets;
-    private final CommitsUnderWay underWay;
+    private final CommitsInFlight inFlight;
 
     /** How long after this consumer acquires a queue its former owner may still commit. */
     private final Duration lateness;
@@ -38,11 +38,11 @@ final class QueueCommits {
     private volatile long outageUntilNanos = System.nanoTime();
 
     QueueCommits(
-            String group, ClusterOffsets cluster, LocalOffsets offsets, CommitsUnderWay underWay, Duration lateness) {
+            String group, ClusterOffsets cluster, LocalOffsets offsets, CommitsInFlight inFlight, Duration lateness) {
         this.group = group;
         this.cluster = cluster;
         this.offsets = offsets;
-        this.underWay = underWay;
+        this.inFlight = inFlight;
         this.lateness = lateness;
     }
 
@@ -76,7 +76,7 @@ final class QueueCommits {
             boolean named = mqs.contains(mq);
             if (named || queue.isDueUnnamed()) {
                 sendDue(mq, queue, named && again && queue.isYoungerThan(lateness), sent);
-            } else if (!underWay.contains(mq)) {
+            } else if (!inFlight.contains(mq)) {
                 offsets.forgetIfDispensable(mq, queue);
             }
         });
@@ -109,7 +109,7 @@ final class QueueCommits {
         }
         long begunNanos = System.nanoTime();
         try {
-            boolean completed = underWay.await(mq);
+            boolean completed = inFlight.await(mq);
             if (!completed) {
                 LOG.warn("group={} {}: the queue was released before its last commit completed", group, mq);
             }
@@ -139,7 +139,7 @@ final class QueueCommits {
             MessageQueue mq, @Nullable QueueOffset queue, CommitAttempt attempt) {
         CompletableFuture<Optional<Throwable>> end =
                 commit(mq, attempt.offset()).handle((revision, failure) -> settle(mq, queue, attempt, failure));
-        underWay.add(mq, end);
+        inFlight.add(mq, end);
         return end;
     }
 

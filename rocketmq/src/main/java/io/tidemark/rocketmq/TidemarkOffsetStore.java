@@ -126,7 +126,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
     private final String group;
     private final BooleanSupplier shuttingDown;
     private final LocalOffsets offsets = new LocalOffsets();
-    private final CommitsUnderWay underWay;
+    private final CommitsInFlight inFlight;
     private final QueueCommits commits;
     private final FinalPersist finalPersist;
     private final ResumePolicy resumePolicy;
@@ -183,9 +183,9 @@ public final class TidemarkOffsetStore implements OffsetStore {
             Function<OffsetStore, Optional<BrokerOffsets>> brokerLookup) {
         this.group = RowKey.requireGroup(group);
         this.shuttingDown = shuttingDown;
-        this.underWay = new CommitsUnderWay(HANDOVER_WAIT);
-        this.commits = new QueueCommits(group, cluster, offsets, underWay, lateness);
-        this.finalPersist = new FinalPersist(group, offsets, underWay, commits, shutdownWait);
+        this.inFlight = new CommitsInFlight(HANDOVER_WAIT);
+        this.commits = new QueueCommits(group, cluster, offsets, inFlight, lateness);
+        this.finalPersist = new FinalPersist(group, offsets, inFlight, commits, shutdownWait);
         Supplier<Optional<BrokerOffsets>> brokers = () -> brokerLookup.apply(this);
         this.resumePolicy = new ResumePolicy(group, cluster, brokers);
         this.brokerCopy = new BrokerCopy(group, brokers);
@@ -331,7 +331,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
                     LOG.warn("group={} {}: offset={} was not committed: {}", group, mq, offset, why.toString())));
             return;
         }
-        Optional<Throwable> failure = CommitsUnderWay.await(end);
+        Optional<Throwable> failure = CommitsInFlight.await(end);
         if (failure.isPresent()) {
             throw new MQClientException(
                     "group=" + group + " " + mq + ": offset=" + offset + " was not committed", failure.get());
@@ -350,7 +350,7 @@ public final class TidemarkOffsetStore implements OffsetStore {
         QueueOffset reading = offsets.beginRead(mq);
         ResumePoint found = ResumePoint.NONE;
         try {
-            if (!underWay.await(mq)) {
+            if (!inFlight.await(mq)) {
                 LOG.warn("group={} {}: cannot read its offset while its last commit is in flight", group, mq);
                 return ERROR;
             }

@@ -167,7 +167,7 @@ class PersistTest {
     }
 
     @Test
-    void anOffsetThatComesBackIsSentAgainWhenThatFailedWhileAnotherWasUnderWay() {
+    void anOffsetThatComesBackIsSentAgainWhenThatFailedWhileAnotherWasInFlight() {
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         cluster.keepWaiting();

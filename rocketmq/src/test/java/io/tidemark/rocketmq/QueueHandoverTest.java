@@ -155,7 +155,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aRejectionInTheClientHidesNoCommitThatIsUnderWay() throws Exception {
+    void aRejectionInTheClientHidesNoCommitThatIsInFlight() throws Exception {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
@@ -189,8 +189,8 @@ class QueueHandoverTest {
     @Test
     void whileTheClusterIsAwayNoFurtherQueueIsWaitedFor() {
         LocalOffsets offsets = new LocalOffsets();
-        CommitsUnderWay underWay = new CommitsUnderWay(Duration.ofMillis(50));
-        QueueCommits commits = new QueueCommits("billing", cluster, offsets, underWay, Duration.ZERO);
+        CommitsInFlight inFlight = new CommitsInFlight(Duration.ofMillis(50));
+        QueueCommits commits = new QueueCommits("billing", cluster, offsets, inFlight, Duration.ZERO);
         cluster.keepWaiting();
         for (MessageQueue mq : List.of(Q0, Q1)) {
             offsets.update(mq, 10, false);

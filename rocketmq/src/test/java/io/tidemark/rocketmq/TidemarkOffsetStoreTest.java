@@ -192,7 +192,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void aReadComesBehindTheCommitThatIsUnderWay() throws Exception {
+    void aReadComesBehindTheCommitThatIsInFlight() throws Exception {
         cluster.table.put(KEY0, 7L);
         cluster.keepWaiting();
         store.updateOffset(Q0, 3, false);

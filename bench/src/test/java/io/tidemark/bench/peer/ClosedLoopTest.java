@@ -17,19 +17,19 @@ class ClosedLoopTest {
     private static final Duration SHORT = Duration.ofMillis(200);
 
     @Test
-    void aSlotHasOneOperationUnderWayAtMost() throws InterruptedException {
-        Set<Integer> underWay = ConcurrentHashMap.newKeySet();
+    void aSlotHasOneOperationInFlightAtMost() throws InterruptedException {
+        Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
         AtomicInteger doubled = new AtomicInteger();
 
         Speed speed = ClosedLoop.run(4, Duration.ZERO, SHORT, slot -> {
-            if (!underWay.add(slot)) {
+            if (!inFlight.add(slot)) {
                 doubled.incrementAndGet();
             }
-            return later().thenRun(() -> underWay.remove(slot));
+            return later().thenRun(() -> inFlight.remove(slot));
         });
 
         assertThat(doubled).hasValue(0);
-        assertThat(underWay).as("all have ended").isEmpty();
+        assertThat(inFlight).as("all have ended").isEmpty();
         assertThat(speed.perSecond()).isPositive();
         assertThat(speed.p50Millis()).isGreaterThanOrEqualTo(1).isLessThanOrEqualTo(speed.p99Millis());
     }

@@ -21,7 +21,7 @@ import java.util.function.LongSupplier;
  */
 final class MembershipChanges {
 
-    static final AdminResult UNDER_WAY = AdminResult.askAgain(
+    static final AdminResult IN_FLIGHT = AdminResult.askAgain(
             "a membership change is in progress; try again, or restart the leader if it does not finish");
 
     private final Members members;
@@ -70,8 +70,8 @@ final class MembershipChanges {
      * member that can never be started.
      */
     AdminResult add(MemberAddress member) throws InterruptedException {
-        if (isUnderWay()) {
-            return UNDER_WAY;
+        if (isInFlight()) {
+            return IN_FLIGHT;
         }
         String nodeId = member.nodeId();
         PeerId peer = new PeerId(member.endpoint(), 0);
@@ -116,7 +116,7 @@ final class MembershipChanges {
 
     /** Changes the address of a member. */
     AdminResult update(MemberAddress member) throws InterruptedException {
-        return isUnderWay() ? UNDER_WAY : move.step(member.nodeId(), new PeerId(member.endpoint(), 0));
+        return isInFlight() ? IN_FLIGHT : move.step(member.nodeId(), new PeerId(member.endpoint(), 0));
     }
 
     /** Promotes a learner to voter once it has caught up. */
@@ -259,14 +259,14 @@ final class MembershipChanges {
             // name.
             return AdminResult.rejected(members.unknown(nodeId) + "; to make it a member, add it first");
         }
-        if (isUnderWay()) {
-            return UNDER_WAY;
+        if (isInFlight()) {
+            return IN_FLIGHT;
         }
         return step.take(nodeId, known.get());
     }
 
     /** Whether a membership change is in progress. */
-    boolean isUnderWay() {
+    boolean isInFlight() {
         return group.isChanging() || members.committed(group.committedIndex()).isEmpty();
     }
 }

@@ -146,7 +146,7 @@ public final class NodeAdministration implements AutoCloseable {
         } else if (request instanceof RemoveMember remove) {
             return membership.remove(remove.nodeId());
         } else if (request instanceof UpgradeCluster) {
-            return membership.isUnderWay() ? MembershipChanges.UNDER_WAY : upgrade.upgrade();
+            return membership.isInFlight() ? MembershipChanges.IN_FLIGHT : upgrade.upgrade();
         } else if (request instanceof ReplaceMember replace) {
             return membership.replace(replace.nodeId());
         } else if (request instanceof TransferLeadership move) {

@@ -75,7 +75,7 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
     /** Returns the number of the log write in progress, counted from 1, or 0 if there is none. Never blocks. */
     public long logWriteInFlight() {
         VerifiedLogStorage present = log;
-        return present == null ? 0 : present.writeUnderWay();
+        return present == null ? 0 : present.writeInFlight();
     }
 
     @Override

@@ -76,7 +76,7 @@ final class VerifiedLogStorage implements LogStorage {
     /** The number of writes started. Accessed only by the log thread. */
     private long writes;
 
-    private volatile long writeUnderWay;
+    private volatile long writeInFlight;
 
     /**
      * Creates the storage.
@@ -342,14 +342,14 @@ final class VerifiedLogStorage implements LogStorage {
     }
 
     /** Returns the number of the write in progress, counted from 1, or 0 if there is none. Never blocks. */
-    long writeUnderWay() {
-        return writeUnderWay;
+    long writeInFlight() {
+        return writeInFlight;
     }
 
     private boolean change(String what, Change change) {
         open.readLock().lock();
         try {
-            writeUnderWay = ++writes;
+            writeInFlight = ++writes;
             if (log == null || end == null) {
                 LOG.warn("cannot {}: the log is closed directory={}", what, directory.log());
                 return false;
@@ -361,7 +361,7 @@ final class VerifiedLogStorage implements LogStorage {
             LOG.error("cannot {} directory={}", what, directory.log(), e);
             return false;
         } finally {
-            writeUnderWay = 0;
+            writeInFlight = 0;
             open.readLock().unlock();
         }
     }

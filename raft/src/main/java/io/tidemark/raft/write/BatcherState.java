@@ -155,7 +155,7 @@ final class BatcherState {
         return holder == Holder.NONE;
     }
 
-    int entriesUnderWay() {
+    int entriesInFlight() {
         lock.lock();
         try {
             return window.size();

@@ -135,8 +135,8 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     }
 
     /** Returns the number of entries in flight. */
-    public int entriesUnderWay() {
-        return state.entriesUnderWay();
+    public int entriesInFlight() {
+        return state.entriesInFlight();
     }
 
     /** Returns why a broker's write should be rejected now, before it is decoded; or null. Thread-safe. */
@@ -265,7 +265,7 @@ public final class OffsetCommitBatcher implements AutoCloseable {
     private void propose(BatcherState.Turn turn) {
         Leadership.View view = turn.view();
         boolean alone = queue.head().isExclusive();
-        if (alone && state.entriesUnderWay() > 0) {
+        if (alone && state.entriesInFlight() > 0) {
             return; // it reached the head during this turn, so the next turn drains the window
         }
         CommitBatchBuilder.Batch made = builder.take(queue, view, turn.writesMax());

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 class LogStallWatchTest {
 
     private final Troubles troubles = new Troubles();
-    private long underWay;
+    private long inFlight;
     private final List<BooleanSupplier> handOvers = new ArrayList<>();
-    private final LogStallWatch watch = new LogStallWatch(() -> underWay, handOvers::add, troubles, Path.of("/log"));
+    private final LogStallWatch watch = new LogStallWatch(() -> inFlight, handOvers::add, troubles, Path.of("/log"));
 
     private void sees(long... writes) {
         for (long write : writes) {
-            underWay = write;
+            inFlight = write;
             watch.check();
         }
     }

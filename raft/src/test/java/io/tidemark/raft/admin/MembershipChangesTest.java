@@ -464,7 +464,7 @@ class MembershipChangesTest {
     // ---- all ----
 
     @Test
-    void nothingIsBegunWhileAChangeIsUnderWay() throws InterruptedException {
+    void nothingIsBegunWhileAChangeIsInFlight() throws InterruptedException {
         group.runs(4);
         group.changes();
         requireAskAgain(changes.add(member("n4", 4)), "in progress");

@@ -103,7 +103,7 @@ class PeerConnectionsTest {
     }
 
     @Test
-    void closingWaitsForTheConnectThatIsUnderWayAndNoOtherOneFollows() throws InterruptedException {
+    void closingWaitsForTheConnectThatIsInFlightAndNoOtherOneFollows() throws InterruptedException {
         CountDownLatch connecting = new CountDownLatch(1);
         CountDownLatch connected = new CountDownLatch(1);
         ScriptedPeers peers = new ScriptedPeers(List.of(SECOND, THIRD)) {

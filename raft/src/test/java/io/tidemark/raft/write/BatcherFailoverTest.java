@@ -53,7 +53,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void afterAFailureNothingIsProposedUntilAllUnderWayIsSettled() throws InterruptedException {
+    void afterAFailureNothingIsProposedUntilAllInFlightIsSettled() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.follow(OTHER, 1);
         RecordingCommit first = commit("first", "a", 1);
@@ -158,7 +158,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void whatIsUnderWayToALeaderThatIsReplacedForItsSilenceIsGivenUp() throws InterruptedException {
+    void whatIsInFlightToALeaderThatIsReplacedForItsSilenceIsGivenUp() throws InterruptedException {
         leadership.follow(OTHER, 1);
         RecordingCommit orphan = commit("orphan", "a", 1);
         ProposedBatch batch = next(forwarded);
@@ -187,15 +187,15 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void nothingTakesAnotherRouteWhileSomethingIsUnderWayOnTheOld() throws InterruptedException {
+    void nothingTakesAnotherRouteWhileSomethingIsInFlightOnTheOld() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
-        RecordingCommit underWay = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("under way", "a", 1);
         ProposedBatch one = next(ownLog);
         leadership.follow(OTHER, 2);
         RecordingCommit later = commit("later", "a", 2);
         one.applied(3, 1);
         next(forwarded).applied(4, 1);
-        assertThat(List.of(underWay.result(), later.result())).containsExactly("committed@3", "committed@4");
+        assertThat(List.of(inFlight.result(), later.result())).containsExactly("committed@3", "committed@4");
     }
 }

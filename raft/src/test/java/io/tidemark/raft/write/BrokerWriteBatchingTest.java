@@ -68,11 +68,11 @@ class BrokerWriteBatchingTest extends BatcherFixture {
         for (int i = 1; i < 16 * 8; i++) {
             next(ownLog);
         }
-        assertThat(batcher.entriesUnderWay()).isEqualTo(16 * 8);
+        assertThat(batcher.entriesInFlight()).isEqualTo(16 * 8);
 
         apply(first);
         next(ownLog);
-        assertThat(batcher.entriesUnderWay()).isEqualTo(16 * 8);
+        assertThat(batcher.entriesInFlight()).isEqualTo(16 * 8);
     }
 
     @Test

@@ -58,7 +58,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aChangeKeepsItsPlaceAmongTheCommitsAndIsUnderWayAlone() throws InterruptedException {
+    void aChangeKeepsItsPlaceAmongTheCommitsAndIsInFlightAlone() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit before = commit("a", 1);
         ProposedBatch one = next(ownLog);

@@ -40,7 +40,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void commitsShareAnEntryWhenTheFirstBurstEndsThoughNothingIsUnderWay() throws InterruptedException {
+    void commitsShareAnEntryWhenTheFirstBurstEndsThoughNothingIsInFlight() throws InterruptedException {
         leadership.lead(1);
         commit("nothing else is to wake it up", "a", 1);
         next(ownLog).applied(1, 1);
@@ -168,7 +168,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     void beyondTheBoundACommitIsRejectedAsBusyAtOnce() throws InterruptedException {
         restart(1, 2, 1000);
         leadership.lead(1);
-        RecordingCommit underWay = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("under way", "a", 1);
         ProposedBatch one = next(ownLog);
         RecordingCommit second = commit("second", "b", 1);
         RecordingCommit third = commit("third", "c", 1);
@@ -177,7 +177,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         assertThat(beyond.result()).isEqualTo("BUSY");
         one.applied(1, 1);
         next(ownLog).applied(2, 1);
-        assertThat(List.of(underWay.result(), second.result(), third.result()))
+        assertThat(List.of(inFlight.result(), second.result(), third.result()))
                 .containsExactly("committed@1", "committed@2", "committed@2");
     }
 
@@ -211,7 +211,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     @Test
     void whatComesWhileItDrainsIsRejectedForCertainAndWhatCameBeforeGetsAResponse() throws Exception {
         leadership.lead(1);
-        RecordingCommit underWay = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("under way", "a", 1);
         ProposedBatch one = next(ownLog);
         RecordingCommit queued = commit("queued", "b", 2);
         CompletableFuture<Boolean> drained = new CompletableFuture<>();
@@ -231,21 +231,21 @@ class OffsetCommitBatcherTest extends BatcherFixture {
         stopping.join();
 
         assertThat(drained.get()).isTrue();
-        assertThat(List.of(underWay.result(), queued.result())).containsExactly("committed@7", "committed@8");
+        assertThat(List.of(inFlight.result(), queued.result())).containsExactly("committed@7", "committed@8");
     }
 
     @Test
-    void closeRejectsWhatWaitsAndTellsWhatIsUnderWayThatItsOutcomeIsUnknown() throws InterruptedException {
+    void closeRejectsWhatWaitsAndTellsWhatIsInFlightThatItsOutcomeIsUnknown() throws InterruptedException {
         leadership.lead(1);
-        RecordingCommit underWay = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("under way", "a", 1);
         next(ownLog);
         RecordingCommit waiting = commit("waiting", "b", 1);
         batcher.close();
-        assertThat(List.of(underWay.result(), waiting.result())).containsExactly("OUTCOME_UNKNOWN", "UNAVAILABLE");
+        assertThat(List.of(inFlight.result(), waiting.result())).containsExactly("OUTCOME_UNKNOWN", "UNAVAILABLE");
     }
 
     @Test
-    void closeCompletesWhatWasReturnedWhileOthersWereUnderWay() throws InterruptedException {
+    void closeCompletesWhatWasReturnedWhileOthersWereInFlight() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
         RecordingCommit first = commit("first", "a", 1);

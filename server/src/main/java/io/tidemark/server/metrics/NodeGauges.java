@@ -137,7 +137,7 @@ final class NodeGauges {
         gauge(
                 "entries.under.way",
                 "Batches in flight: proposed and not yet completed",
-                moment -> moment.figures().entriesUnderWay());
+                moment -> moment.figures().entriesInFlight());
     }
 
     private void storage() {

@@ -15,14 +15,14 @@ import org.apache.rocketmq.common.message.MessageQueue;
  * The in-flight commits, including those of queues that the consumer has released. Tracks only the latest commit of
  * each queue, because the client applies a position's commits in order. Thread-safe.
  */
-final class CommitsUnderWay {
+final class CommitsInFlight {
 
     private final ConcurrentMap<MessageQueue, CompletableFuture<?>> latest = new ConcurrentHashMap<>();
 
     private final Duration waitMax;
 
     /** @param waitMax how long to wait for one queue's commit */
-    CommitsUnderWay(Duration waitMax) {
+    CommitsInFlight(Duration waitMax) {
         this.waitMax = waitMax;
     }
 
