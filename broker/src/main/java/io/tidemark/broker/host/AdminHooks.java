@@ -63,7 +63,7 @@ final class AdminHooks {
                 && Exchange.succeeded(response)
                 && !session.inspectedGroup().isEmpty()) {
             Object header = response.readCustomHeader();
-            Object offset = header == null ? null : Members.getIfPresent(header, "getOffset");
+            Object offset = header == null ? null : ReflectiveAccess.getIfPresent(header, "getOffset");
             if (offset != null) {
                 session.lookedUp(exchange.field("topic"), (int) exchange.number("queueId"), (Long) offset);
             }
@@ -120,7 +120,7 @@ final class AdminHooks {
         AdminCommand command =
                 first != null && first.command != null ? first.command : session.single(Kind.RESET, AdminCommits.RESET);
         session.end();
-        boolean serverSide = Members.isTrue(controller.getBrokerConfig(), "isUseServerSideResetOffset");
+        boolean serverSide = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isUseServerSideResetOffset");
         replicator.beforeChange(row);
         try (AdminChanges.Request request = replicator.adminChanges().begin(row::equals)) {
             Map<Integer, Long> before = copy(row);
@@ -159,7 +159,7 @@ final class AdminHooks {
     private boolean followsClientSideResets(String group) {
         ConsumerGroupInfo consumers = controller.getConsumerManager().getConsumerGroupInfo(group);
         return consumers != null
-                && !String.valueOf(Members.getIfPresent(consumers, "getConsumeType"))
+                && !String.valueOf(ReflectiveAccess.getIfPresent(consumers, "getConsumeType"))
                         .equals("CONSUME_ACTIVELY");
     }
 

@@ -8,15 +8,15 @@ import org.apache.rocketmq.broker.BrokerController;
 final class BrokerLogger implements PluginLog {
     private static final Pattern CONTROL_CHARACTERS = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]");
 
-    private final Members.Call info;
-    private final Members.Call warn;
-    private final Members.Call error;
+    private final ReflectiveAccess.Call info;
+    private final ReflectiveAccess.Call warn;
+    private final ReflectiveAccess.Call error;
 
     BrokerLogger(BrokerController controller) {
-        Object logger = Members.field(controller, "LOG", "log");
-        info = Members.method(logger, "info", String.class);
-        warn = Members.method(logger, "warn", String.class);
-        error = Members.method(logger, "error", String.class, Throwable.class);
+        Object logger = ReflectiveAccess.field(controller, "LOG", "log");
+        info = ReflectiveAccess.method(logger, "info", String.class);
+        warn = ReflectiveAccess.method(logger, "warn", String.class);
+        error = ReflectiveAccess.method(logger, "error", String.class, Throwable.class);
     }
 
     @Override

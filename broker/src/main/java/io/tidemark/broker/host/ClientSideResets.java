@@ -39,9 +39,9 @@ final class ClientSideResets implements ConsumerResets {
     private final PluginLog logger;
 
     /** POP uses the broker's table of resets even if pulls do not. Null in 4.9, which has neither. */
-    private final Members.@Nullable Call assignForPop;
+    private final ReflectiveAccess.@Nullable Call assignForPop;
 
-    private final Members.@Nullable Call eraseForPop;
+    private final ReflectiveAccess.@Nullable Call eraseForPop;
 
     /** The pending resets, by row name and queue id. */
     private final Map<List<Object>, Pending> pending = new ConcurrentHashMap<>();
@@ -62,10 +62,10 @@ final class ClientSideResets implements ConsumerResets {
         this.controller = controller;
         this.logger = logger;
         Object manager = controller.getConsumerOffsetManager();
-        this.assignForPop =
-                Members.optionalMethod(manager, "assignResetOffset", String.class, String.class, int.class, long.class);
-        this.eraseForPop =
-                Members.optionalMethod(manager, "queryThenEraseResetOffset", String.class, String.class, Integer.class);
+        this.assignForPop = ReflectiveAccess.optionalMethod(
+                manager, "assignResetOffset", String.class, String.class, int.class, long.class);
+        this.eraseForPop = ReflectiveAccess.optionalMethod(
+                manager, "queryThenEraseResetOffset", String.class, String.class, Integer.class);
     }
 
     @Override

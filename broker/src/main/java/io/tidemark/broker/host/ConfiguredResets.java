@@ -10,14 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Resets in the way that {@code useServerSideResetOffset} selects, which {@code mqadmin updateBrokerConfig} can change. */
 final class ConfiguredResets implements ConsumerResets {
-    private final Members.@Nullable Call useServerSide;
+    private final ReflectiveAccess.@Nullable Call useServerSide;
     private final ConsumerResets serverSide;
     private final ConsumerResets clientSide;
     /** The pending resets that were made on the server side, with their offsets. */
     private final Map<List<Object>, Long> onServerSide = new ConcurrentHashMap<>();
 
     ConfiguredResets(BrokerController controller, PluginLog logger) {
-        this.useServerSide = Members.optionalMethod(controller.getBrokerConfig(), "isUseServerSideResetOffset");
+        this.useServerSide =
+                ReflectiveAccess.optionalMethod(controller.getBrokerConfig(), "isUseServerSideResetOffset");
         this.clientSide = new ClientSideResets(controller, logger);
         this.serverSide = useServerSide == null ? clientSide : new ServerSideResets(controller);
     }

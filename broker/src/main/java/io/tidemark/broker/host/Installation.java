@@ -47,10 +47,11 @@ public final class Installation {
 
     /** Returns the broker's settings. A broker in a container registers them only later, but knows its file. */
     private static Properties brokerConf(BrokerController controller) {
-        Object file = Members.getIfPresent(controller.getBrokerConfig(), "getBrokerConfigPath");
+        Object file = ReflectiveAccess.getIfPresent(controller.getBrokerConfig(), "getBrokerConfigPath");
         // Outside a container, brokerConfigPath is only where updateBrokerConfig saves, and may be empty.
-        if (file == null || !Members.isTrue(controller.getBrokerConfig(), "isInBrokerContainer")) {
-            return (Properties) Members.get(Members.get(controller, "getConfiguration"), "getAllConfigs");
+        if (file == null || !ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isInBrokerContainer")) {
+            return (Properties)
+                    ReflectiveAccess.get(ReflectiveAccess.get(controller, "getConfiguration"), "getAllConfigs");
         }
         try {
             return PluginSettings.read(Paths.get(file.toString()));
@@ -78,7 +79,7 @@ public final class Installation {
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
         ConsumerResets resets = new ConfiguredResets(controller, logger);
-        RocketMqBroker broker = new RocketMqBroker(controller, new RocketMqOffsets(controller, resets), version, mode);
+        RocketMqBroker broker = new RocketMqBroker(controller, new StockOffsetTable(controller, resets), version, mode);
         Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName);
         if (settings.strict()) {
             requireReachable(connections, settings);

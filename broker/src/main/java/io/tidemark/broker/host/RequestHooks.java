@@ -67,11 +67,11 @@ final class RequestHooks {
     /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
     void install() {
         List<Runnable> registrations = new ArrayList<>();
-        Object fast = Members.getIfPresent(controller, "getFastRemotingServer");
+        Object fast = ReflectiveAccess.getIfPresent(controller, "getFastRemotingServer");
         for (RemotingServer server : Arrays.asList(controller.getRemotingServer(), (RemotingServer)
-                (fast != null ? fast : Members.field(controller, "fastRemotingServer")))) {
-            Members.Call processors = Members.method(server, "getProcessorPair", int.class);
-            Object fallback = Members.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
+                (fast != null ? fast : ReflectiveAccess.field(controller, "fastRemotingServer")))) {
+            ReflectiveAccess.Call processors = ReflectiveAccess.method(server, "getProcessorPair", int.class);
+            Object fallback = ReflectiveAccess.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
             handlers().forEach((code, handler) -> {
                 Object stock = processors.invoke(code);
                 if (stock != null || code != POP_MESSAGE) {
@@ -100,8 +100,8 @@ final class RequestHooks {
 
     /** @param stock RocketMQ's pair of a processor and its executor */
     private Runnable wrap(RemotingServer server, int code, Object stock, Exchange.Handler handler) {
-        NettyRequestProcessor processor = (NettyRequestProcessor) Members.get(stock, "getObject1");
-        ExecutorService executor = (ExecutorService) Members.get(stock, "getObject2");
+        NettyRequestProcessor processor = (NettyRequestProcessor) ReflectiveAccess.get(stock, "getObject1");
+        ExecutorService executor = (ExecutorService) ReflectiveAccess.get(stock, "getObject2");
         NettyRequestProcessor wrapper = new NettyRequestProcessor() {
             @Override
             public @Nullable RemotingCommand processRequest(ChannelHandlerContext connection, RemotingCommand request)

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 /** A running RocketMQ broker. Its role is polled, because 4.9 has no callback and those of 5.x miss some changes. */
 final class RocketMqBroker implements Broker {
     private final BrokerController controller;
-    private final RocketMqOffsets offsets;
+    private final StockOffsetTable offsets;
     private final RocketMqLog log;
     private final StoreFiles files;
     private final RocketMqDelayLevels delayLevels;
     private final boolean controllerMode;
     private final boolean slaveMayAct;
-    private final Members.@Nullable Call isIsolated;
-    private final Members.@Nullable Call usesPopStore;
+    private final ReflectiveAccess.@Nullable Call isIsolated;
+    private final ReflectiveAccess.@Nullable Call usesPopStore;
 
     /** Set by a service that the broker starts after it has locked its store and bound its ports, and stops early. */
     private final AtomicBoolean running;
@@ -41,24 +41,25 @@ final class RocketMqBroker implements Broker {
     /** The end of the log before the ports opened; -1 once the log may have changed since, other than by this master. */
     private long endAtStart;
 
-    RocketMqBroker(BrokerController controller, RocketMqOffsets offsets, RocketMqVersion version, Mode mode)
+    RocketMqBroker(BrokerController controller, StockOffsetTable offsets, RocketMqVersion version, Mode mode)
             throws IOException {
         this.controller = controller;
         this.offsets = offsets;
         this.log = new RocketMqLog(controller, version);
-        Object scheduler = Members.getIfPresent(controller, "getScheduleMessageService");
+        Object scheduler = ReflectiveAccess.getIfPresent(controller, "getScheduleMessageService");
         this.delayLevels = new RocketMqDelayLevels(
-                scheduler != null ? scheduler : Members.get(log.store(), "getScheduleMessageService"));
+                scheduler != null ? scheduler : ReflectiveAccess.get(log.store(), "getScheduleMessageService"));
         this.files = new RocketMqFiles(
                 Paths.get(controller.getMessageStoreConfig().getStorePathRootDir()),
                 offsets.file(),
                 delayLevels.file(),
                 mode != Mode.OBSERVE);
-        this.controllerMode = Members.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
-        this.slaveMayAct = Members.isTrue(controller.getBrokerConfig(), "isEnableSlaveActingMaster");
-        this.isIsolated = Members.optionalMethod(controller, "isIsolated");
-        this.usesPopStore = Members.optionalMethod(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable");
-        this.running = (AtomicBoolean) Members.field(controller.getPullRequestHoldService(), "started");
+        this.controllerMode = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableControllerMode");
+        this.slaveMayAct = ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isEnableSlaveActingMaster");
+        this.isIsolated = ReflectiveAccess.optionalMethod(controller, "isIsolated");
+        this.usesPopStore =
+                ReflectiveAccess.optionalMethod(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable");
+        this.running = (AtomicBoolean) ReflectiveAccess.field(controller.getPullRequestHoldService(), "started");
         Object member = log.dledgerState();
         this.dledger = member == null ? null : dledgerRole(member);
         this.endAtStart = dledger == null ? log.end() : -1;
@@ -107,8 +108,8 @@ final class RocketMqBroker implements Broker {
 
     /** Reads the term on both sides of the check, so that a deposed leader never reports its successor's term. */
     private static Supplier<Role> dledgerRole(Object member) {
-        Members.Call currentTerm = Members.method(member, "currTerm");
-        Members.Call isLeader = Members.method(member, "isLeader");
+        ReflectiveAccess.Call currentTerm = ReflectiveAccess.method(member, "currTerm");
+        ReflectiveAccess.Call isLeader = ReflectiveAccess.method(member, "isLeader");
         return () -> {
             long term = (Long) currentTerm.get();
             boolean leads = (Boolean) isLeader.get();

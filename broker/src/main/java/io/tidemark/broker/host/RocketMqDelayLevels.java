@@ -44,15 +44,16 @@ final class RocketMqDelayLevels implements DelayLevels {
     @SuppressWarnings("unchecked")
     RocketMqDelayLevels(Object service) {
         this.service = service;
-        this.started = (AtomicBoolean) Members.field(service, "started");
-        this.table = (Map<Integer, Long>) Members.field(service, "offsetTable");
-        this.levels = ((Map<Integer, ?>) Members.field(service, "delayLevelTable")).keySet();
-        this.executors = Members.optionalField(service, "deliverExecutorService");
-        this.newTask = Members.innerConstructor(service, "DeliverDelayedMessageTimerTask", int.class, long.class);
+        this.started = (AtomicBoolean) ReflectiveAccess.field(service, "started");
+        this.table = (Map<Integer, Long>) ReflectiveAccess.field(service, "offsetTable");
+        this.levels = ((Map<Integer, ?>) ReflectiveAccess.field(service, "delayLevelTable")).keySet();
+        this.executors = ReflectiveAccess.optionalField(service, "deliverExecutorService");
+        this.newTask =
+                ReflectiveAccess.innerConstructor(service, "DeliverDelayedMessageTimerTask", int.class, long.class);
     }
 
     Path file() {
-        return Paths.get((String) Members.get(service, "configFilePath"));
+        return Paths.get((String) ReflectiveAccess.get(service, "configFilePath"));
     }
 
     @Override

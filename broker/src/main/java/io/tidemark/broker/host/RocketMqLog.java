@@ -37,7 +37,7 @@ final class RocketMqLog implements MessageLog {
     private final MessageStoreConfig config;
     private final boolean restartsQueues;
     /** Returns the mapping of a static topic, or null for any other. Null before 5.0. */
-    private final Members.@Nullable Call staticTopicMapping;
+    private final ReflectiveAccess.@Nullable Call staticTopicMapping;
 
     private final DefaultMessageStore store;
     private final MappedFileQueue files;
@@ -45,30 +45,31 @@ final class RocketMqLog implements MessageLog {
     /** The replication to slaves; null with DLedger. */
     private final @Nullable Object replication;
 
-    private final Members.@Nullable Call epochEntries;
+    private final ReflectiveAccess.@Nullable Call epochEntries;
     private final AtomicInteger slaves;
     private final AtomicLong slavePosition;
     private long nextFlushNanos = System.nanoTime();
 
     RocketMqLog(BrokerController controller, RocketMqVersion version) {
         restartsQueues = version.restartsQueues();
-        Object mappings = Members.getIfPresent(controller, "getTopicQueueMappingManager");
-        staticTopicMapping = mappings == null ? null : Members.method(mappings, "getTopicQueueMapping", String.class);
+        Object mappings = ReflectiveAccess.getIfPresent(controller, "getTopicQueueMappingManager");
+        staticTopicMapping =
+                mappings == null ? null : ReflectiveAccess.method(mappings, "getTopicQueueMapping", String.class);
         config = controller.getMessageStoreConfig();
         Object outermost = controller.getMessageStore();
         while (!(outermost instanceof DefaultMessageStore)) {
-            outermost = Members.field(outermost, "next");
+            outermost = ReflectiveAccess.field(outermost, "next");
         }
         store = (DefaultMessageStore) outermost;
-        files = (MappedFileQueue) Members.field(store.getCommitLog(), "mappedFileQueue");
-        replication = Members.getIfPresent(store, "getHaService");
-        epochEntries = replication == null ? null : Members.optionalMethod(replication, "getEpochEntries");
+        files = (MappedFileQueue) ReflectiveAccess.field(store.getCommitLog(), "mappedFileQueue");
+        replication = ReflectiveAccess.getIfPresent(store, "getHaService");
+        epochEntries = replication == null ? null : ReflectiveAccess.optionalMethod(replication, "getEpochEntries");
         slaves = replication == null
                 ? new AtomicInteger()
-                : (AtomicInteger) Members.get(replication, "getConnectionCount");
+                : (AtomicInteger) ReflectiveAccess.get(replication, "getConnectionCount");
         slavePosition = replication == null
                 ? new AtomicLong()
-                : (AtomicLong) Members.get(replication, "getPush2SlaveMaxOffset");
+                : (AtomicLong) ReflectiveAccess.get(replication, "getPush2SlaveMaxOffset");
     }
 
     /** Returns the store behind any store plug-ins. */
@@ -80,7 +81,7 @@ final class RocketMqLog implements MessageLog {
     @Nullable
     Object dledgerState() {
         return config.isEnableDLegerCommitLog()
-                ? Members.get(Members.get(store.getCommitLog(), "getdLedgerServer"), "getMemberState")
+                ? ReflectiveAccess.get(ReflectiveAccess.get(store.getCommitLog(), "getdLedgerServer"), "getMemberState")
                 : null;
     }
 
@@ -89,8 +90,8 @@ final class RocketMqLog implements MessageLog {
         NavigableMap<Long, Long> starts = new TreeMap<>();
         if (epochEntries != null) {
             for (Object entry : (List<?>) epochEntries.get()) {
-                starts.put(((Number) Members.get(entry, "getEpoch")).longValue(), (Long)
-                        Members.get(entry, "getStartOffset"));
+                starts.put(((Number) ReflectiveAccess.get(entry, "getEpoch")).longValue(), (Long)
+                        ReflectiveAccess.get(entry, "getStartOffset"));
             }
         }
         return starts;

@@ -43,8 +43,8 @@ final class RocketMqQueues implements Queues {
     private final DefaultMessageStore store;
 
     // The result types of these methods differ between versions.
-    private final Members.Call findQueue;
-    private final Members.Call findSubscription;
+    private final ReflectiveAccess.Call findQueue;
+    private final ReflectiveAccess.Call findSubscription;
 
     private final Supplier<@Nullable Object> locks;
     private final boolean hasIterators;
@@ -53,11 +53,11 @@ final class RocketMqQueues implements Queues {
         this.controller = controller;
         this.log = log;
         this.store = log.store();
-        this.findQueue = Members.method(store, "findConsumeQueue", String.class, int.class);
-        this.findSubscription =
-                Members.method(controller.getConsumerManager(), "findSubscriptionData", String.class, String.class);
-        this.locks = Members.optionalField(controller.getRebalanceLockManager(), "mqLockTable");
-        this.hasIterators = Members.optionalMethod(store, "getQueueStore") != null;
+        this.findQueue = ReflectiveAccess.method(store, "findConsumeQueue", String.class, int.class);
+        this.findSubscription = ReflectiveAccess.method(
+                controller.getConsumerManager(), "findSubscriptionData", String.class, String.class);
+        this.locks = ReflectiveAccess.optionalField(controller.getRebalanceLockManager(), "mqLockTable");
+        this.hasIterators = ReflectiveAccess.optionalMethod(store, "getQueueStore") != null;
     }
 
     @Override
@@ -143,11 +143,11 @@ final class RocketMqQueues implements Queues {
         if (subscription == null) {
             return null;
         }
-        if (SqlFilter.TYPE.equals(Members.getIfPresent(subscription, "getExpressionType"))) {
+        if (SqlFilter.TYPE.equals(ReflectiveAccess.getIfPresent(subscription, "getExpressionType"))) {
             return SqlFilter.of(
-                    store, topic, group, String.valueOf(Members.getIfPresent(subscription, "getSubString")));
+                    store, topic, group, String.valueOf(ReflectiveAccess.getIfPresent(subscription, "getSubString")));
         }
-        Set<?> codes = (Set<?>) Members.getIfPresent(subscription, "getCodeSet");
+        Set<?> codes = (Set<?>) ReflectiveAccess.getIfPresent(subscription, "getCodeSet");
         if (codes == null || codes.isEmpty()) {
             return Filter.ALL;
         }
@@ -180,10 +180,10 @@ final class RocketMqQueues implements Queues {
                 ? null
                 : ofGroup.get(
                         new MessageQueue(topic, controller.getBrokerConfig().getBrokerName(), queueId));
-        if (lock == null || Members.isTrue(lock, "isExpired")) {
+        if (lock == null || ReflectiveAccess.isTrue(lock, "isExpired")) {
             return null;
         }
-        String id = Objects.toString(Members.getIfPresent(lock, "getClientId"), "");
+        String id = Objects.toString(ReflectiveAccess.getIfPresent(lock, "getClientId"), "");
         return new QueueClient(
                 id,
                 connections(group).values().stream()

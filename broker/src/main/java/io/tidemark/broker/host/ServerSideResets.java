@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class ServerSideResets implements ConsumerResets {
     private final BrokerController controller;
     private final ConsumerOffsetManager manager;
-    private final Members.@Nullable Call clearPullOffset;
+    private final ReflectiveAccess.@Nullable Call clearPullOffset;
 
     /** The offsets that the plug-in has assigned, by row name and queue id. */
     private final Map<List<Object>, Long> assigned = new ConcurrentHashMap<>();
@@ -21,17 +21,18 @@ final class ServerSideResets implements ConsumerResets {
     ServerSideResets(BrokerController controller) {
         this.controller = controller;
         this.manager = controller.getConsumerOffsetManager();
-        this.clearPullOffset = Members.optionalMethod(manager, "clearPullOffset", String.class, String.class);
+        this.clearPullOffset = ReflectiveAccess.optionalMethod(manager, "clearPullOffset", String.class, String.class);
     }
 
     @Override
     public void redirect(String row, Map<Integer, Long> offsets) {
         String topic = RowNames.topic(row);
         String group = RowNames.group(row);
-        if (clearPullOffset != null && Members.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
+        if (clearPullOffset != null
+                && ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isPopConsumerKVServiceEnable")) {
             clearPullOffset.invoke(group, topic);
         }
-        Members.Call wakePop = Members.method(
+        ReflectiveAccess.Call wakePop = ReflectiveAccess.method(
                 controller.getPopMessageProcessor(),
                 "notifyLongPollingRequestIfNeed",
                 String.class,

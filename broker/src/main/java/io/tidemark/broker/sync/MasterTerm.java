@@ -28,7 +28,7 @@ final class MasterTerm implements Term {
     private final Context context;
     private final Role role;
     private final Tidemark tidemark;
-    private final Claimant claimant;
+    private final ClaimAcquirer claimant;
     private final Status status;
     private final long startedNanos;
 
@@ -65,7 +65,7 @@ final class MasterTerm implements Term {
         this.context = context;
         this.role = role;
         this.tidemark = context.connect();
-        this.claimant = new Claimant(context, role);
+        this.claimant = new ClaimAcquirer(context, role);
         this.status = new Status(Status.State.LOADING, role.epoch);
         this.startedNanos = context.nanos();
         this.countedNanos = startedNanos;

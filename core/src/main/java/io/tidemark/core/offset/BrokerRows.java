@@ -17,7 +17,7 @@ public final class BrokerRows {
     private final BitSet replacing;
     private final char[] queueIds;
 
-    /** Each position's offset and held flag, packed by {@link Row#word}. */
+    /** Each position's offset and held flag, packed by {@link StoredRow#word}. */
     private final long[] words;
 
     private BrokerRows(Builder builder) {
@@ -79,7 +79,7 @@ public final class BrokerRows {
 
     /** Returns whether a position that was read is held. Writes ignore this flag. */
     public boolean held(int at) {
-        return Row.isHeld(words[at]);
+        return StoredRow.isHeld(words[at]);
     }
 
     /** Returns whether row {@code r} lists a queue id. */
@@ -188,7 +188,7 @@ public final class BrokerRows {
                 queueIds = Arrays.copyOf(queueIds, words.length);
             }
             queueIds[positions] = (char) queueId;
-            words[positions++] = Row.word(offset, held);
+            words[positions++] = StoredRow.word(offset, held);
             ends[rows - 1] = positions;
             nextQueueId = queueId + 1;
             return this;

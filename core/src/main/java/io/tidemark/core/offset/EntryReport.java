@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntryReport {
 
-    private final SortedMap<String, Row> removed = new TreeMap<>();
+    private final SortedMap<String, StoredRow> removed = new TreeMap<>();
     private ChangeObserver observer = ChangeObserver.NONE;
     private boolean wantsAll;
 
@@ -28,13 +28,13 @@ final class EntryReport {
     }
 
     /** Keeps a row that has left the table. */
-    void removed(Row row) {
+    void removed(StoredRow row) {
         removed.putIfAbsent(row.key(), row);
     }
 
     /** Returns the row with this key that the current entry has removed, or null. */
     @Nullable
-    Row removedRow(String key) {
+    StoredRow removedRow(String key) {
         return removed.isEmpty() ? null : removed.get(key);
     }
 
@@ -47,7 +47,7 @@ final class EntryReport {
         begin(ChangeObserver.NONE);
     }
 
-    private void compare(Row before, @Nullable Row after) {
+    private void compare(StoredRow before, @Nullable StoredRow after) {
         for (int i = 0; i < before.size(); i++) {
             long offset = after == null ? OffsetView.NONE : after.offsetOf(before.queueId(i));
             if (wantsAll || offset < before.offset(i)) {

@@ -98,7 +98,7 @@ final class FrozenSegments implements FrozenOffsets {
         boolean fromFirst = after.isEmpty();
         long hash = fromFirst ? 0 : TableHash.rowHash(after);
         for (int at = RowDirectory.segmentOf(hash); at < segments.length; at++) {
-            for (Row row : segments[at].inOrder(wanted)) {
+            for (StoredRow row : segments[at].inOrder(wanted)) {
                 if ((fromFirst || row.isAfter(hash, after)) && !taker.take(row.key(), row)) {
                     return;
                 }

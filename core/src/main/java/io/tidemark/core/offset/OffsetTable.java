@@ -260,7 +260,7 @@ public final class OffsetTable {
             if (content.formatLevel() < FormatLevel.EXTENDED_NAMES) {
                 content.raiseFormatLevel(FormatLevel.ofRow(key));
             }
-            return content.load(new Row(key, offsets, size)) ? key : null;
+            return content.load(new StoredRow(key, offsets, size)) ? key : null;
         }
 
         /**

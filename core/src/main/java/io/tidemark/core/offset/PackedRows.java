@@ -89,7 +89,7 @@ public final class PackedRows {
         private void copy(OffsetRow row, int to, int size) {
             for (int i = 0; i < size; i++) {
                 queueIds[to + i] = (char) row.queueId(i);
-                words[to + i] = Row.word(row.offset(i), row.held(i));
+                words[to + i] = StoredRow.word(row.offset(i), row.held(i));
                 moved[to + i] = (int) row.movedSeconds(i);
             }
         }
@@ -109,7 +109,7 @@ public final class PackedRows {
 
         @Override
         public boolean held(int i) {
-            return Row.isHeld(part.words[from + i]);
+            return StoredRow.isHeld(part.words[from + i]);
         }
 
         @Override

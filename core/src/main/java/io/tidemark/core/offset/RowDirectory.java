@@ -66,7 +66,7 @@ final class RowDirectory {
      * The row of the last put, or null after a freeze or a removal. Caching this row saves lookups, because a command's
      * positions arrive grouped by row.
      */
-    private @Nullable Row lastRow;
+    private @Nullable StoredRow lastRow;
 
     RowDirectory() {
         segments = new Segment[1 << SEGMENT_BITS];
@@ -125,13 +125,13 @@ final class RowDirectory {
 
     /** Returns the offset at {@code key}, or {@link OffsetView#NONE}. */
     long offset(PositionKey key) {
-        Row row = find(key.row());
+        StoredRow row = find(key.row());
         return row == null ? OffsetView.NONE : row.offsetOf(key.queueId());
     }
 
     /** Returns whether the position at {@code key} is held. */
     boolean held(PositionKey key) {
-        Row row = held == 0 ? null : find(key.row());
+        StoredRow row = held == 0 ? null : find(key.row());
         int at = row == null ? -1 : row.find(key.queueId());
         return row != null && at >= 0 && row.held(at);
     }
@@ -140,7 +140,7 @@ final class RowDirectory {
     BitSet missing(BrokerRows listed) {
         BitSet missing = new BitSet();
         for (int r = 0; r < listed.rows(); r++) {
-            Row row = find(listed.key(r));
+            StoredRow row = find(listed.key(r));
             for (int at = listed.start(r); at < listed.end(r); at++) {
                 if (row == null || row.find(listed.queueId(at)) < 0) {
                     missing.set(at);
@@ -152,7 +152,7 @@ final class RowDirectory {
 
     /** Returns the number of positions in the selected rows. */
     long positionsIn(RowSelection selection) {
-        return select(selection).stream().mapToLong(Row::size).sum();
+        return select(selection).stream().mapToLong(StoredRow::size).sum();
     }
 
     /** Returns the estimated heap usage of the selected rows, in bytes. */
@@ -183,9 +183,9 @@ final class RowDirectory {
     }
 
     /** Sets a valid position in a row that {@link #writable(String, long)} has returned. */
-    void put(Row target, int queueId, long offset, boolean hold) {
+    void put(StoredRow target, int queueId, long offset, boolean hold) {
         String row = target.key();
-        long word = Row.word(offset, hold);
+        long word = StoredRow.word(offset, hold);
         int at = target.find(queueId);
         if (at < 0) {
             if (target.size() == 0) {
@@ -206,15 +206,15 @@ final class RowDirectory {
     }
 
     /** Restores the moved time of a position that the current entry removed and then added with the same offset. */
-    private void keepMovedTime(Row row, int at) {
-        Row removed = report.removedRow(row.key());
+    private void keepMovedTime(StoredRow row, int at) {
+        StoredRow removed = report.removedRow(row.key());
         if (removed != null && removed.offsetOf(row.queueId(at)) == row.offset(at)) {
             row.setMoved(at, (int) removed.movedSeconds(removed.find(row.queueId(at))));
         }
     }
 
     /** Adds a complete row. Returns false, and changes nothing, if a row with its key exists. */
-    boolean load(Row row) {
+    boolean load(StoredRow row) {
         boolean added = writableSegment(segmentOf(row.hash())).addIfAbsent(row);
         if (added) {
             countRow(row, 1);
@@ -224,12 +224,12 @@ final class RowDirectory {
 
     /** See {@link OffsetTable.Builder#moved}. */
     void loadMoved(String key, long[] seconds) {
-        Row stored = find(key);
+        StoredRow stored = find(key);
         if (stored == null || (seconds.length != 1 && seconds.length != stored.size())) {
             throw new IllegalArgumentException("row=%s has %d positions, but %d times"
                     .formatted(key, stored == null ? 0 : stored.size(), seconds.length));
         }
-        Row row = writable(key, stored.hash());
+        StoredRow row = writable(key, stored.hash());
         for (int i = 0; i < row.size(); i++) {
             long time = seconds[seconds.length == 1 ? 0 : i];
             if (time < 0 || time > SECONDS_MAX) {
@@ -242,7 +242,7 @@ final class RowDirectory {
 
     void release(String row, int queueId) {
         if (held(new PositionKey(row, queueId))) {
-            Row target = writable(row);
+            StoredRow target = writable(row);
             int at = target.find(queueId);
             count(target, queueId, target.word(at), -1);
             target.release(at);
@@ -252,7 +252,7 @@ final class RowDirectory {
     }
 
     /** Removes stored rows, and counts their positions as changed. */
-    void delete(List<Row> gone) {
+    void delete(List<StoredRow> gone) {
         remove(gone);
         gone.forEach(row -> changed += row.size());
     }
@@ -261,15 +261,15 @@ final class RowDirectory {
     void deletePositions(Collection<PositionKey> keys, Consumer<String> shrunk) {
         Map<String, BitSet> indexesByRow = new TreeMap<>();
         for (PositionKey key : keys) {
-            Row row = find(key.row());
+            StoredRow row = find(key.row());
             int at = row == null ? -1 : row.find(key.queueId());
             if (at >= 0) {
                 indexesByRow.computeIfAbsent(key.row(), name -> new BitSet()).set(at);
             }
         }
-        List<Row> emptied = new ArrayList<>();
+        List<StoredRow> emptied = new ArrayList<>();
         indexesByRow.forEach((key, indexes) -> {
-            Row row = writable(key);
+            StoredRow row = writable(key);
             if (indexes.cardinality() == row.size()) {
                 emptied.add(row);
             } else {
@@ -290,7 +290,7 @@ final class RowDirectory {
     RowDirectory share(RowSelection selection) {
         freeze();
         RowDirectory shared = new RowDirectory();
-        for (Row row : select(selection)) {
+        for (StoredRow row : select(selection)) {
             shared.writableSegment(segmentOf(row.hash())).share(row);
             shared.countRow(row, 1);
         }
@@ -299,23 +299,23 @@ final class RowDirectory {
 
     /** See {@link OffsetEditor#copy}. Passes the key of each copy to {@code copied}. */
     void copy(RowSelection source, String destination, Consumer<String> copied) {
-        List<Row> rows = new ArrayList<>();
-        for (Row row : select(source)) {
+        List<StoredRow> rows = new ArrayList<>();
+        for (StoredRow row : select(source)) {
             if (!RowKey.isOfDerivedTopic(row.key())) {
                 rows.add(row);
             }
         }
         // The order of a selection differs between replicas, and the observer's order must not.
-        rows.sort(Row.ORDER);
-        List<Row> replaced = new ArrayList<>();
-        for (Row row : rows) {
-            Row before = find(keyOfCopy(row, destination));
+        rows.sort(StoredRow.ORDER);
+        List<StoredRow> replaced = new ArrayList<>();
+        for (StoredRow row : rows) {
+            StoredRow before = find(keyOfCopy(row, destination));
             if (before != null) {
                 replaced.add(before);
             }
         }
         remove(replaced);
-        for (Row row : rows) {
+        for (StoredRow row : rows) {
             String key = keyOfCopy(row, destination);
             for (int i = 0; i < row.size(); i++) {
                 put(key, row.queueId(i), row.offset(i));
@@ -324,14 +324,15 @@ final class RowDirectory {
         }
     }
 
-    private static String keyOfCopy(Row row, String destination) {
+    private static String keyOfCopy(StoredRow row, String destination) {
         return RowKey.of(RowKey.broker(row.key()), RowKey.topic(row.key()), destination);
     }
 
-    private void remove(List<Row> gone) {
-        Map<Integer, List<Row>> bySegment = gone.stream().collect(Collectors.groupingBy(row -> segmentOf(row.hash())));
+    private void remove(List<StoredRow> gone) {
+        Map<Integer, List<StoredRow>> bySegment =
+                gone.stream().collect(Collectors.groupingBy(row -> segmentOf(row.hash())));
         bySegment.forEach((at, rows) -> writableSegment(at).remove(Set.copyOf(rows)));
-        for (Row row : gone) {
+        for (StoredRow row : gone) {
             countRow(row, -1);
             report.removed(row);
         }
@@ -339,7 +340,7 @@ final class RowDirectory {
     }
 
     /** Adds a row to all totals ({@code sign} 1), or subtracts it ({@code sign} -1). */
-    private void countRow(Row row, int sign) {
+    private void countRow(StoredRow row, int sign) {
         positions += (long) sign * row.size();
         rowHeapBytes += sign * heapBytes(row.key());
         for (int i = 0; i < row.size(); i++) {
@@ -348,9 +349,9 @@ final class RowDirectory {
     }
 
     /** Adds a position to the table hash and the held count ({@code sign} 1), or subtracts it ({@code sign} -1). */
-    private void count(Row row, int queueId, long word, int sign) {
+    private void count(StoredRow row, int queueId, long word, int sign) {
         hash += sign * TableHash.wordHash(row.hash(), queueId, word);
-        if (Row.isHeld(word)) {
+        if (StoredRow.isHeld(word)) {
             held += sign;
         }
     }
@@ -360,12 +361,12 @@ final class RowDirectory {
         return Arrays.stream(segments).anyMatch(segment -> segment.hasRowOf(broker));
     }
 
-    List<Row> select(RowSelection selection) {
+    List<StoredRow> select(RowSelection selection) {
         if (selection.isOfOneRow()) {
-            Row row = find(selection.rowKey());
+            StoredRow row = find(selection.rowKey());
             return row == null ? List.of() : List.of(row);
         }
-        List<Row> selected = new ArrayList<>();
+        List<StoredRow> selected = new ArrayList<>();
         for (Segment segment : segments) {
             selected.addAll(segment.select(selection));
         }
@@ -373,7 +374,7 @@ final class RowDirectory {
     }
 
     @Nullable
-    Row find(String key) {
+    StoredRow find(String key) {
         long rowHash = TableHash.rowHash(key);
         return segments[segmentOf(rowHash)].find(key, rowHash);
     }
@@ -397,21 +398,21 @@ final class RowDirectory {
         return new Frozen(segments.clone(), latestInUse);
     }
 
-    private Row writable(String key) {
-        Row last = lastRow;
+    private StoredRow writable(String key) {
+        StoredRow last = lastRow;
         return last != null && last.key().equals(key) ? last : writable(key, TableHash.rowHash(key));
     }
 
     /** Returns the row for the next puts, and creates it if necessary. The caller must then put a position. */
-    Row writable(String key, long rowHash) {
-        Row row = writableSegment(segmentOf(rowHash)).writable(key, rowHash, latestInUse.get());
+    StoredRow writable(String key, long rowHash) {
+        StoredRow row = writableSegment(segmentOf(rowHash)).writable(key, rowHash, latestInUse.get());
         lastRow = row;
         return row;
     }
 
     /** Returns the row that most likely has this hash, for {@link RowPrefetch}. */
     @Nullable
-    Row likely(long rowHash) {
+    StoredRow likely(long rowHash) {
         return segments[segmentOf(rowHash)].likely(rowHash);
     }
 

@@ -15,7 +15,7 @@ final class RowPrefetch {
     private final RowDirectory table;
     private final BrokerRows listed;
     private final long[] hashes = new long[GROUP];
-    private final @Nullable Row[] stored = new Row[GROUP];
+    private final @Nullable StoredRow[] stored = new StoredRow[GROUP];
 
     /** Keeps the compiler from removing the loads. */
     @SuppressWarnings("unused")
@@ -43,7 +43,7 @@ final class RowPrefetch {
         }
         long sum = 0;
         for (int i = 0; i < count; i++) {
-            Row row = stored[i];
+            StoredRow row = stored[i];
             if (row != null) {
                 int start = listed.start(first + i);
                 sum += row.touch(start < listed.positions() ? listed.queueId(start) : 0);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Segment {
 
     /** The shared empty segment. Its generation is never current, so it is always copied before a write. */
-    static final Segment EMPTY = new Segment(-1, new Row[1], new byte[1], new BitSet(), 0);
+    static final Segment EMPTY = new Segment(-1, new StoredRow[1], new byte[1], new BitSet(), 0);
 
     /**
      * Number of slots whose rows a scan prefetches before visiting them. Rows are scattered over the heap, and a
@@ -29,7 +29,7 @@ final class Segment {
     private final int generation;
 
     /** Open addressing with linear probing. Invariant: the length is a power of two, and at least one slot is null. */
-    private @Nullable Row[] slots;
+    private @Nullable StoredRow[] slots;
 
     /** The {@link #tag} of each slot's row, or 0 for a free slot. A search then loads almost no row but the wanted one. */
     private byte[] tags;
@@ -42,7 +42,7 @@ final class Segment {
 
     private int rows;
 
-    private Segment(int generation, @Nullable Row[] slots, byte[] tags, BitSet own, int rows) {
+    private Segment(int generation, @Nullable StoredRow[] slots, byte[] tags, BitSet own, int rows) {
         this.generation = generation;
         this.slots = slots;
         this.tags = tags;
@@ -66,13 +66,13 @@ final class Segment {
 
     /** Returns the row with this key, or null. */
     @Nullable
-    Row find(String key, long hash) {
+    StoredRow find(String key, long hash) {
         return slots[slotOf(key, hash)];
     }
 
     /** Returns the row that most likely has this hash, or null. Loads no row. */
     @Nullable
-    Row likely(long hash) {
+    StoredRow likely(long hash) {
         return slots[candidate(SlotHash.slot(hash, tags.length - 1), tag(hash))];
     }
 
@@ -81,11 +81,11 @@ final class Segment {
      *
      * @param latestInUse whether the latest frozen view may still be read
      */
-    Row writable(String key, long hash, boolean latestInUse) {
+    StoredRow writable(String key, long hash, boolean latestInUse) {
         int slot = slotOf(key, hash);
-        Row row = slots[slot];
+        StoredRow row = slots[slot];
         if (row == null) {
-            return add(new Row(key, hash), slot);
+            return add(new StoredRow(key, hash), slot);
         }
         if (!(latestInUse ? fresh : own).get(slot)) {
             row = row.copy();
@@ -97,7 +97,7 @@ final class Segment {
     }
 
     /** Adds a new row, unless one with its key exists. */
-    boolean addIfAbsent(Row row) {
+    boolean addIfAbsent(StoredRow row) {
         int slot = slotOf(row.key(), row.hash());
         boolean absent = slots[slot] == null;
         if (absent) {
@@ -107,7 +107,7 @@ final class Segment {
     }
 
     /** Adds a row that another segment has, and whose key this segment lacks. The row is copied before a write. */
-    void share(Row row) {
+    void share(StoredRow row) {
         add(row, slotOf(row.key(), row.hash()));
         int slot = slotOf(row.key(), row.hash());
         fresh.clear(slot);
@@ -116,7 +116,7 @@ final class Segment {
 
     /** Resets the moved times of all rows to unknown. */
     void clearMovedTimes() {
-        for (Row row : slots) {
+        for (StoredRow row : slots) {
             if (row != null && row.hasMovedTimes()) {
                 writable(row.key(), row.hash(), true).clearMovedTimes();
             }
@@ -128,9 +128,9 @@ final class Segment {
         return Arrays.stream(slots).anyMatch(row -> row != null && RowKey.isOfBroker(row.key(), broker));
     }
 
-    List<Row> select(RowSelection selection) {
-        List<Row> selected = new ArrayList<>();
-        for (Row row : slots) {
+    List<StoredRow> select(RowSelection selection) {
+        List<StoredRow> selected = new ArrayList<>();
+        for (StoredRow row : slots) {
             if (row != null && selection.matches(row.key())) {
                 selected.add(row);
             }
@@ -145,7 +145,7 @@ final class Segment {
                 requireWhole(slots[i]);
             }
             for (int i = from; i < to; i++) {
-                Row row = slots[i];
+                StoredRow row = slots[i];
                 if (row != null) {
                     visitor.row(row.key(), row);
                 }
@@ -153,31 +153,31 @@ final class Segment {
         }
     }
 
-    private static void requireWhole(@Nullable Row row) {
+    private static void requireWhole(@Nullable StoredRow row) {
         if (row != null && !row.isWhole()) {
             throw new IllegalStateException("the table is corrupt at row=" + row.key());
         }
     }
 
     /** Returns the rows with a wanted key, in hash order. */
-    List<Row> inOrder(Predicate<String> wanted) {
-        List<Row> ordered = new ArrayList<>();
-        for (Row row : slots) {
+    List<StoredRow> inOrder(Predicate<String> wanted) {
+        List<StoredRow> ordered = new ArrayList<>();
+        for (StoredRow row : slots) {
             if (row != null && wanted.test(row.key())) {
                 ordered.add(row);
             }
         }
-        ordered.sort(Row.ORDER);
+        ordered.sort(StoredRow.ORDER);
         return ordered;
     }
 
     /** Removes rows. The remaining rows are reinserted, because an emptied slot would break linear probing. */
-    void remove(Collection<Row> gone) {
+    void remove(Collection<StoredRow> gone) {
         rows -= gone.size();
         rebuild(slots.length, gone);
     }
 
-    private Row add(Row row, int freeSlot) {
+    private StoredRow add(StoredRow row, int freeSlot) {
         int slot = freeSlot;
         if ((rows + 1) * 4L > slots.length * 3L) {
             rebuild(2 * slots.length, Set.of());
@@ -192,16 +192,16 @@ final class Segment {
     }
 
     /** Rehashes all rows except {@code gone} into a new slot array. */
-    private void rebuild(int length, Collection<Row> gone) {
-        @Nullable Row[] before = slots;
+    private void rebuild(int length, Collection<StoredRow> gone) {
+        @Nullable StoredRow[] before = slots;
         BitSet freshBefore = fresh;
         BitSet ownBefore = own;
-        slots = new Row[length];
+        slots = new StoredRow[length];
         tags = new byte[length];
         fresh = new BitSet(length);
         own = new BitSet(length);
         for (int i = 0; i < before.length; i++) {
-            Row row = before[i];
+            StoredRow row = before[i];
             if (row != null && !gone.contains(row)) {
                 int slot = slotOf(row.key(), row.hash());
                 slots[slot] = row;
@@ -217,7 +217,7 @@ final class Segment {
         int mask = slots.length - 1;
         byte tag = tag(hash);
         int slot = candidate(SlotHash.slot(hash, mask), tag);
-        for (Row row = slots[slot];
+        for (StoredRow row = slots[slot];
                 row != null && !(row.hash() == hash && row.key().equals(key));
                 row = slots[slot]) {
             slot = candidate((slot + 1) & mask, tag);

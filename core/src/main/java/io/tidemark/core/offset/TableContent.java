@@ -78,7 +78,7 @@ final class TableContent implements OffsetView {
 
     @Override
     public long movedSeconds(PositionKey key) {
-        Row row = rows.find(key.row());
+        StoredRow row = rows.find(key.row());
         int at = row == null ? -1 : row.find(key.queueId());
         return row == null || at < 0 ? 0 : row.movedSeconds(at);
     }
@@ -110,7 +110,7 @@ final class TableContent implements OffsetView {
 
     @Override
     public BrokerRows row(String key) {
-        Row row = rows.find(key);
+        StoredRow row = rows.find(key);
         BrokerRows.Builder found = new BrokerRows.Builder(RowKey.broker(key));
         return (row == null ? found : found.addWholeRow(key, row)).build();
     }

@@ -57,7 +57,7 @@ final class TableEditor implements OffsetEditor {
 
     @Override
     public void remove(RowSelection selection) {
-        List<Row> gone = rows.select(selection);
+        List<StoredRow> gone = rows.select(selection);
         rows.delete(gone);
         gone.forEach(row -> claims.record(row.key(), UnseenChange.WHOLE_ROW));
         if (selection.topic().isEmpty() && selection.broker().equals(RowSelection.ANY_BROKER)) {
@@ -132,7 +132,7 @@ final class TableEditor implements OffsetEditor {
             if (protectedRow != null && written.replaces(r)) {
                 continue;
             }
-            Row target = null;
+            StoredRow target = null;
             for (int at = written.start(r); at < written.end(r); at++) {
                 if (protectedRow == null || !protectedRow.covers(written.queueId(at))) {
                     target = target == null ? rows.writable(key, hash) : target;
@@ -144,9 +144,10 @@ final class TableEditor implements OffsetEditor {
 
     /** Deletes the rows that a replacing row takes positions from. All at once, because each removal rehashes. */
     private void deleteShrinkingRows(BrokerRows written, UnseenChanges unseen) {
-        Set<Row> shrinking = new HashSet<>();
+        Set<StoredRow> shrinking = new HashSet<>();
         for (int r = 0; r < written.rows(); r++) {
-            Row stored = written.replaces(r) && unseen.of(written.key(r)) == null ? rows.find(written.key(r)) : null;
+            StoredRow stored =
+                    written.replaces(r) && unseen.of(written.key(r)) == null ? rows.find(written.key(r)) : null;
             for (int i = 0; stored != null && i < stored.size(); i++) {
                 if (!written.lists(r, stored.queueId(i))) {
                     shrinking.add(stored);
@@ -167,7 +168,7 @@ final class TableEditor implements OffsetEditor {
                 continue;
             }
             // The puts below can replace this row with a copy, but each of them touches another queue id.
-            Row stored = rows.find(key);
+            StoredRow stored = rows.find(key);
             for (int at = advanced.start(r); at < advanced.end(r); at++) {
                 int i = stored == null ? -1 : stored.find(advanced.queueId(at));
                 if (stored == null || i < 0 || (!stored.held(i) && stored.offset(i) < advanced.offset(at))) {

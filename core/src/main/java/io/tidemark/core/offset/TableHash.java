@@ -55,10 +55,10 @@ public final class TableHash {
 
     /** Returns one position's contribution to the table hash. */
     public static long positionHash(long rowHash, int queueId, long offset, boolean held) {
-        return wordHash(rowHash, queueId, Row.word(offset, held));
+        return wordHash(rowHash, queueId, StoredRow.word(offset, held));
     }
 
-    /** Computes {@link #positionHash} from a {@link Row}'s packed word. */
+    /** Computes {@link #positionHash} from a {@link StoredRow}'s packed word. */
     static long wordHash(long rowHash, int queueId, long word) {
         return mix(mix(rowHash + (queueId + 1) * GOLDEN_RATIO) ^ word);
     }

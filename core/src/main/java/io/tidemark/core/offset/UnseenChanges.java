@@ -128,7 +128,7 @@ final class UnseenChanges {
         boolean omitted = false;
         for (UnseenRow row : rows.values()) {
             if (row.wholeRowRevision() > since) {
-                Row stored = table.find(row.key());
+                StoredRow stored = table.find(row.key());
                 if (stored == null || content.positions() + stored.size() <= WATCHED_POSITIONS_MAX) {
                     content.addWholeRow(row.key(), stored);
                 } else {
@@ -150,7 +150,7 @@ final class UnseenChanges {
 
     /** Every unseen position exists, because a removal either supersedes the change or is blocked by it. */
     private static void addPositions(UnseenRow row, long since, RowDirectory table, BrokerRows.Builder content) {
-        Row stored = null;
+        StoredRow stored = null;
         for (int i = 0; i < row.size(); i++) {
             if (row.revision(i) > since) {
                 if (stored == null) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Rival {@link Claimant}s of several brokers, of which every second one has epochs. */
+/** Rival {@link RivalMaster}s of several brokers, of which every second one has epochs. */
 public final class ClaimLoad implements BrokerLoad {
 
     private static final int BROKERS = 3;
@@ -50,7 +50,7 @@ public final class ClaimLoad implements BrokerLoad {
         for (int i = 0; i < CLAIMANTS; i++) {
             String name = "claimant-" + i;
             BrokerClient client = new BrokerClient(name, recorder, nodes, random);
-            Claimant claimant = new Claimant(client, recorder, late, epochs, new Random(random.nextLong()));
+            RivalMaster claimant = new RivalMaster(client, recorder, late, epochs, new Random(random.nextLong()));
             actors.start(broker + "-" + name, client, PAUSE_MAX, random, claimant::step);
         }
     }

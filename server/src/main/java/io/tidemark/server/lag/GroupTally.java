@@ -117,8 +117,8 @@ public final class GroupTally {
     }
 
     /** Returns the status of the worst position, and what else decides the group's place in a listing. */
-    public Standing standing() {
-        return new Standing(status, unknownMillis() != UNKNOWN, deadLettersPerMinute > 0 || expired > 0);
+    public LagStanding standing() {
+        return new LagStanding(status, unknownMillis() != UNKNOWN, deadLettersPerMinute > 0 || expired > 0);
     }
 
     /** No silent broker can make a stalled group's status better or worse, so that status is known. */

@@ -80,7 +80,7 @@ public record LagSample(
         }
         long unknown = 0;
         for (GroupTally tally : tallies) {
-            Standing standing = tally.standing();
+            LagStanding standing = tally.standing();
             statuses.merge(standing.status(), standing.hasStatus() ? 1L : 0L, Long::sum);
             unknown += standing.unknown() ? 1 : 0;
         }

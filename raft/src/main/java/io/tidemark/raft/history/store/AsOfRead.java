@@ -62,7 +62,7 @@ final class AsOfRead {
         this.group = group;
         this.ofAllGroups = group.equals(History.ALL_GROUPS);
         this.topic = topic;
-        this.names = ofAllGroups ? "" : Keys.names(group, topic);
+        this.names = ofAllGroups ? "" : HistoryKeys.names(group, topic);
         this.point = point;
         this.first = cursor == null ? Slot.START : cursor.slot();
         this.max = max;
@@ -100,7 +100,7 @@ final class AsOfRead {
         if (ofAllGroups) {
             nextEvent = eventAtOrBefore(point.isRevision() ? point.value() : view.indexLimit(untilMillis));
         } else {
-            view.eventLists.seekForPrev(Keys.groupEvent(group, new Mark(Long.MAX_VALUE, untilMillis)));
+            view.eventLists.seekForPrev(HistoryKeys.groupEvent(group, new Mark(Long.MAX_VALUE, untilMillis)));
             nextEvent = listedEvent();
         }
         long periodMillis = 0;
@@ -154,8 +154,8 @@ final class AsOfRead {
     }
 
     private @Nullable Mark listedEvent() throws RocksDBException {
-        return HistoryView.isAt(view.eventLists, Keys.groupEvents(group))
-                ? Keys.listedEvent(view.eventLists.key())
+        return HistoryView.isAt(view.eventLists, HistoryKeys.groupEvents(group))
+                ? HistoryKeys.listedEvent(view.eventLists.key())
                 : null;
     }
 
@@ -183,7 +183,7 @@ final class AsOfRead {
                 found.tailMap(slot, true).clear();
                 return false;
             }
-            return (!topic.isEmpty() && !topic.equals(Keys.topicOfName(name))) || visitor.row(name, value);
+            return (!topic.isEmpty() && !topic.equals(HistoryKeys.topicOfName(name))) || visitor.row(name, value);
         };
     }
 
@@ -243,7 +243,7 @@ final class AsOfRead {
             if (!(ofAllGroups || RowKey.isOfGroup(row, group)) || !(topic.isEmpty() || RowKey.isOfTopic(row, topic))) {
                 return;
             }
-            String name = Keys.nameOfRow(row);
+            String name = HistoryKeys.nameOfRow(row);
             for (int i = 0; i < offsets.size(); i++) {
                 long moved = offsets.movedSeconds(i);
                 if (wantsMoved.test(moved)) {

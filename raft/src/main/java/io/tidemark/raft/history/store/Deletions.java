@@ -42,10 +42,10 @@ final class Deletions {
     }
 
     private @Nullable StoredEvent newestWithPositions(String group) throws RocksDBException {
-        byte[] prefix = Keys.groupEvents(group);
-        view.eventLists.seekForPrev(Keys.groupEvent(group, view.now));
+        byte[] prefix = HistoryKeys.groupEvents(group);
+        view.eventLists.seekForPrev(HistoryKeys.groupEvent(group, view.now));
         for (int i = 0; i <= LATER_EVENTS_MAX && HistoryView.isAt(view.eventLists, prefix); i++) {
-            StoredEvent event = view.event(Keys.lastNumber(view.eventLists.key()));
+            StoredEvent event = view.event(HistoryKeys.lastNumber(view.eventLists.key()));
             if (event == null || event.positions() > 0) {
                 return event;
             }

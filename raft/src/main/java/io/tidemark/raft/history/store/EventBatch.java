@@ -28,15 +28,15 @@ final class EventBatch implements AutoCloseable {
 
     /** Adds an event's header or one of its rows. */
     void add(byte[] key, byte[] value) throws RocksDBException {
-        long index = Keys.eventIndex(key);
+        long index = HistoryKeys.eventIndex(key);
         change(key, value);
-        if (key.length == Keys.PREFIX_BYTES) {
+        if (key.length == HistoryKeys.PREFIX_BYTES) {
             list(StoredEvent.decode(index, value));
         } else if (event != null && event.at().index() == index) {
-            String group = Keys.groupOfName(Keys.name(key));
+            String group = HistoryKeys.groupOfName(HistoryKeys.name(key));
             if (!group.equals(listedGroup)) {
                 listedGroup = group;
-                change(Keys.groupEvent(group, event.at()), NO_VALUE);
+                change(HistoryKeys.groupEvent(group, event.at()), NO_VALUE);
             }
         }
         if (batch.getDataSize() >= BATCH_BYTES) {
@@ -48,10 +48,13 @@ final class EventBatch implements AutoCloseable {
         event = next;
         listedGroup = next.group();
         if (!next.group().isEmpty() || next.positions() == 0) {
-            change(Keys.groupEvent(next.group(), next.at()), NO_VALUE);
+            change(HistoryKeys.groupEvent(next.group(), next.at()), NO_VALUE);
         }
         if (next.author().operation() != 0) {
-            change(Keys.operationEvent(next.author().operation(), next.at().index()), NO_VALUE);
+            change(
+                    HistoryKeys.operationEvent(
+                            next.author().operation(), next.at().index()),
+                    NO_VALUE);
         }
     }
 

@@ -55,7 +55,7 @@ final class EventReads {
         if (range.group().equals(History.ALL_GROUPS)) {
             readAllGroups(range, (event, group, firstRow) -> {
                 Slot first = PageCursor.firstSlot(cursor, event.at().index());
-                boolean isOnPreviousPage = first.name().startsWith(Keys.names(group, ""));
+                boolean isOnPreviousPage = first.name().startsWith(HistoryKeys.names(group, ""));
                 if (!firstRow.isEmpty()
                         && !isOnPreviousPage
                         && range.filter().readable().includes("", group)
@@ -103,12 +103,12 @@ final class EventReads {
         String row =
                 view.firstEventRow(index, PageCursor.firstSlot(cursor, index).name());
         while (row != null && !budget.hasEnded()) {
-            String group = Keys.groupOfName(row);
+            String group = HistoryKeys.groupOfName(row);
             scanned++;
             if (filter.matches(group)) {
                 visitor.group(event, group, row);
             }
-            row = view.firstEventRow(index, Keys.afterGroup(group));
+            row = view.firstEventRow(index, HistoryKeys.afterGroup(group));
         }
     }
 
@@ -121,11 +121,11 @@ final class EventReads {
 
     private void readGroup(HistoryRange range) throws RocksDBException {
         RocksIterator list = view.eventLists;
-        byte[] prefix = Keys.groupEvents(range.group());
+        byte[] prefix = HistoryKeys.groupEvents(range.group());
         Mark first = cursor != null ? cursor.at() : new Mark(Long.MAX_VALUE, Math.max(0, range.untilMillis()));
-        list.seekForPrev(Keys.groupEvent(range.group(), first));
+        list.seekForPrev(HistoryKeys.groupEvent(range.group(), first));
         for (; !budget.hasEnded() && HistoryView.isAt(list, prefix); list.prev()) {
-            Mark at = Keys.listedEvent(list.key());
+            Mark at = HistoryKeys.listedEvent(list.key());
             if (at.timeMillis() < range.sinceMillis()) {
                 break;
             }
@@ -148,12 +148,12 @@ final class EventReads {
             return view.page(!named.truncated(), events, budget.next());
         }
         RocksIterator list = view.eventLists;
-        byte[] prefix = Keys.operationEvents(operation);
+        byte[] prefix = HistoryKeys.operationEvents(operation);
         boolean complete = isFarFromGaps(named);
-        list.seek(
-                Keys.operationEvent(operation, cursor == null ? 0 : cursor.at().index()));
+        list.seek(HistoryKeys.operationEvent(
+                operation, cursor == null ? 0 : cursor.at().index()));
         for (; !budget.hasEnded() && HistoryView.isAt(list, prefix); list.next()) {
-            long index = Keys.lastNumber(list.key());
+            long index = HistoryKeys.lastNumber(list.key());
             StoredEvent event = hasRoomFor(new Mark(index, 0)) ? view.event(index) : null;
             // A client chooses the operation's number, so another account could reuse it.
             if (event != null && event.author().account().equals(named.author().account())) {
@@ -213,13 +213,13 @@ final class EventReads {
         }
         Slot first = PageCursor.firstSlot(cursor, at.index());
         List<HistoryEvent.Change> changes = new ArrayList<>();
-        String names = group.isEmpty() ? "" : Keys.names(group, topic);
+        String names = group.isEmpty() ? "" : HistoryKeys.names(group, topic);
         view.eventRows(at.index(), names, first.name(), (name, value) -> {
-            if (!readable.includes(Keys.topicOfName(name), Keys.groupOfName(name))) {
+            if (!readable.includes(HistoryKeys.topicOfName(name), HistoryKeys.groupOfName(name))) {
                 scanned++;
                 return true;
             }
-            String row = Keys.rowOfName(name);
+            String row = HistoryKeys.rowOfName(name);
             return StoredEvent.decodeRow(value, (queueId, before, after) -> {
                 Slot slot = new Slot(name, queueId);
                 if (slot.compareTo(first) >= 0 && take(at, slot)) {

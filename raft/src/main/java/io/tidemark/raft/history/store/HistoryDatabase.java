@@ -30,7 +30,7 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * The RocksDB instance of a history store; {@link Keys} has its layout. Thread-safe, but must not be closed while it is
+ * The RocksDB instance of a history store; {@link HistoryKeys} has its layout. Thread-safe, but must not be closed while it is
  * in use. It takes at most about 25 MiB of native memory and 64 file descriptors.
  */
 final class HistoryDatabase implements AutoCloseable {
@@ -131,7 +131,7 @@ final class HistoryDatabase implements AutoCloseable {
 
     /** Writes the metadata, and makes it and all earlier writes durable. */
     void putMetadata(byte[] value) throws RocksDBException {
-        db.put(synced, Keys.metadata(), value);
+        db.put(synced, HistoryKeys.metadata(), value);
     }
 
     void write(WriteBatch batch) throws RocksDBException {
@@ -182,7 +182,7 @@ final class HistoryDatabase implements AutoCloseable {
         List<byte[]> ranges = new ArrayList<>();
         for (StoredSample sample : gone) {
             ranges.add(sample.prefix());
-            ranges.add(Keys.sampleEnd(sample.at(), sample.level()));
+            ranges.add(HistoryKeys.sampleEnd(sample.at(), sample.level()));
         }
         db.deleteFilesInRanges(samples, ranges, true);
     }

@@ -70,7 +70,7 @@ final class HistoryExport {
                         0,
                         range,
                         Parts.EVENT,
-                        Keys.event(range.from().index() + 1)),
+                        HistoryKeys.event(range.from().index() + 1)),
                 out);
     }
 
@@ -87,14 +87,18 @@ final class HistoryExport {
                     cursor.key(),
                     Parts.EVENT,
                     out,
-                    key -> Keys.isOfEvent(key) && range.hasEntry(Keys.eventIndex(key)));
+                    key -> HistoryKeys.isOfEvent(key) && range.hasEntry(HistoryKeys.eventIndex(key)));
             if (next != null) {
                 return unfinished(out, new Cursor(cursor.generation(), cursor.part() + 1, range, Parts.EVENT, next));
             }
-            firstSample = Keys.sample(range.from().index(), SampleLevel.BASE);
+            firstSample = HistoryKeys.sample(range.from().index(), SampleLevel.BASE);
         }
-        byte[] next =
-                copy(view.sampleRecords, firstSample, Parts.SAMPLE, out, key -> range.hasState(Keys.sampleIndex(key)));
+        byte[] next = copy(
+                view.sampleRecords,
+                firstSample,
+                Parts.SAMPLE,
+                out,
+                key -> range.hasState(HistoryKeys.sampleIndex(key)));
         if (next != null) {
             return unfinished(out, new Cursor(cursor.generation(), cursor.part() + 1, range, Parts.SAMPLE, next));
         }

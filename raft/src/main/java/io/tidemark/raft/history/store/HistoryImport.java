@@ -77,13 +77,13 @@ final class HistoryImport implements AutoCloseable {
     }
 
     private void addEvent(byte[] key, byte[] value) throws RocksDBException {
-        if (!Keys.isOfEvent(key)) {
+        if (!HistoryKeys.isOfEvent(key)) {
             throw new IllegalArgumentException("it has an event with an invalid key");
         }
-        long index = Keys.eventIndex(key);
+        long index = HistoryKeys.eventIndex(key);
         if (index > store.coverage().floor().index() && index <= lastIndex) {
             events.add(key, value);
-            if (key.length == Keys.PREFIX_BYTES) {
+            if (key.length == HistoryKeys.PREFIX_BYTES) {
                 lastMillis = Math.max(
                         lastMillis, StoredEvent.decode(index, value).at().timeMillis());
             }
@@ -91,18 +91,18 @@ final class HistoryImport implements AutoCloseable {
     }
 
     private void addSample(byte[] key, byte[] value) throws RocksDBException, IOException {
-        if (samplePrefix.length == 0 || !Keys.startsWith(key, samplePrefix)) {
+        if (samplePrefix.length == 0 || !HistoryKeys.startsWith(key, samplePrefix)) {
             // A sample without its last key expired during the export, and is dropped.
             closeSample();
-            long index = Keys.sampleIndex(key);
-            SampleLevel level = Keys.sampleLevel(key);
-            samplePrefix = Keys.sample(index, level);
+            long index = HistoryKeys.sampleIndex(key);
+            SampleLevel level = HistoryKeys.sampleLevel(key);
+            samplePrefix = HistoryKeys.sample(index, level);
             sample = index <= lastIndex && store.wantsSample(index, level)
                     ? store.database().newSample()
                     : null;
         }
-        if (sample != null && Keys.isSampleEnd(key)) {
-            lastMillis = Math.max(lastMillis, Keys.lastNumber(key));
+        if (sample != null && HistoryKeys.isSampleEnd(key)) {
+            lastMillis = Math.max(lastMillis, HistoryKeys.lastNumber(key));
             store.addSample(sample, key);
             closeSample();
         } else if (sample != null) {

@@ -32,7 +32,7 @@ final class HistoryStore implements AutoCloseable {
 
     private final HistoryDatabase database;
     private Supplier<Runnable> pace = () -> () -> {};
-    private final Lineage lineage;
+    private final HistoryLineage lineage;
 
     /** Identifies this store while it is open, so that an export cannot continue on another one. */
     private final long generation = ThreadLocalRandom.current().nextLong();
@@ -64,7 +64,7 @@ final class HistoryStore implements AutoCloseable {
         }
     }
 
-    private HistoryStore(HistoryDatabase database, Lineage lineage, Coverage coverage) {
+    private HistoryStore(HistoryDatabase database, HistoryLineage lineage, Coverage coverage) {
         this.database = database;
         this.lineage = lineage;
         this.contents = new Contents(coverage, database.listSamples(), null);
@@ -76,7 +76,7 @@ final class HistoryStore implements AutoCloseable {
      * @param recovered whether the cluster was just recovered from this node's own log, so that its history stays valid
      * @return null if the directory holds another cluster's history, or another version of the format
      */
-    static @Nullable HistoryStore open(Path directory, Lineage lineage, boolean recovered)
+    static @Nullable HistoryStore open(Path directory, HistoryLineage lineage, boolean recovered)
             throws RocksDBException, IOException {
         HistoryDatabase database = new HistoryDatabase(directory);
         HistoryStore opened = null;
@@ -94,9 +94,9 @@ final class HistoryStore implements AutoCloseable {
         }
     }
 
-    private static @Nullable HistoryStore load(HistoryDatabase database, Lineage lineage, boolean recovered)
+    private static @Nullable HistoryStore load(HistoryDatabase database, HistoryLineage lineage, boolean recovered)
             throws RocksDBException {
-        byte[] metadata = database.get(Keys.metadata());
+        byte[] metadata = database.get(HistoryKeys.metadata());
         if (metadata == null) {
             return database.listSamples().isEmpty() ? new HistoryStore(database, lineage, Coverage.EMPTY) : null;
         }
@@ -104,7 +104,7 @@ final class HistoryStore implements AutoCloseable {
         if (in.varint() != VERSION) {
             return null;
         }
-        Lineage stored = Lineage.read(in);
+        HistoryLineage stored = HistoryLineage.read(in);
         if (stored.clusterId().equals(lineage.clusterId())) {
             return new HistoryStore(database, stored, Coverage.read(in));
         }
@@ -121,9 +121,9 @@ final class HistoryStore implements AutoCloseable {
                 .reduce(Mark.ORIGIN, Mark::later)
                 .index();
         try (RocksIterator records = database.events()) {
-            records.seekForPrev(Keys.event(Long.MAX_VALUE));
+            records.seekForPrev(HistoryKeys.event(Long.MAX_VALUE));
             records.status();
-            return records.isValid() ? Math.max(last, Keys.eventIndex(records.key())) : last;
+            return records.isValid() ? Math.max(last, HistoryKeys.eventIndex(records.key())) : last;
         }
     }
 
@@ -131,7 +131,7 @@ final class HistoryStore implements AutoCloseable {
         return database;
     }
 
-    Lineage lineage() {
+    HistoryLineage lineage() {
         return lineage;
     }
 
@@ -191,11 +191,11 @@ final class HistoryStore implements AutoCloseable {
         if (event.at().index() <= coverage().floor().index()) {
             return;
         }
-        byte[] key = Keys.event(event.at().index());
+        byte[] key = HistoryKeys.event(event.at().index());
         try (EventBatch batch = new EventBatch(database, false)) {
             batch.add(key, event.header());
             for (Map.Entry<String, byte[]> row : StoredEvent.encodeRows(changes).entrySet()) {
-                batch.add(Keys.row(key, row.getKey()), row.getValue());
+                batch.add(HistoryKeys.row(key, row.getKey()), row.getValue());
             }
             batch.flush();
         }
@@ -215,14 +215,14 @@ final class HistoryStore implements AutoCloseable {
         if (wantsSample(at.index(), level)) {
             try (SampleFile file = database.newSample()) {
                 file.putRows(table, at, level, pace.get());
-                addSample(file, Keys.sampleEnd(at, level));
+                addSample(file, HistoryKeys.sampleEnd(at, level));
             }
         }
     }
 
     /** Finishes a sample's file and adds it, unless the store has that sample. */
     void addSample(SampleFile file, byte[] endKey) throws RocksDBException, IOException {
-        if (wantsSample(Keys.sampleIndex(endKey), Keys.sampleLevel(endKey))) {
+        if (wantsSample(HistoryKeys.sampleIndex(endKey), HistoryKeys.sampleLevel(endKey))) {
             List<StoredSample> samples = new ArrayList<>(samples());
             samples.add(file.finish(endKey));
             samples.sort(StoredSample.ORDER);
@@ -246,9 +246,9 @@ final class HistoryStore implements AutoCloseable {
         deleteSamples(sample -> sample.index() < floor.index());
         try (RocksIterator records = database.events();
                 EventBatch batch = new EventBatch(database, true)) {
-            for (records.seek(Keys.event(0)); records.isValid(); records.next()) {
+            for (records.seek(HistoryKeys.event(0)); records.isValid(); records.next()) {
                 byte[] key = records.key();
-                if (!Keys.isOfEvent(key) || Keys.eventIndex(key) > floor.index()) {
+                if (!HistoryKeys.isOfEvent(key) || HistoryKeys.eventIndex(key) > floor.index()) {
                     break;
                 }
                 batch.add(key, records.value());

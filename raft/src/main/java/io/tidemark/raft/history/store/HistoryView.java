@@ -45,7 +45,7 @@ final class HistoryView implements AutoCloseable {
     /** Returns an event, or null if there is none or it may be only partly written. */
     @Nullable
     StoredEvent event(long index) throws RocksDBException {
-        byte[] key = Keys.event(index);
+        byte[] key = HistoryKeys.event(index);
         eventRecords.seek(key);
         if (index > now.index() || !isAt(eventRecords, key) || eventRecords.key().length > key.length) {
             return null;
@@ -60,9 +60,11 @@ final class HistoryView implements AutoCloseable {
         if (index < 1) {
             return 0;
         }
-        eventLists.seekForPrev(Keys.event(index));
+        eventLists.seekForPrev(HistoryKeys.event(index));
         eventLists.status();
-        return eventLists.isValid() && Keys.isOfEvent(eventLists.key()) ? Keys.eventIndex(eventLists.key()) : 0;
+        return eventLists.isValid() && HistoryKeys.isOfEvent(eventLists.key())
+                ? HistoryKeys.eventIndex(eventLists.key())
+                : 0;
     }
 
     /** Returns an index after which all entries are later than a time. Entries' times never decrease. */
@@ -77,15 +79,15 @@ final class HistoryView implements AutoCloseable {
     /** Returns the name of an event's first row from the name {@code first} on, or null. */
     @Nullable
     String firstEventRow(long index, String first) throws RocksDBException {
-        byte[] event = Keys.event(index);
+        byte[] event = HistoryKeys.event(index);
         // The header's key precedes every row.
-        eventRecords.seek(Keys.row(event, first.isEmpty() ? "\0" : first));
-        return isAt(eventRecords, event) ? Keys.name(eventRecords.key()) : null;
+        eventRecords.seek(HistoryKeys.row(event, first.isEmpty() ? "\0" : first));
+        return isAt(eventRecords, event) ? HistoryKeys.name(eventRecords.key()) : null;
     }
 
     /** Visits an event's rows whose names begin with {@code names}, from the name {@code first} on. */
     void eventRows(long index, String names, String first, RowVisitor visitor) throws RocksDBException {
-        rows(eventRecords, Keys.event(index), names, first, visitor);
+        rows(eventRecords, HistoryKeys.event(index), names, first, visitor);
     }
 
     /** Visits a sample's rows like {@link #eventRows}. */
@@ -95,12 +97,12 @@ final class HistoryView implements AutoCloseable {
 
     private static void rows(RocksIterator records, byte[] owner, String names, String first, RowVisitor visitor)
             throws RocksDBException {
-        byte[] prefix = Keys.row(owner, names);
-        records.seek(first.compareTo(names) > 0 ? Keys.row(owner, first) : prefix);
+        byte[] prefix = HistoryKeys.row(owner, names);
+        records.seek(first.compareTo(names) > 0 ? HistoryKeys.row(owner, first) : prefix);
         for (; records.isValid(); records.next()) {
             byte[] key = records.key();
-            if (!Keys.startsWith(key, prefix)
-                    || (key.length > owner.length && !visitor.row(Keys.name(key), records.value()))) {
+            if (!HistoryKeys.startsWith(key, prefix)
+                    || (key.length > owner.length && !visitor.row(HistoryKeys.name(key), records.value()))) {
                 return;
             }
         }
@@ -110,7 +112,7 @@ final class HistoryView implements AutoCloseable {
     /** Whether the iterator is at a key with this prefix. Throws if it stopped because of an error. */
     static boolean isAt(RocksIterator records, byte[] prefix) throws RocksDBException {
         if (records.isValid()) {
-            return Keys.startsWith(records.key(), prefix);
+            return HistoryKeys.startsWith(records.key(), prefix);
         }
         records.status();
         return false;

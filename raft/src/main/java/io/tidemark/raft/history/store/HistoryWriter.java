@@ -51,7 +51,7 @@ final class HistoryWriter implements AutoCloseable {
 
     private final Path directory;
     private final HistorySettings settings;
-    private final Lineage lineage;
+    private final HistoryLineage lineage;
     private final boolean recovered;
     private final LongSupplier spareBytes;
     private final Troubles troubles;
@@ -87,7 +87,7 @@ final class HistoryWriter implements AutoCloseable {
     HistoryWriter(
             Path directory,
             HistorySettings settings,
-            Lineage lineage,
+            HistoryLineage lineage,
             boolean recovered,
             OffsetTable table,
             LongSupplier spareBytes,

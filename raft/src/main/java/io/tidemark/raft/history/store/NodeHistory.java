@@ -85,10 +85,10 @@ public final class NodeHistory implements History, AutoCloseable {
         this.table = table;
         this.peers = peers;
         DataDirectory directory = DataDirectory.at(site.root());
-        Lineage lineage = site.bootstrap()
-                .map(bootstrap ->
-                        new Lineage(site.clusterId(), bootstrap.replaced().split(",", -1)[0], bootstrap.index()))
-                .orElseGet(() -> new Lineage(site.clusterId(), "", 0));
+        HistoryLineage lineage = site.bootstrap()
+                .map(bootstrap -> new HistoryLineage(
+                        site.clusterId(), bootstrap.replaced().split(",", -1)[0], bootstrap.index()))
+                .orElseGet(() -> new HistoryLineage(site.clusterId(), "", 0));
         boolean recovered = site.bootstrap()
                 .filter(bootstrap -> bootstrap.command().equals("recover"))
                 .isPresent();

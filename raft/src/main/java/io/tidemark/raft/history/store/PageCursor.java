@@ -26,7 +26,7 @@ record PageCursor(Mark at, Slot slot) {
             throw new IllegalArgumentException("expected four fields");
         }
         Mark at = new Mark(Long.parseLong(fields[0]), Long.parseLong(fields[1]));
-        String name = fields[3].isEmpty() ? "" : Keys.nameOfRow(RowKey.requireValid(fields[3]));
+        String name = fields[3].isEmpty() ? "" : HistoryKeys.nameOfRow(RowKey.requireValid(fields[3]));
         return new PageCursor(at, new Slot(name, Integer.parseInt(fields[2])));
     }
 
@@ -37,6 +37,6 @@ record PageCursor(Mark at, Slot slot) {
 
     String text() {
         return at.index() + ":" + at.timeMillis() + ":" + slot.queueId() + ":"
-                + (slot.name().isEmpty() ? "" : Keys.rowOfName(slot.name()));
+                + (slot.name().isEmpty() ? "" : HistoryKeys.rowOfName(slot.name()));
     }
 }

@@ -56,20 +56,20 @@ final class Retention {
     private static boolean deleteOldestEvents(HistoryStore store) throws RocksDBException {
         Mark floor;
         try (RocksIterator records = store.database().events()) {
-            records.seek(Keys.event(0));
+            records.seek(HistoryKeys.event(0));
             if (!isAtEvent(records)) {
                 return false;
             }
-            long oldest = Keys.eventIndex(records.key());
-            records.seekForPrev(Keys.event(Long.MAX_VALUE));
-            long newest = isAtEvent(records) ? Keys.eventIndex(records.key()) : oldest;
-            records.seek(Keys.event(oldest + (newest - oldest) / 2));
+            long oldest = HistoryKeys.eventIndex(records.key());
+            records.seekForPrev(HistoryKeys.event(Long.MAX_VALUE));
+            long newest = isAtEvent(records) ? HistoryKeys.eventIndex(records.key()) : oldest;
+            records.seek(HistoryKeys.event(oldest + (newest - oldest) / 2));
             if (!isAtEvent(records)) {
                 return false;
             }
-            long index = Keys.eventIndex(records.key());
+            long index = HistoryKeys.eventIndex(records.key());
             // Rows without a header are the rest of a deletion that a crash interrupted.
-            floor = records.key().length == Keys.PREFIX_BYTES
+            floor = records.key().length == HistoryKeys.PREFIX_BYTES
                     ? StoredEvent.decode(index, records.value()).at()
                     : store.coverage().floor().later(new Mark(index, 0));
         }
@@ -80,7 +80,7 @@ final class Retention {
 
     private static boolean isAtEvent(RocksIterator records) throws RocksDBException {
         records.status();
-        return records.isValid() && Keys.isOfEvent(records.key());
+        return records.isValid() && HistoryKeys.isOfEvent(records.key());
     }
 
     /** Thins the recent history if it takes half of the space, and otherwise shortens the history. */

@@ -53,7 +53,7 @@ final class SampleFile implements AutoCloseable {
         boolean position(int queueId, long offset, long movedSeconds);
     }
 
-    /** A row with its key in the table, or with its {@linkplain Keys#nameOfRow name}. */
+    /** A row with its key in the table, or with its {@linkplain HistoryKeys#nameOfRow name}. */
     private record NamedRow(String name, OffsetRow offsets) {}
 
     /**
@@ -75,15 +75,15 @@ final class SampleFile implements AutoCloseable {
                 pace.run();
             }
         });
-        byte[] prefix = Keys.sample(at.index(), level);
+        byte[] prefix = HistoryKeys.sample(at.index(), level);
         ByteWriter value = new ByteWriter();
         for (String group : groups.keySet().stream().sorted().toList()) {
             List<NamedRow> rows = Objects.requireNonNull(groups.remove(group));
-            rows.replaceAll(row -> new NamedRow(Keys.nameOfRow(row.name()), row.offsets()));
+            rows.replaceAll(row -> new NamedRow(HistoryKeys.nameOfRow(row.name()), row.offsets()));
             rows.sort(Comparator.comparing(NamedRow::name));
             for (NamedRow row : rows) {
                 encode(row.offsets(), firstSecond, at.timeMillis() / 1_000, value);
-                put(Keys.row(prefix, row.name()), value.take());
+                put(HistoryKeys.row(prefix, row.name()), value.take());
                 if (++visited[0] % ROWS_PER_PACE == 0) {
                     pace.run();
                 }
@@ -136,7 +136,7 @@ final class SampleFile implements AutoCloseable {
         writer.put(key, value);
     }
 
-    /** Adds the {@linkplain Keys#sampleEnd last key}, and fsyncs the file. */
+    /** Adds the {@linkplain HistoryKeys#sampleEnd last key}, and fsyncs the file. */
     StoredSample finish(byte[] endKey) throws RocksDBException, IOException {
         put(endKey, new byte[0]);
         writer.finish();

@@ -42,8 +42,8 @@ final class SampleRead {
             long firstSecond = i == 0 ? 0 : firstSecondAfter(samples.get(i - 1));
             Slot first = PageCursor.firstSlot(cursor, sample.index());
             List<KnownOffset> offsets = new ArrayList<>();
-            view.sampleRows(sample, Keys.names(range.group(), range.topic()), first.name(), (name, value) -> {
-                String row = Keys.rowOfName(name);
+            view.sampleRows(sample, HistoryKeys.names(range.group(), range.topic()), first.name(), (name, value) -> {
+                String row = HistoryKeys.rowOfName(name);
                 return SampleFile.decode(value, sample, (queueId, offset, moved) -> {
                     Slot slot = new Slot(name, queueId);
                     if (moved >= firstSecond && slot.compareTo(first) >= 0 && budget.take(sample.at(), slot)) {

@@ -5,7 +5,7 @@ import io.tidemark.core.offset.PositionKey;
 /**
  * A position, in the order of the history's keys.
  *
- * @param name the {@linkplain Keys name} of its row
+ * @param name the {@linkplain HistoryKeys name} of its row
  */
 record Slot(String name, int queueId) implements Comparable<Slot> {
 
@@ -13,7 +13,7 @@ record Slot(String name, int queueId) implements Comparable<Slot> {
     static final Slot START = new Slot("", 0);
 
     PositionKey key() {
-        return new PositionKey(Keys.rowOfName(name), queueId);
+        return new PositionKey(HistoryKeys.rowOfName(name), queueId);
     }
 
     @Override

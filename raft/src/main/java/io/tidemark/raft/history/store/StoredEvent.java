@@ -107,7 +107,7 @@ record StoredEvent(Mark at, Author author, String group, String subject, long po
                 int i = (int) element;
                 value.varint(changes.queueId(i)).varint(changes.before(i) + 1).varint(changes.after(i) + 1);
             }
-            rows.put(Keys.nameOfRow(row), value.take());
+            rows.put(HistoryKeys.nameOfRow(row), value.take());
         });
         return rows;
     }

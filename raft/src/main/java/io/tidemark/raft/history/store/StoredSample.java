@@ -15,7 +15,10 @@ record StoredSample(Mark at, SampleLevel level, long bytes) {
 
     /** Describes the sample that ends with this key. */
     static StoredSample ofEnd(byte[] key, long bytes) {
-        return new StoredSample(new Mark(Keys.sampleIndex(key), Keys.lastNumber(key)), Keys.sampleLevel(key), bytes);
+        return new StoredSample(
+                new Mark(HistoryKeys.sampleIndex(key), HistoryKeys.lastNumber(key)),
+                HistoryKeys.sampleLevel(key),
+                bytes);
     }
 
     long index() {
@@ -27,6 +30,6 @@ record StoredSample(Mark at, SampleLevel level, long bytes) {
     }
 
     byte[] prefix() {
-        return Keys.sample(at.index(), level);
+        return HistoryKeys.sample(at.index(), level);
     }
 }

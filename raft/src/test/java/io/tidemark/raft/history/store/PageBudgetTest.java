@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 
 class PageBudgetTest {
     private static final Mark EVENT = new Mark(7, 1_000);
-    private static final Slot RETURNED = new Slot(Keys.nameOfRow("orders@billing"), 3);
-    private static final Slot WITHHELD = new Slot(Keys.nameOfRow("salaries@payroll"), 0);
+    private static final Slot RETURNED = new Slot(HistoryKeys.nameOfRow("orders@billing"), 3);
+    private static final Slot WITHHELD = new Slot(HistoryKeys.nameOfRow("salaries@payroll"), 0);
 
     @Test
     void theCursorNamesNoRowOutsideThePage() {

@@ -6,7 +6,7 @@ import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.core.protocol.lag.LagOrder;
 import io.tidemark.core.protocol.lag.LagPaging;
-import io.tidemark.server.lag.Standing;
+import io.tidemark.server.lag.LagStanding;
 import io.tidemark.server.scan.ScanResponder;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -69,7 +69,7 @@ final class LagPage<T> {
     }
 
     /** @param name a group's name or a row's key */
-    void offer(Standing standing, long lag, String name, int queueId, T item) {
+    void offer(LagStanding standing, long lag, String name, int queueId, T item) {
         if (standing.hasStatus()) {
             statuses.merge(standing.status(), 1L, Long::sum);
         }
@@ -92,7 +92,7 @@ final class LagPage<T> {
     }
 
     /** Whether an item passes the status filter. */
-    boolean admits(Standing standing) {
+    boolean admits(LagStanding standing) {
         return paging.unknown()
                 ? standing.unknown()
                 : paging.status() == null || (paging.status() == standing.status() && standing.hasStatus());

@@ -5,9 +5,9 @@ import static io.tidemark.server.lag.PositionLag.orNull;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.QueueDetails;
+import io.tidemark.server.lag.LagStanding;
 import io.tidemark.server.lag.PositionLag;
 import io.tidemark.server.lag.RowLag;
-import io.tidemark.server.lag.Standing;
 
 /**
  * One queue in a group's description.
@@ -17,8 +17,8 @@ import io.tidemark.server.lag.Standing;
 record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
     static final int NO_OFFSET = -1;
 
-    Standing standing() {
-        return new Standing(lag.status(), row.isUnknown(), row.expired(queueId) > 0);
+    LagStanding standing() {
+        return new LagStanding(lag.status(), row.isUnknown(), row.expired(queueId) > 0);
     }
 
     GroupLagBody.Position toPosition() {

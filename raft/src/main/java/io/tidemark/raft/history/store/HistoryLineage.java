@@ -8,10 +8,10 @@ package io.tidemark.raft.history.store;
  *     unknown
  * @param inheritedIndex the last index that the cluster inherited
  */
-record Lineage(String clusterId, String origin, long inheritedIndex) {
+record HistoryLineage(String clusterId, String origin, long inheritedIndex) {
 
-    static Lineage read(ByteReader in) {
-        return new Lineage(in.text(), in.text(), in.varint());
+    static HistoryLineage read(ByteReader in) {
+        return new HistoryLineage(in.text(), in.text(), in.varint());
     }
 
     void write(ByteWriter out) {

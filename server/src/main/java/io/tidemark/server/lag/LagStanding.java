@@ -8,7 +8,7 @@ import io.tidemark.core.protocol.lag.GroupStatus;
  * @param status the last known status if {@code unknown}
  * @param losing whether it has recent dead letters or expired messages
  */
-public record Standing(GroupStatus status, boolean unknown, boolean losing) {
+public record LagStanding(GroupStatus status, boolean unknown, boolean losing) {
     /** Whether it counts as having its status. What is unknown never counts as healthy. */
     public boolean hasStatus() {
         return !unknown || status.severity() > GroupStatus.OK.severity();

@@ -20,7 +20,7 @@ import java.util.Arrays;
  *   index level 0xFF time     no value; ends the sample
  * </pre>
  */
-final class Keys {
+final class HistoryKeys {
 
     /** The length of the part that precedes the name, in the key of an event's or a sample's row. */
     static final int PREFIX_BYTES = 9;
@@ -28,7 +28,7 @@ final class Keys {
     private static final char SEPARATOR = 0;
     private static final int SAMPLE_END = 0xFF;
 
-    private Keys() {}
+    private HistoryKeys() {}
 
     static byte[] metadata() {
         return new byte[] {'M'};

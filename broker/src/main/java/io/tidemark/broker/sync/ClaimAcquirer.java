@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Otherwise a master does not take the claim from another master that is alive, and does not take back a claim that it
  * lost to another master. Not thread-safe.
  */
-final class Claimant {
+final class ClaimAcquirer {
     /**
      * How long a holder must not have written to count as dead. A live holder writes every second. Well below the default
      * attach timeout, so that a new master can still load before it serves offsets.
@@ -44,7 +44,7 @@ final class Claimant {
     /** Whether the other holder has kept writing, so that the claim is not this broker's to take. */
     private boolean hasRival;
 
-    Claimant(Context context, Role role) {
+    ClaimAcquirer(Context context, Role role) {
         this.context = context;
         this.role = role;
         this.session = 1 + (context.environment.random() >>> 2);

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * One of several processes that want to be a broker's master. It keeps writing after it was deposed, and sends late
  * copies of its own and its rivals' requests. One thread owns it.
  */
-final class Claimant {
+final class RivalMaster {
 
     private static final int ROWS = 4;
     private static final int QUEUES = 8;
@@ -34,7 +34,7 @@ final class Claimant {
     private long token;
     private long sequence;
 
-    Claimant(BrokerClient client, BrokerRecorder recorder, LateRequests late, boolean epochs, Random random) {
+    RivalMaster(BrokerClient client, BrokerRecorder recorder, LateRequests late, boolean epochs, Random random) {
         this.client = client;
         this.recorder = recorder;
         this.late = late;

@@ -11,23 +11,23 @@ import org.apache.rocketmq.broker.offset.ConsumerOffsetManager;
 import org.jspecify.annotations.Nullable;
 
 /** The table of the broker's stock {@code ConsumerOffsetManager}. Changes go through its methods, so that RocksDB follows. */
-final class RocketMqOffsets implements BrokerOffsets {
+final class StockOffsetTable implements BrokerOffsets {
     private static final String COMMITTER = "tidemark";
 
     private final ConsumerOffsetManager manager;
-    private final Members.@Nullable Call removeStored;
+    private final ReflectiveAccess.@Nullable Call removeStored;
     private final ConsumerResets resets;
 
     /** Whether the manager saves each commit instead of the whole table. */
     private final boolean savesOnlyCommits;
 
-    RocketMqOffsets(BrokerController controller, ConsumerResets resets) {
+    StockOffsetTable(BrokerController controller, ConsumerResets resets) {
         this.manager = controller.getConsumerOffsetManager();
-        this.removeStored = Members.optionalMethod(manager, "removeConsumerOffset", String.class);
+        this.removeStored = ReflectiveAccess.optionalMethod(manager, "removeConsumerOffset", String.class);
         this.resets = resets;
-        this.savesOnlyCommits =
-                Objects.equals(Members.getIfPresent(controller.getBrokerConfig(), "getConfigManagerVersion"), "v2")
-                        || Members.isTrue(controller.getBrokerConfig(), "isPersistConsumerOffsetIncrementally");
+        this.savesOnlyCommits = Objects.equals(
+                        ReflectiveAccess.getIfPresent(controller.getBrokerConfig(), "getConfigManagerVersion"), "v2")
+                || ReflectiveAccess.isTrue(controller.getBrokerConfig(), "isPersistConsumerOffsetIncrementally");
     }
 
     /** Returns the file in which the manager keeps its table, or null if it uses RocksDB. */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Reaches the parts of RocketMQ that are not public, or that differ between its versions. A missing member throws {@link
  * IllegalStateException}.
  */
-final class Members {
-    private Members() {}
+final class ReflectiveAccess {
+    private ReflectiveAccess() {}
 
     /** A method bound to its object. Looking a method up is slow, so frequent callers keep this. */
     static final class Call {

@@ -13,11 +13,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Each position is stored as a <i>word</i>: the offset, with the sign bit set if the position is held. The held flag
  * therefore needs no extra memory and is copied and hashed with the offset.
  */
-final class Row implements OffsetRow {
+final class StoredRow implements OffsetRow {
 
     /** Orders rows by unsigned hash, then by key. */
-    static final Comparator<Row> ORDER =
-            ((Comparator<Row>) (one, other) -> Long.compareUnsigned(one.hash, other.hash)).thenComparing(Row::key);
+    static final Comparator<StoredRow> ORDER = ((Comparator<StoredRow>)
+                    (one, other) -> Long.compareUnsigned(one.hash, other.hash))
+            .thenComparing(StoredRow::key);
 
     private static final long HELD = Long.MIN_VALUE;
 
@@ -52,14 +53,14 @@ final class Row implements OffsetRow {
     private int committed;
 
     /** Creates an empty row. The caller must insert the first position immediately. */
-    Row(String key, long hash) {
+    StoredRow(String key, long hash) {
         this.key = key;
         this.hash = hash;
         this.words = NO_WORDS;
     }
 
     /** Creates a row with the first {@code size} offsets, at least one, for the queue ids 0 to size - 1. */
-    Row(String key, long[] offsets, int size) {
+    StoredRow(String key, long[] offsets, int size) {
         this.key = key;
         hash = TableHash.rowHash(key);
         words = new long[size <= EXACT_MAX ? size : size + 1];
@@ -69,7 +70,7 @@ final class Row implements OffsetRow {
         }
     }
 
-    private Row(Row original) {
+    private StoredRow(StoredRow original) {
         char[] ids = original.queueIds;
         int[] times = original.moved;
         key = original.key;
@@ -81,8 +82,8 @@ final class Row implements OffsetRow {
     }
 
     /** Returns a copy that the writer may modify. */
-    Row copy() {
-        return new Row(this);
+    StoredRow copy() {
+        return new StoredRow(this);
     }
 
     /**
@@ -251,7 +252,7 @@ final class Row implements OffsetRow {
 
     /** Removes the positions at the given indexes. At least one position must remain. */
     void remove(BitSet indexes) {
-        Row rest = new Row(key, hash);
+        StoredRow rest = new StoredRow(key, hash);
         for (int i = indexes.nextClearBit(0); i < size(); i = indexes.nextClearBit(i + 1)) {
             rest.insert(rest.size(), queueId(i), words[i], (int) movedSeconds(i));
         }
