@@ -36,7 +36,7 @@ class AccountArgumentsTest {
     }
 
     @Test
-    void theEnvironmentNamesAccountAndFileAndASecretForAllIsTold() throws IOException {
+    void readsAccountFromEnvironmentAndWarnsOfWorldReadableSecret() throws IOException {
         Path secret = secret("rw-r--r--");
         try (TableNode node = new TableNode()) {
             CommandRun result = run(

@@ -68,7 +68,7 @@ class AccountsCheckCommandTest {
     }
 
     @Test
-    void ofABadOneEachLineIsNamedWithWhatWasExpected() throws IOException {
+    void reportsEachInvalidLineWithTheExpectedValue() throws IOException {
         Path file = Files.writeString(directory.resolve("accounts.conf"), "ops.secretKey=short\nops.*@*=ALL\n");
 
         CommandRun result = run("accounts check " + file);

@@ -81,7 +81,7 @@ class BackupCommandTest {
     }
 
     @Test
-    void beginsAnewWithTheNextNodeWhenOneBreaksOffInTheMiddle() {
+    void restartsOnTheNextNodeWhenTheTransferBreaks() {
         follower.endsBefore = 2 * PART_BYTES;
 
         CommandRun result = backUp("");
@@ -92,7 +92,7 @@ class BackupCommandTest {
     }
 
     @Test
-    void whatIsCorruptedOnItsWayIsNoBackup() throws IOException {
+    void backupCorruptedInTransitIsRejected() throws IOException {
         byte[] corrupt = table.clone();
         corrupt[table.length / 2] ^= 1;
         follower.file = corrupt;
@@ -113,7 +113,7 @@ class BackupCommandTest {
     }
 
     @Test
-    void aFileThatIsThereStaysUnlessItIsToBeReplaced() throws IOException {
+    void existingFileIsReplacedOnlyOnRequest() throws IOException {
         Files.writeString(backup, "older");
 
         CommandRun rejected = backUp("");

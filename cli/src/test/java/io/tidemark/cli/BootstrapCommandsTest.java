@@ -15,7 +15,7 @@ class BootstrapCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"restore b.json --config empty", "recover --config used" + AGREED})
-    void aPlanIsShownAndCarriedOutWhenThatIsWanted(String command) {
+    void planIsShownAndExecutedOnRequest(String command) {
         CommandRun planned = run(command);
         assertThat(planned.exitCode()).isZero();
         assertThat(planned.rows())
@@ -39,7 +39,7 @@ class BootstrapCommandsTest {
     }
 
     @Test
-    void aDirectoryInUseIsReplacedOnlyWhenToldTo() {
+    void directoryInUseIsReplacedOnlyOnRequest() {
         assertThat(run("restore b.json --config used").err())
                 .contains("will be rejected")
                 .contains("--replace");
@@ -51,7 +51,7 @@ class BootstrapCommandsTest {
     }
 
     @Test
-    void theLossOfCommitsIsToldAndHasToBeAgreedTo() {
+    void lossOfCommitsIsReportedAndNeedsConsent() {
         assertThat(run("recover --config used").err())
                 .contains("h2:1, h3:1", "index 4711 of term 3", "2023-11-14T22:13:20Z", "will be lost")
                 .contains("will be rejected", AGREED.strip());
@@ -62,7 +62,7 @@ class BootstrapCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"restore b.json --config founded", "recover --config founded"})
-    void whatIsDoneAlreadyIsNotDoneAgain(String command) {
+    void completedBootstrapIsNotRepeated(String command) {
         CommandRun result = run(command + " --execute");
 
         assertThat(result.exitCode()).isZero();
@@ -71,7 +71,7 @@ class BootstrapCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"restore b.json --replace", "recover" + AGREED})
-    void whatSpeaksAgainstItIsSaidAndIsTheEndOfIt(String command) {
+    void objectionIsReportedAndNothingChanges(String command) {
         assertThat(run(command + " --config opposed").err()).contains("will be rejected: n2 runs.");
         CommandRun rejected = run(command + " --config opposed --execute");
         assertThat(rejected.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -79,7 +79,7 @@ class BootstrapCommandsTest {
     }
 
     @Test
-    void anEarlierBootstrapThatWasFinishedIsTold() {
+    void reportsFinishingAnInterruptedBootstrap() {
         assertThat(run("restore b.json --config finished --execute").err())
                 .contains("An earlier bootstrap was interrupted in /data. It is finished now.")
                 .contains("Nothing else was changed: ");
@@ -93,7 +93,7 @@ class BootstrapCommandsTest {
     }
 
     @Test
-    void theNewestLogOfAMajorityNeedsNoAgreementToALoss() {
+    void newestLogOfAMajorityNeedsNoConsentToLoss() {
         String recover = "recover --config used --execute --other-logs ";
         assertThat(run(recover + "n2@h2:1=3:4711").err()).contains("no acknowledged commit is lost", "Bootstrapped");
         assertThat(run(recover + "n2@h2:1=2:9000,n3@h3:1=3:1").err()).contains("Bootstrapped");

@@ -24,7 +24,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void statusShowsNodesThatRespondThatDoNotAndThatWereNotAsked() {
+    void statusShowsRespondingSilentAndUnqueriedNodes() {
         CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);
 
         assertThat(result.exitCode()).isZero();
@@ -41,7 +41,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void statusShowsANodeThatIsDownOnceWhenTheOthersKnowItsAddress() {
+    void statusShowsADownNodeOnceWhenPeersKnowItsAddress() {
         node.knowsOtherAt(NOBODY);
         CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);
 
@@ -49,7 +49,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void statusCallsANodeThatIsDownWhatTheCommandLineCallsIt() {
+    void statusNamesADownNodeAsTheCommandLineDoes() {
         CommandRun result = run("cluster status --output json --server n1=" + node.address() + ",n2=" + NOBODY);
 
         assertThat(result.err()).isEmpty();
@@ -75,7 +75,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void statusOfACleftClusterIsUnavailable() {
+    void statusIsUnavailableWhenNoNodeResponds() {
         CommandRun result = run("cluster status --answer-timeout 1 --server " + NOBODY);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -106,7 +106,7 @@ class ClusterCommandTest {
 
     /** Consumers that ask such a node skip what they have not read. */
     @Test
-    void statusTellsOfANodeThatCallsItsBrokerOtherwiseThanTheLeader() throws IOException {
+    void statusReportsABrokerNameThatDiffersFromTheLeaders() throws IOException {
         try (TableNode other = new TableNode()) {
             other.isToldAnotherBrokerName("broker-b");
             CommandRun result = run("cluster status --server " + node.address() + "," + other.address());
@@ -118,7 +118,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void snapshotAsksEveryNodeAndTellsTheRevision() {
+    void snapshotAsksEveryNodeAndPrintsTheRevision() {
         CommandRun result = run("snapshot --output csv --server " + node.address());
 
         assertThat(result)
@@ -128,7 +128,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void snapshotThatANodeRejectsIsTold() {
+    void rejectedSnapshotIsReported() {
         node.fail(RequestCode.WRITE_SNAPSHOT, 0, ErrorKind.REFUSED);
         CommandRun result = run("snapshot --server " + node.address());
 
@@ -137,7 +137,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void snapshotOfANodeThatIsDownIsToldByTheNameThatTheCommandLineGivesIt() {
+    void snapshotReportsADownNodeByItsCommandLineName() {
         CommandRun result = run("snapshot n2 --output csv --server n1=" + node.address() + ",n2=" + NOBODY);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -146,7 +146,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void snapshotOfAStrangerIsRejected() {
+    void snapshotOfAnUnknownNodeIsRejected() {
         CommandRun result = run("snapshot n7 --server " + node.address());
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -165,7 +165,7 @@ class ClusterCommandTest {
     }
 
     @Test
-    void withoutAnythingANodeOnThisMachineIsAsked() {
+    void serverDefaultsToLocalhost() {
         assertThat(run("cluster status --answer-timeout 1").out()).contains("127.0.0.1:10921");
         assertThat(run("groups list --help").out()).contains("TIDEMARK_SERVERS").contains("127.0.0.1:10921");
     }

@@ -35,7 +35,7 @@ class CommandLineTest {
         "NO_PERMISSION, 1, --secret-key-file",
         "REFUSED, 1, Nothing was changed"
     })
-    void eachErrorHasItsExitCodeAndSaysWhatToDo(ErrorKind kind, int exitCode, String advice) throws IOException {
+    void eachErrorHasItsExitCodeAndARemedy(ErrorKind kind, int exitCode, String advice) throws IOException {
         try (TableNode node = new TableNode()) {
             node.fail(RequestCode.COMMIT_OFFSETS, 0, kind);
             CommandRun result = run("offsets set --group g --topic t --queue 0 --offset 1 --execute --answer-timeout 1"
@@ -106,7 +106,7 @@ class CommandLineTest {
                 "dump-log . --limit 0",
                 "dump-log . --from 0"
             })
-    void wrongCommandLineIsToldInShort(String line) {
+    void usageErrorTakesAtMostTwoLines(String line) {
         CommandRun result = run(line);
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);

@@ -35,7 +35,7 @@ class DumpLogCommandTest {
     }
 
     @Test
-    void namesACorruptEntryAndGoesOnAndFails() {
+    void reportsACorruptEntryContinuesAndFails() {
         CommandRun result = run("dump-log damaged");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
@@ -43,7 +43,7 @@ class DumpLogCommandTest {
     }
 
     @Test
-    void aDirectoryWithoutALogIsToldWithoutAHeading() {
+    void directoryWithoutALogFailsWithoutAHeading() {
         assertThat(run("dump-log elsewhere --log-path /x"))
                 .isEqualTo(new CommandRun(ExitCode.FAILED, "", "tidemark: there is no Raft log in elsewhere/x\n"));
     }

@@ -58,7 +58,7 @@ class GroupsCommandTest {
     }
 
     @Test
-    void describeOfNobodyIsNotFound() {
+    void describeOfAnUnknownGroupIsNotFound() {
         CommandRun result = command("describe nobody");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
@@ -78,7 +78,7 @@ class GroupsCommandTest {
     }
 
     @Test
-    void deleteOfNobodyChangesNothing() {
+    void deleteOfAnUnknownGroupChangesNothing() {
         CommandRun result = command("delete nobody --execute");
 
         assertThat(result.exitCode()).isZero();
@@ -97,7 +97,7 @@ class GroupsCommandTest {
     }
 
     @Test
-    void cloneShowsWhatTheOtherGroupWouldGet() {
+    void cloneShowsTheTargetGroupsNewOffsets() {
         Map<?, ?> before = node.table();
         CommandRun plan = command("clone billing audit");
 
@@ -123,7 +123,7 @@ class GroupsCommandTest {
     }
 
     @Test
-    void cloneOfNobodyIsNotFound() {
+    void cloneOfAnUnknownGroupIsNotFound() {
         assertThat(command("clone nobody audit --execute").exitCode()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(node.requests(RequestCode.CLONE_GROUP)).isZero();
     }

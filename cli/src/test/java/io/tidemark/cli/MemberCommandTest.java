@@ -75,7 +75,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void replaceGoesOnUntilItIsDoneAndTellsEachStepOnce() {
+    void replaceRunsToCompletionAndPrintsEachStepOnce() {
         leader.steps.add(step(false, "n2 is a learner now. Start the node now."));
         leader.steps.add(step(false, "n2 is a learner now. Start the node now."));
         leader.steps.add(error(ErrorKind.UNAVAILABLE, "no leader"));
@@ -95,7 +95,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void replaceEndsWithTheLastWordWhenItTakesTooLong() {
+    void replaceReportsTheLastStepOnTimeout() {
         for (int i = 0; i < 20; i++) {
             leader.steps.add(step(false, "catching up"));
         }
@@ -106,7 +106,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aNewMemberIsAskedForUntilItIsALearner() {
+    void addIsRepeatedUntilTheMemberIsALearner() {
         leader.steps.add(step(false, "no node answers there; start it"));
         leader.steps.add(step(true, "n4 is a learner now"));
         CommandRun result = run("member add n4=10.0.0.4:10912 --execute --server " + leader.address());
@@ -122,7 +122,7 @@ class MemberCommandTest {
 
     @ParameterizedTest
     @CsvSource({"promote, 11007", "remove, 11008"})
-    void aChangeOfAMemberGoesOnAtTheLeaderThatTookOver(String change, int code) throws IOException {
+    void memberChangeContinuesOnTheNewLeader(String change, int code) throws IOException {
         try (Leader next = new Leader()) {
             next.steps.add(step(true, "as it was asked for"));
             leader.steps.add((request, peer) -> {
@@ -176,7 +176,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aChangeThatIsRejectedHalfWayDoesNotSayThatNothingWasChanged() {
+    void partlyAppliedChangeIsNotReportedAsUnchanged() {
         leader.steps.add(step(false, "n2 leads now"));
         leader.steps.add(error(ErrorKind.REFUSED, "the voters that remain would be no quorum"));
         CommandRun result = run("member remove n1 --execute --server " + leader.address());
@@ -198,7 +198,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void aLeaderWhoseAddressAnotherClusterHasIsToldNothing() throws IOException {
+    void changeIsNotSentToAnotherClusterAtTheLeadersAddress() throws IOException {
         try (Leader other = new Leader()) {
             other.clusterId = "another";
             leader.leaderClient = other.address();
@@ -211,7 +211,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void noNodeAtAllIsUnavailableAndEachIsNamed() {
+    void unreachableServersAreUnavailableAndEachIsNamed() {
         CommandRun result = run("member list --server 127.0.0.1:1,127.0.0.1:2");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.UNAVAILABLE);
@@ -223,7 +223,7 @@ class MemberCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "n2"})
-    void leadershipIsHandedOverOnce(String target) {
+    void leadershipIsTransferredOnce(String target) {
         leader.steps.add(step(true, "n2 leads now"));
         CommandRun result = run("leader transfer --execute --server " + leader.address() + " " + target);
 
@@ -236,7 +236,7 @@ class MemberCommandTest {
     }
 
     @Test
-    void leadershipThatWentToAnotherNodeIsNotWhatWasAskedFor() {
+    void transferFailsIfAnotherNodeBecomesLeader() {
         leader.steps.add(step(false, "n3 leads now"));
         CommandRun result = run("leader transfer --execute --server " + leader.address() + " n2");
 

@@ -38,7 +38,7 @@ class OffsetFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"csv", "tidemark"})
-    void whatIsExportedCanBeImportedElsewhere(String format) throws IOException {
+    void exportCanBeImportedIntoAnotherCluster(String format) throws IOException {
         fill();
         Path file = directory.resolve("offsets");
         CommandRun exported = command("export " + file + " --format " + format);
@@ -55,7 +55,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anExportForABrokerHoldsItsOffsetsAsItsOwn() throws IOException {
+    void exportForABrokerUsesKeysWithoutTheBrokerName() throws IOException {
         fill();
         Path file = directory.resolve("consumerOffset.json");
         assertThat(command("export " + file + " --format rocketmq --broker broker-b")
@@ -76,7 +76,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anExportInOurFormIsGood() {
+    void exportInTidemarkFormatPassesVerify() {
         fill();
         Path file = directory.resolve("consumerOffset.json");
         command("export " + file + " --format tidemark");
@@ -91,7 +91,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anExportInOurFormSaysWhatIsHeld() throws IOException {
+    void exportInTidemarkFormatMarksHeldPositions() throws IOException {
         fill();
         command("reset --group audit --topic orders --to-offset 9 --execute");
         Path file = directory.resolve("consumerOffset.json");
@@ -102,7 +102,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anExportOfAGroupHoldsNoOther() throws IOException {
+    void exportOfAGroupContainsNoOtherGroup() throws IOException {
         fill();
         Path file = directory.resolve("offsets.csv");
         command("export " + file + " --group audit");
@@ -121,7 +121,7 @@ class OffsetFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocketmq", "tidemark"})
-    void aBrokerTakesAnExportForNewerThanWhatItHas(String format) throws IOException {
+    void exportHasACurrentDataVersion(String format) throws IOException {
         fill();
         long began = System.currentTimeMillis();
         Path file = directory.resolve("consumerOffset.json");
@@ -133,7 +133,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void theClustersOwnBrokerCanBeNamedInFilesAndForThem() throws IOException {
+    void defaultBrokerCanBeNamedInFilesAndOptions() throws IOException {
         fill();
         Path file = directory.resolve("own.json");
         command("export " + file + " --format rocketmq --broker " + TableNode.BROKER);
@@ -152,7 +152,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anExportReplacesNoFileUnlessItIsTold() throws IOException {
+    void exportReplacesAFileOnlyOnRequest() throws IOException {
         Path file = Files.writeString(directory.resolve("offsets.csv"), "precious");
         CommandRun rejected = command("export " + file);
 
@@ -164,7 +164,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportShowsWhatWouldGoBackAndDoesNothing() throws IOException {
+    void importPlanShowsBackwardMovesAndChangesNothing() throws IOException {
         fill();
         Map<?, ?> before = node.table();
         Path file = csv(",orders,billing,0,90", ",orders,billing,1,300", ",orders,billing,9,1", ",orders,audit,0,1");
@@ -186,7 +186,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportThatGoesBackNeedsToBeAllowed() throws IOException {
+    void backwardImportNeedsToBeAllowed() throws IOException {
         fill();
         Map<?, ?> before = node.table();
         Path file = csv(",orders,billing,0,90", ",orders,billing,1,300");
@@ -206,7 +206,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportLeavesAloneWhatConsumersHaveMovedOnMeanwhile() throws IOException {
+    void importSkipsPositionsThatConsumersAdvancedMeanwhile() throws IOException {
         String[] lines = new String[1_500];
         for (int queue = 0; queue < lines.length; queue++) {
             lines[queue] = ",orders,billing," + queue + ",100";
@@ -238,7 +238,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportNamesWhatAResetHoldsAndCommitsAllElse() throws IOException {
+    void importReportsHeldPositionsAndCommitsTheRest() throws IOException {
         command("reset --group billing --topic orders --queue 700,701 --to-offset 5 --execute");
         String[] lines = IntStream.range(0, 1_500)
                 .mapToObj(queue -> ",orders,billing," + queue + ",100")
@@ -255,7 +255,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void whatMayGoBackwardsIsWhatThePlanShowed() throws IOException {
+    void onlyPlannedPositionsMayMoveBackwards() throws IOException {
         node.with("", "orders", "billing", 0, 500).with("", "orders", "billing", 1, 50);
         Path file = csv(",orders,billing,0,100", ",orders,billing,1,100");
         node.beforeRead(1, () -> node.with("", "orders", "billing", 1, 900));
@@ -267,7 +267,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportOfWhatIsThereCommitsNothing() throws IOException {
+    void importOfUnchangedOffsetsCommitsNothing() throws IOException {
         fill();
         CommandRun result = command("import " + csv(",orders,audit,0,1") + " --execute");
 
@@ -277,7 +277,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportThatFailsSaysHowFarItCameAndGoesOnWhenItIsRunAgain() throws IOException {
+    void failedImportReportsProgressAndResumesOnRerun() throws IOException {
         String[] lines = new String[2_500];
         for (int queue = 0; queue < lines.length; queue++) {
             lines[queue] = ",orders,billing," + queue + "," + queue;
@@ -303,7 +303,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anImportThatIsRejectedHalfWayDoesNotSayThatNothingWasChanged() throws IOException {
+    void partlyAppliedImportIsNotReportedAsUnchanged() throws IOException {
         String[] lines = new String[1_500];
         for (int queue = 0; queue < lines.length; queue++) {
             lines[queue] = ",orders,billing," + queue + "," + queue;
@@ -318,7 +318,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void anExportOfNobodyLeavesTheFileThatIsThere() throws IOException {
+    void exportOfAnUnknownGroupKeepsTheExistingFile() throws IOException {
         fill();
         Path file = directory.resolve("kept.csv");
         Files.writeString(file, "kept");
@@ -340,7 +340,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void aFileThatNamesItsBrokersIsImportedWithoutOne() throws IOException {
+    void fileWithBrokerNamesRejectsTheBrokerOption() throws IOException {
         fill();
         Path file = directory.resolve("ours.json");
         command("export " + file + " --format tidemark");
@@ -352,7 +352,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void entriesThatNoTableCanHoldAreNamedAndSkippedOnRequestOnly() throws IOException {
+    void invalidEntriesAreReportedAndSkippedOnlyOnRequest() throws IOException {
         Path file =
                 csv(",orders,billing,0,90", ",or@ders,billing,0,1", ",orders,billing,70000,1", ",orders,billing,0,4");
         CommandRun rejected = command("import " + file + " --execute");
@@ -392,7 +392,7 @@ class OffsetFilesTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsToldInALine() {
+    void missingFileIsReportedOnOneLine() {
         CommandRun result = command("import " + directory.resolve("none.csv"));
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);

@@ -67,7 +67,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void theClustersOwnBrokerCanBeNamed() throws IOException {
+    void defaultBrokerCanBeNamed() throws IOException {
         String own = " --broker " + TableNode.BROKER;
         assertThat(command("get --group billing" + own))
                 .isEqualTo(new CommandRun(0, command("get --group billing").out(), ""));
@@ -98,7 +98,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void getOfAGroupThatIsNotThereSaysWhereToLook() {
+    void getOfAnUnknownGroupSuggestsWhereToLook() {
         CommandRun result = command("get --group nobody");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
@@ -146,7 +146,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void setToWhatIsThereChangesNothing() {
+    void setToTheCurrentOffsetChangesNothing() {
         CommandRun result = command("set --group billing --topic orders --queue 0 --offset 100 --execute");
 
         assertThat(result.exitCode()).isZero();
@@ -184,7 +184,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void resetToAnOffsetHoldsAlsoQueuesThatAreThereAlready() {
+    void resetToAnOffsetAlsoHoldsQueuesAlreadyAtIt() {
         CommandRun result = command("reset --group billing --topic orders --queue 0,7 --to-offset 100 --execute");
 
         assertThat(result.err()).contains("2 positions: 1 new, 1 unchanged");
@@ -194,7 +194,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void resetFromAFileTakesWhatIsChosenOfIt() throws IOException {
+    void resetFromAFileSelectsByGroup() throws IOException {
         Path file = Files.writeString(directory.resolve("to.csv"), """
                 broker,topic,group,queueId,offset
                 ,orders,billing,0,11
@@ -222,7 +222,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void resetFromAFileTakesTheBrokerThatIsChosenOfIt() throws IOException {
+    void resetFromAFileSelectsByBroker() throws IOException {
         Path file = Files.writeString(directory.resolve("to.csv"), """
                 broker,topic,group,queueId,offset
                 ,orders,billing,0,11
@@ -236,7 +236,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void resetFromAFileWithNothingThatIsChosenSaysSo() throws IOException {
+    void resetFromAFileReportsAnEmptySelection() throws IOException {
         Path file = Files.writeString(directory.resolve("to.csv"), "topic,group,queueId,offset\norders,billing,0,11\n");
         CommandRun result = command("reset --group biling --from-file " + file + " --execute");
 
@@ -244,7 +244,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void resetFromAFileNamesWhatNoTableCanHoldAndChangesNothing() throws IOException {
+    void resetFromAFileReportsInvalidEntriesAndChangesNothing() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("to.csv"), "topic,group,queueId,offset\n" + "orders,billing,-1,11\n".repeat(1_002));
         CommandRun result = command("reset --group billing --from-file " + file + " --execute");
@@ -258,7 +258,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void resetOfWhatIsNotThereSaysSo() {
+    void resetReportsMissingPositions() {
         CommandRun result = command("reset --group billing --topic nothing --shift 1 --execute");
 
         assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
@@ -266,7 +266,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void resetWhoseOutcomeIsUnknownSaysSo() {
+    void resetReportsAnUnknownOutcome() {
         node.fail(RequestCode.RESET_OFFSETS, 0, ErrorKind.OUTCOME_UNKNOWN);
         CommandRun result = command("reset --group billing --topic orders --shift -1 --execute");
 
@@ -275,7 +275,7 @@ class OffsetsCommandTest {
     }
 
     @Test
-    void deleteOfATopicShowsAndTakesItFromAllGroups() {
+    void deleteOfATopicShowsAndRemovesItFromAllGroups() {
         CommandRun result = command("delete --topic orders --all-brokers --execute");
 
         assertThat(result.rows())

@@ -106,7 +106,7 @@ class PastOffsetsTest {
     }
 
     @Test
-    void anAccountOfOneGroupIsToldToNameItWithABookmark() {
+    void singleGroupAccountMustNameItsGroupWithABookmark() {
         node.fail(RequestCode.LIST_BOOKMARKS, 0, ErrorKind.NO_PERMISSION);
 
         assertThat(command("offsets reset --to-bookmark start").err()).contains("Add --group");
@@ -115,7 +115,7 @@ class PastOffsetsTest {
     }
 
     @Test
-    void historySaysWhenItsFilterMatchesNothing() {
+    void historyReportsAFilterThatMatchesNothing() {
         EventsBody.Change change = new EventsBody.Change("", "orders", "billing", 0, 100, 0);
         List<EventsBody.Event> events =
                 List.of(new EventsBody.Event(60, TIME, "RESET", "", "", "", 7, 0, 1, List.of(change)));

@@ -165,7 +165,7 @@ class QueueTargetsTest {
     }
 
     @Test
-    void statesWhatIsNeededWithoutAnAttachedBroker() {
+    void explainsTheRequirementsWithoutAnAttachedBroker() {
         assertThat(failure()).contains("--to-latest needs an attached broker", "tidemarkServers=");
         claimed(broker.address().toString(), false);
         assertThat(failure()).contains("broker-b is detached", "tidemark brokers forget broker-b --delete-positions");

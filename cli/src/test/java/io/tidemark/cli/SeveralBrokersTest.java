@@ -78,7 +78,7 @@ class SeveralBrokersTest {
     }
 
     @Test
-    void getAndResetCoverAllBrokersThatHaveAMatchingPositionButSetNeedsOne() {
+    void getAndResetCoverAllMatchingBrokersButSetNeedsOne() {
         node.with("broker-c", "parcels", "shipping", 0, 60);
         String names = " --group shipping --topic parcels ";
 
@@ -202,7 +202,7 @@ class SeveralBrokersTest {
     }
 
     @Test
-    void accountThatCannotListTheGroupMovesPositionsButMustNameTheBrokerToResetANewOne() {
+    void accountThatCannotListMustNameTheBrokerToResetANewPosition() {
         node.fail(RequestCode.DESCRIBE_GROUP, 0, ErrorKind.NO_PERMISSION);
 
         CommandRun moved = command("reset --group billing --topic orders --queue 0 --to-offset 1 --execute");

@@ -24,7 +24,7 @@ class TlsArgumentsTest {
         "--tls-key one, one: no certificate was given for this key; pass it with --tls-cert",
         "--tls --tls-cert one --tls-key two, one: no such file"
     })
-    void aFileThatCannotBeUsedIsAMistakeOfTheCommandLine(String options, String problem) {
+    void unusableFileIsAUsageError(String options, String problem) {
         for (String command : new String[] {"cluster status ", "groups list "}) {
             CommandRun result = run(command + options);
 

@@ -18,7 +18,7 @@ class VerifyCommandTest {
     Path directory;
 
     @Test
-    void goodAndBadFilesAreToldAndWhatIsWrongWhere() throws IOException {
+    void reportsValidAndInvalidFilesWithTheErrorLocation() throws IOException {
         String rocketMq = Files.readString(GOLDEN.resolve("consumerOffset-rocketmq-5.5.0.json"));
         Path good = GOLDEN.resolve("consumerOffset-tidemark-1.json");
         Path cut = Files.writeString(directory.resolve("cut.json"), rocketMq.substring(0, 150));

@@ -11,7 +11,7 @@ class BackoffTest {
     private final Backoff backoff = new Backoff(Duration.ofNanos(100), Duration.ofNanos(350), new SplittableRandom(17));
 
     @Test
-    void theWaitDoublesUpToItsBoundLessARandomHalf() {
+    void delayDoublesUpToItsLimitWithJitter() {
         assertThat(backoff.nextNanos()).isBetween(50L, 100L);
         assertThat(backoff.nextNanos()).isBetween(100L, 200L);
         assertThat(backoff.nextNanos()).isBetween(175L, 350L);
@@ -19,7 +19,7 @@ class BackoffTest {
     }
 
     @Test
-    void itBeginsAnewOnceItWentWell() {
+    void successResetsTheDelay() {
         for (int i = 0; i < 10; i++) {
             assertThat(backoff.nextNanos()).isPositive();
         }
@@ -28,7 +28,7 @@ class BackoffTest {
     }
 
     @Test
-    void twoClientsDoNotComeBackTogether() {
+    void twoClientsGetDifferentDelays() {
         Duration second = Duration.ofSeconds(1);
         Backoff other = new Backoff(second, second, new SplittableRandom(18));
         assertThat(new Backoff(second, second, new SplittableRandom(17)).nextNanos())

@@ -62,12 +62,12 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aKeyIsOneOfTheClientsBroker() {
+    void keyUsesTheClientsBroker() {
         assertThat(client.key("orders", "billing", 3)).isEqualTo(PositionKey.of("broker-a", "orders", "billing", 3));
     }
 
     @Test
-    void aFetchReturnsTheOffsetOrThatThereIsNone() throws Exception {
+    void fetchReturnsTheOffsetOrEmpty() throws Exception {
         respondWithOffsets(7, QueryOffsetsResponseBody.NONE);
         assertThat(client.fetchAll(List.of(key(0), key(1))))
                 .isEqualTo(new OffsetsAnswer(List.of(Optional.of(7L), Optional.empty()), 9, false));
@@ -92,7 +92,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aReadThatTakesOverIsAskedAgainWhenNobodyKnowsWhetherItDid() throws Exception {
+    void takeOverReadIsRetriedAfterAnUnknownOutcome() throws Exception {
         node.does((request, peer) -> {
             ScriptedMember.reject(request, peer, ErrorKind.OUTCOME_UNKNOWN);
             respondWithOffsets(7);
@@ -103,7 +103,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aReadThatTakesOverIsUnknownWhenNobodyKnowsUntilTheDeadline() {
+    void takeOverReadFailsWithUnknownOutcomeAtTheDeadline() {
         node.rejects(ErrorKind.OUTCOME_UNKNOWN);
         ReadOptions how = ReadOptions.linearizable().takingOver().within(Duration.ofSeconds(1));
         assertThatThrownBy(() -> client.fetch(key(0), how)).isInstanceOf(OutcomeUnknownException.class);
@@ -131,7 +131,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aGroupIsDescribedPageByPageBehindTheLastRow() throws Exception {
+    void describeContinuesEachPageAfterTheLastRow() throws Exception {
         node.does((request, peer) -> {
             DescribeGroupRequestHeader header = DescribeGroupRequestHeader.from(request.extFields());
             boolean first = header.after().isEmpty();
@@ -166,7 +166,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void allPositionsAreHandedOverPageByPageBehindTheLastRow() throws Exception {
+    void listingContinuesEachPageAfterTheLastRow() throws Exception {
         node.does((request, peer) -> {
             String after = ListOffsetsRequestHeader.from(request.extFields()).after();
             GroupOffsetsBody.Builder page = GroupOffsetsBody.builder();
@@ -238,7 +238,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aDeleteSaysOfWhichBroker() throws Exception {
+    void deleteSendsItsBroker() throws Exception {
         respondChanged();
         assertThat(client.delete(OffsetSelection.ofGroup("G"))).isEqualTo(new ChangeAnswer(9, 16));
         client.delete(OffsetSelection.ofTopic("T").onBroker(""));
@@ -253,7 +253,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aCloneSaysOfWhichBrokerAndTopic() throws Exception {
+    void cloneSendsItsBrokerAndTopic() throws Exception {
         respondChanged();
         assertThat(client.cloneGroup(GroupClone.of("G", "H"))).isEqualTo(new ChangeAnswer(9, 16));
         client.cloneGroupAsync(GroupClone.of("G", "H").onAllBrokers().ofTopic("T"))
@@ -281,7 +281,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aChangeWithoutAResponseIsUnknownAndNotSentAgain() {
+    void changeWithoutAResponseIsUnknownAndNotResent() {
         node.does((request, peer) -> peer.disconnect());
         assertThatThrownBy(() -> client.delete(OffsetSelection.ofGroup("G")))
                 .isInstanceOf(OutcomeUnknownException.class);
@@ -298,7 +298,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void theStatusOfAClusterShowsWhoDoesNotRespond() throws Exception {
+    void clusterStatusShowsUnresponsiveNodes() throws Exception {
         ScriptedMember leader = new ScriptedMember("n2");
         leader.leads();
         node.follows(leader);
@@ -327,7 +327,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void aLeaderThatFollowersCallOtherwiseThanTheUserIsShownOnce() throws Exception {
+    void leaderWithTwoAddressesIsShownOnce() throws Exception {
         ScriptedMember leader = new ScriptedMember("n2");
         leader.leads();
         node.follows(leader);
@@ -348,7 +348,7 @@ class ClientAdministrationTest {
     /** As request 15 is answered, and as the client's own frames are. */
     @ParameterizedTest
     @CsvSource({"0", "1"})
-    void aPositionThatIsHeldIsNoSuccessWhateverTheCode(int code) throws Exception {
+    void heldPositionFailsTheCommitWhateverTheResponseCode(int code) throws Exception {
         node.does((request, peer) -> peer.send(RemotingCommand.response(
                 request,
                 code,
@@ -364,7 +364,7 @@ class ClientAdministrationTest {
     }
 
     @Test
-    void whatCannotBeIsRejectedWhereItIsMade() {
+    void invalidArgumentsAreRejectedAtConstruction() {
         assertThatThrownBy(() -> TidemarkClient.builder().build()).hasMessageContaining("servers");
         assertThatThrownBy(() -> TidemarkClient.builder()
                         .servers("h:1")

@@ -21,7 +21,7 @@ class ClientBatchingTest {
     private final ScriptedMember n1 = cluster.n1;
 
     @Test
-    void onlyTheNewestOfWhatWaitsIsSentAndOneIsInFlight() throws Exception {
+    void positionHasOneCommitInFlightAndOnlyItsNewestIsSentNext() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().build()) {
             CompletableFuture<Long> first = client.commitAsync(at(0, 1));
@@ -42,7 +42,7 @@ class ClientBatchingTest {
     }
 
     @Test
-    void whatComesWhileBatchesAreInFlightGoesInOneFrame() throws Exception {
+    void commitsQueuedBehindInFlightBatchesShareAFrame() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().batchesUnderWayMax(1).build()) {
             CompletableFuture<Long> first = client.commitAsync(at(0, 1));
@@ -62,7 +62,7 @@ class ClientBatchingTest {
     }
 
     @Test
-    void innocentsAreCommittedThoughOneOfTheirFrameIsRejected() throws Exception {
+    void rejectedCommitDoesNotFailTheRestOfItsFrame() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().batchesUnderWayMax(1).build()) {
             CompletableFuture<Long> first = client.commitAsync(at(0, 1));

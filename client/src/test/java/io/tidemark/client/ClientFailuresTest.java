@@ -42,7 +42,7 @@ class ClientFailuresTest {
     @EnumSource(
             value = ErrorKind.class,
             names = {"BUSY", "UNAVAILABLE"})
-    void whatPassesIsTriedAgain(ErrorKind passing) throws Exception {
+    void transientErrorIsRetried(ErrorKind passing) throws Exception {
         n1.does(firstThen((request, peer) -> ScriptedMember.reject(request, peer, passing), n1::commit));
         try (TidemarkClient client =
                 TidemarkClient.builder().servers(n1.address()).deadline(LONG).build()) {
@@ -53,7 +53,7 @@ class ClientFailuresTest {
 
     @ParameterizedTest
     @CsvSource({"BUSY, BusyException", "UNAVAILABLE, UnavailableException"})
-    void whatDoesNotPassIsToldAtTheDeadline(ErrorKind kind, String exception) throws Exception {
+    void persistingTransientErrorIsThrownAtTheDeadline(ErrorKind kind, String exception) throws Exception {
         n1.rejects(kind);
         n2.rejects(kind);
         try (TidemarkClient client = cluster.client().deadline(SHORT).build()) {
@@ -76,7 +76,7 @@ class ClientFailuresTest {
         "HELD, HeldException",
         "INTERNAL, RefusedException"
     })
-    void whatWillNotPassIsToldAtOnce(ErrorKind kind, String exception) throws Exception {
+    void permanentErrorIsThrownWithoutARetry(ErrorKind kind, String exception) throws Exception {
         n1.rejects(kind);
         try (TidemarkClient client = cluster.client().build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
@@ -87,7 +87,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void anExceptionShowsWhoAsked() throws Exception {
+    void stackTraceIncludesTheCaller() throws Exception {
         n1.rejects(ErrorKind.HELD);
         try (TidemarkClient client = cluster.client().build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))
@@ -98,7 +98,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aLostResponseLeavesTheOutcomeUnknownAndIsNotSentAgain() throws Exception {
+    void lostResponseIsAnUnknownOutcomeAndNotResent() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
         n2.leads();
         try (TidemarkClient client = cluster.client().build()) {
@@ -127,7 +127,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void theNextValueGoesOnceTheUnknownOneIsSettled() throws Exception {
+    void nextValueIsSentOnceTheUnknownCommitSettles() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
         n2.leads();
         try (TidemarkClient client = cluster.client().settleTime(SHORT).build()) {
@@ -138,7 +138,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void theNextValueGoesAtOnceOverTheConnectionOfTheUnknownOne() throws Exception {
+    void nextValueIsSentAtOnceOnTheUnknownCommitsConnection() throws Exception {
         n1.does(firstThen(
                 (request, peer) -> ScriptedMember.reject(request, peer, ErrorKind.OUTCOME_UNKNOWN), n1::commit));
         try (TidemarkClient client = cluster.client().settleTime(LONG).build()) {
@@ -148,7 +148,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aLostResponseIsAskedForAgainWhenTheOptionSaysSo() throws Exception {
+    void resendUnknownRetriesAfterALostResponse() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
         n2.leads();
         try (TidemarkClient client =
@@ -159,7 +159,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aLostResponseThatCannotBeAskedForAgainInTimeStaysUnknown() throws Exception {
+    void outcomeStaysUnknownIfTheResendMissesTheDeadline() throws Exception {
         n1.does((request, peer) -> peer.disconnect());
         n2.rejects(ErrorKind.UNAVAILABLE);
         try (TidemarkClient client =
@@ -169,7 +169,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aNodeThatLivesIsWaitedFor() throws Exception {
+    void waitsForASlowNodeThatIsAlive() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().answerWait(LONG).build()) {
             CompletableFuture<Long> result = client.commitAsync(at(0, 1));
@@ -183,7 +183,7 @@ class ClientFailuresTest {
     }
 
     @Test
-    void aNodeThatLivesButDoesNotRespondLeavesTheOutcomeUnknown() throws Exception {
+    void liveNodeThatNeverRespondsLeavesTheOutcomeUnknown() throws Exception {
         n1.does((request, peer) -> {});
         try (TidemarkClient client = cluster.client().answerWait(SHORT).build()) {
             assertThatThrownBy(() -> client.commit(at(0, 1)))

@@ -51,7 +51,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void nobodyGoesToALeaderWhoseAddressAnotherClusterHas() throws Exception {
+    void commitsAreNotSentToAnotherClusterAtTheLeadersAddress() throws Exception {
         n1.belongsToAnotherCluster();
         try (TidemarkClient client =
                 TidemarkClient.builder().servers(n2.address()).deadline(LONG).build()) {
@@ -66,7 +66,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aLeaderIsBelievedWhenANewClusterTookThePlaceOfItsOldOne() throws Exception {
+    void acceptsTheLeaderOfAReplacementCluster() throws Exception {
         try (TidemarkClient client =
                 TidemarkClient.builder().servers(n2.address()).deadline(LONG).build()) {
             assertThat(client.clusterStatus().leader()).isPresent();
@@ -77,7 +77,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aNodeThatWroteASnapshotIsSentNothingElse() throws Exception {
+    void snapshotTargetIsNotUsedForOtherRequests() throws Exception {
         n1.knowsNoLeader();
         try (ScriptedMember stranger = new ScriptedMember("n3");
                 TidemarkClient client = TidemarkClient.builder()
@@ -94,7 +94,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aMoveOfLeadershipIsFollowed() throws Exception {
+    void followsALeadershipTransfer() throws Exception {
         try (TidemarkClient client = cluster.client().build()) {
             client.commit(at(0, 1));
             n1.follows(n2);
@@ -107,7 +107,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aNodeThatIsNotThereIsPassedOver() throws Exception {
+    void unreachableNodeIsSkipped() throws Exception {
         try (TidemarkClient client = TidemarkClient.builder()
                 .servers(nobodyListens(), n1.address())
                 .deadline(LONG)
@@ -117,7 +117,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aServerThatConnectsAndSaysNothingIsPassedOver() throws Exception {
+    void serverThatAcceptsButStaysSilentIsSkipped() throws Exception {
         try (ScriptedNode silent = new ScriptedNode((request, peer) -> {});
                 TidemarkClient client = TidemarkClient.builder()
                         .servers(silent.address(), n1.address())
@@ -128,7 +128,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void hostNamesAreLookedUpAndOneThatIsUnknownIsPassedOver() throws Exception {
+    void hostNamesAreResolvedAndUnknownHostsSkipped() throws Exception {
         try (TidemarkClient client = TidemarkClient.builder()
                 .servers("no-such-host.invalid:1", "localhost:" + n1.address().port())
                 .deadline(LONG)
@@ -138,7 +138,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void noServerAtAllIsUnavailableAtTheDeadline() throws Exception {
+    void failsAsUnavailableAtTheDeadlineIfNoServerIsReachable() throws Exception {
         try (TidemarkClient client = TidemarkClient.builder()
                 .servers(nobodyListens())
                 .deadline(SHORT)
@@ -149,7 +149,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aNodeThatCanDoNothingIsLeftForAnother() throws Exception {
+    void switchesAwayFromAnUnavailableNode() throws Exception {
         n1.rejects(ErrorKind.UNAVAILABLE);
         n2.leads();
         try (TidemarkClient client = cluster.client().build()) {
@@ -159,7 +159,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void withoutALeaderTheNodeThatRespondsIsAskedAllTheSame() throws Exception {
+    void usesAnyRespondingNodeWithoutALeader() throws Exception {
         n1.knowsNoLeader();
         n2.knowsNoLeader();
         try (TidemarkClient client = cluster.client().build()) {
@@ -168,7 +168,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aStaleReadWaitsForNoServerThatIsSwitchedOff() throws Exception {
+    void staleReadDoesNotWaitForADownServer() throws Exception {
         n1.knowsNoLeader();
         byte[] found = QueryOffsetsResponseBody.of(new long[] {7}).encode();
         n1.does((request, peer) -> peer.send(RemotingCommand.response(
@@ -185,7 +185,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aStaleReadLeavesANodeThatRejectsIt() throws Exception {
+    void staleReadSwitchesAwayFromARejectingNode() throws Exception {
         byte[] found = QueryOffsetsResponseBody.of(new long[] {7}).encode();
         n1.knowsNoLeader();
         n1.rejects(ErrorKind.UNAVAILABLE);
@@ -198,7 +198,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aNodeThatWasCutOffIsLeftForOneThatKnowsALeader() throws Exception {
+    void switchesFromAPartitionedNodeToOneThatKnowsALeader() throws Exception {
         n1.knowsNoLeader();
         n1.does((request, peer) -> {});
         n2.leads();
@@ -209,7 +209,7 @@ class ClientRoutingTest {
     }
 
     @Test
-    void aNodeThatFallsSilentIsGivenUpAndAReadIsAskedElsewhere() throws Exception {
+    void readIsRetriedElsewhereWhenItsNodeFallsSilent() throws Exception {
         byte[] found = QueryOffsetsResponseBody.of(new long[] {7}).encode();
         n2.does((request, peer) -> peer.send(RemotingCommand.response(
                 request, 0, null, AnswerHeader.read(9, false).toFields(), found)));

@@ -48,7 +48,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aCommitOfMoreThanAFrameGoesAlone() {
+    void commitLargerThanAFrameIsSentAlone() {
         add("a=1", "b=1", "c=1", "d=1", "e=1");
         add("f=1");
 
@@ -69,7 +69,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void theNewestValueThatWaitsIsSentAndAllCompleteTogether() {
+    void newestQueuedValueIsSentAndCompletesAllWaiters() {
         CommitFrame sent = frame("a=1", first);
         CompletableFuture<Long> overtaken = asked("a=2");
         CompletableFuture<Long> newest = asked("a=3");
@@ -83,7 +83,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aBatchIsOvertakenOnlyByOneOfJustItsPositions() {
+    void batchIsSupersededOnlyByOneWithTheSamePositions() {
         add("a=1", "b=1");
         add("a=2");
         add("b=3", "a=3");
@@ -92,7 +92,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aBatchOvertakesOneOfTheSamePositionsInAnotherOrder() {
+    void batchSupersedesTheSamePositionsInAnotherOrder() {
         add("a=1", "b=1");
         add("b=2", "a=2");
 
@@ -101,7 +101,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aCommitWaitsForAllBeforeItThatHaveOneOfItsPositions() {
+    void commitWaitsForEarlierCommitsThatShareAPosition() {
         CommitFrame a = frame("a=1", first);
         CommitFrame b = frame("b=1", first);
         add("a=2", "b=2");
@@ -117,14 +117,14 @@ class CommitQueueTest {
     }
 
     @Test
-    void ofEqualPositionsInACommitTheLastCounts() {
+    void lastDuplicatePositionInACommitWins() {
         add("a=1", "a=2");
 
         assertThat(next(first)).containsExactly("a=2");
     }
 
     @Test
-    void whatIsReturnedGoesBeforeWhatCameLater() {
+    void returnedCommitIsSentBeforeLaterCommits() {
         CommitFrame sent = frame("a=1", first);
         add("b=1");
         queue.returned(sent);
@@ -133,7 +133,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void whatIsReturnedIsOvertakenByTheNextOfItsPositions() {
+    void returnedCommitIsSupersededByTheNextForItsPositions() {
         CommitFrame sent = frame("a=1", first);
         add("a=2");
         queue.returned(sent);
@@ -145,7 +145,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void whatIsReturnedIsNotOvertakenAcrossACommitThatSharesAPosition() {
+    void returnedCommitIsNotSupersededAcrossAnOverlappingCommit() {
         CommitFrame sent = frame("a=1", first);
         add("a=2", "b=2");
         add("a=3");
@@ -158,7 +158,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aRejectedFrameIsHalvedUntilTheCulpritIsAlone() {
+    void rejectedFrameIsBisectedToIsolateTheFailingCommit() {
         List<String> all = List.of("a=1", "b=1", "c=1", "d=1");
         all.forEach(position -> add(position));
         CommitFrame four = taken(first, 0);
@@ -185,7 +185,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void anotherValueGoesAtOnceOverTheConnectionOfTheUnknownOne() {
+    void newValueIsSentAtOnceOnTheUnknownCommitsConnection() {
         unknown("a=1", first, 0, false);
         add("a=2");
 
@@ -197,7 +197,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void theSameValueGoesAtOnceOverAnotherConnection() {
+    void sameValueIsSentAtOnceOnAnotherConnection() {
         unknown("a=1", first, 0, true);
 
         CommitFrame again = taken(second, 1);
@@ -209,7 +209,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void noConnectionIsTrustedOnceTheUnknownValueWentOverTwo() {
+    void newValueWaitsIfTheUnknownCommitUsedTwoConnections() {
         unknown("a=1", first, 0, true);
         CommitFrame again = taken(second, 1);
         queue.unknown(again, second, 2, false);
@@ -221,7 +221,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void noValueIsTheSameOnceTwoAreUnknown() {
+    void resendOnAnotherConnectionWaitsIfTwoValuesAreUnknown() {
         unknown("a=1", first, 0, false);
         add("a=2");
         CommitFrame other = taken(first, 1);
@@ -232,7 +232,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aPositionOfABatchThatIsUnsettledHoldsItBackButNoOther() {
+    void unsettledPositionDelaysOnlyItsOwnBatch() {
         unknown("a=1", first, 0, false);
         add("a=2", "b=2");
         add("c=1");
@@ -241,7 +241,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void nothingIsKeptOfWhatIsSettled() {
+    void settledCommitsLeaveNoState() {
         CommitFrame sent = unknown("a=1", first, 0, false);
         queue.settle(sent, SETTLE - 1);
         assertThat(queue.isEmpty()).isFalse();
@@ -251,7 +251,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void aCommitThatNobodyWaitsForIsTakenOut() {
+    void commitWithoutWaitersIsRemoved() {
         CommitFrame sent = frame("a=1", first);
         CommitWaiter given = waiter("a=2", "b=2");
         add("b=3");
@@ -263,7 +263,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void whoseTimeIsOverIsForgottenThoughTheCommitGoesOnForOthers() {
+    void expiredWaiterOfASupersededValueFailsAsUnavailable() {
         CompletableFuture<Long> early = new CompletableFuture<>();
         CommitWaiter overtaken = waiter(early, "a=1");
         CommitWaiter newest = waiter("a=2");
@@ -279,7 +279,7 @@ class CommitQueueTest {
     }
 
     @Test
-    void whatIsStillToBeCommittedForOthersIsNotToldToBeOver() {
+    void expiredWaiterOfAValueStillQueuedGetsAnUnknownOutcome() {
         CompletableFuture<Long> early = new CompletableFuture<>();
         add("a=1");
         queue.expired(waiter(early, "a=2"));
@@ -296,7 +296,7 @@ class CommitQueueTest {
      * whose caller was told that it will not be committed.
      */
     @Test
-    void noPositionMovesBackWhateverBecomesOfTheFrames() {
+    void noPositionMovesBackWhateverTheFrameOutcomes() {
         long seed =
                 Long.getLong("tidemark.test.seed", ThreadLocalRandom.current().nextLong());
         System.out.printf("CommitQueueTest: -Dtidemark.test.seed=%d%n", seed);

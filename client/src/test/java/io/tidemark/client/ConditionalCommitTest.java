@@ -116,7 +116,7 @@ class ConditionalCommitTest {
     }
 
     @Test
-    void rejectedRetryOfAReadHasAnUnknownOutcomeOnlyIfTheReadReleasesAHold() {
+    void rejectedReadRetryIsUnknownOnlyIfItReleasesAHold() {
         for (int i = 0; i < 2; i++) {
             script.disconnect();
             script.fail(ErrorKind.NO_PERMISSION);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class ConnectorTest {
 
     @Test
-    void aNameThatNobodyLooksUpInTimeIsUnavailable() {
+    void dnsTimeoutFailsAsUnavailable() {
         try (NetworkThread thread = new NetworkThread();
                 SilentNames names = new SilentNames()) {
             Connector connector = Connector.plain(thread.loop(), names, Duration.ofMillis(50), null, null);

@@ -40,7 +40,7 @@ class RemotingChannelTest {
     }
 
     @Test
-    void aRequestAfterTheEndIsRejectedWithTheCause() {
+    void requestAfterCloseIsRejectedWithTheCause() {
         pending.endsBy(rejection);
         pending.failAll();
 

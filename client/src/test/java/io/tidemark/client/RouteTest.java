@@ -36,7 +36,7 @@ class RouteTest {
     }
 
     @Test
-    void aNodeThatSaysItCanDoNothingIsUsedWhileNobodyKnowsALeader() throws Exception {
+    void unavailableNodeIsKeptWithoutALeaderUnlessItIsSilent() throws Exception {
         RemotingChannel connection = found();
         UnavailableException result = new UnavailableException("no leader");
         assertThat(currentAfter(connection, result)).isSameAs(connection);
@@ -45,7 +45,7 @@ class RouteTest {
     }
 
     @Test
-    void everyCommitAfterTheEndIsRejected() throws Exception {
+    void commitAfterCloseIsRejected() throws Exception {
         ClientOptions options =
                 new ClientOptions(List.of(n1.address()), "", LONG, LONG, LONG, LONG, LONG, false, 1, 1, null, null);
         CommitSender commits = new CommitSender(options, thread.loop(), route, new SplittableRandom(17));

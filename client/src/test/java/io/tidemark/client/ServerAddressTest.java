@@ -11,7 +11,7 @@ class ServerAddressTest {
 
     @ParameterizedTest
     @CsvSource({"127.0.0.1:10921, 127.0.0.1, 10921", "node-1:1, node-1, 1", "[::1]:65535, ::1, 65535"})
-    void addressIsReadAndWrittenTheSame(String text, String host, int port) {
+    void addressSurvivesARoundTrip(String text, String host, int port) {
         ServerAddress address = ServerAddress.parse(text);
         assertThat(address).isEqualTo(new ServerAddress(host, port));
         assertThat(address).hasToString(text);
@@ -19,7 +19,7 @@ class ServerAddressTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "host", ":1", "host:", "host:0", "host:65536", "host:-1", "host:1x", "host:999999"})
-    void whatIsNoAddressIsRejected(String text) {
+    void invalidAddressIsRejected(String text) {
         assertThatThrownBy(() -> ServerAddress.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("expected");

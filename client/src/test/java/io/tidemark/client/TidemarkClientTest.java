@@ -34,7 +34,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void aCommitIsSentAsABatchOfOneAndReturnsItsRevision() throws Exception {
+    void commitIsSentAsABatchOfOneAndReturnsItsRevision() throws Exception {
         try (TidemarkClient client = cluster.client().build()) {
             assertThat(client.commit(at(3, 1_000))).isEqualTo(1);
             assertThat(client.commit(at(3, 1_001))).isEqualTo(2);
@@ -43,7 +43,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void aNameThatBreaksTheRulesIsRejectedBeforeItIsSent() throws Exception {
+    void invalidNameIsRejectedBeforeItIsSent() throws Exception {
         try (TidemarkClient client = cluster.client().build()) {
             Position bad = new Position(new PositionKey("no row", 0), 1);
             assertThatThrownBy(() -> client.commit(bad)).isInstanceOf(InvalidRequestException.class);
@@ -54,7 +54,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void pastTheBoundAsyncMethodsAreBusyAndBlockingOnesWait() throws Exception {
+    void fullQueueRejectsAsyncCallsAndBlocksSyncCalls() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().waitingPositionsMax(2).build()) {
             CompletableFuture<Long> first = client.commitAllAsync(List.of(at(0, 1), at(1, 1)));
@@ -71,7 +71,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void pastTheBoundUntilTheDeadlineIsBusy() throws Exception {
+    void syncCallFailsAsBusyIfTheQueueIsFullUntilItsDeadline() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client =
                 cluster.client().waitingPositionsMax(1).deadline(SHORT).build()) {
@@ -84,7 +84,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void closeCompletesWhatIsInFlightAndLetsNobodyElseIn() throws Exception {
+    void closeCompletesInFlightCallsAndRejectsNewOnes() throws Exception {
         Holding holding = new Holding(n1);
         TidemarkClient client = cluster.client().batchesUnderWayMax(1).build();
         CompletableFuture<Long> inFlight = client.commitAsync(at(0, 1));
@@ -108,7 +108,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void closeFailsWhatHasNoResponseByTheDeadline() throws Exception {
+    void closeFailsCallsStillPendingAtTheDeadline() throws Exception {
         n1.does((request, peer) -> {});
         TidemarkClient client = cluster.client().deadline(SHORT).build();
         CompletableFuture<OffsetAnswer> read =
@@ -126,7 +126,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void aStageMayAskAndWaitAndHoldsUpNobodyWhoWaits() throws Exception {
+    void callbackMayMakeSyncCallsAndBlocksNoSyncCaller() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().build()) {
             CountDownLatch blocked = new CountDownLatch(1);
@@ -147,7 +147,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void asyncMethodsAreBusyWhenAStageHoldsUpAsManyResponsesAsMayWait() throws Exception {
+    void asyncCallsAreBusyWhileACallbackBlocksTooManyResults() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().waitingPositionsMax(1).build()) {
             CountDownLatch blocking = new CountDownLatch(1);
@@ -170,7 +170,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void aStageThatWaitsForAnotherFutureIsToldInsteadOfWaitingForEver() throws Exception {
+    void callbackThatJoinsAnotherFutureFailsInsteadOfDeadlocking() throws Exception {
         Holding holding = new Holding(n1);
         try (TidemarkClient client = cluster.client().build()) {
             CompletableFuture<Long> first = client.commitAsync(at(0, 1));
@@ -188,7 +188,7 @@ class TidemarkClientTest {
     }
 
     @Test
-    void aStageMayCloseTheClient() throws Exception {
+    void callbackMayCloseTheClient() throws Exception {
         TidemarkClient client = cluster.client().build();
         client.commitAsync(at(0, 1)).thenAccept(revision -> client.close()).get();
         assertThatThrownBy(() -> client.commit(at(0, 2))).isInstanceOf(UnavailableException.class);

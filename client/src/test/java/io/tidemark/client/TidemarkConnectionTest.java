@@ -111,7 +111,7 @@ class TidemarkConnectionTest {
 
     @ParameterizedTest
     @CsvSource({"22, false", "4002, true"})
-    void positionThatNobodyCommittedIsEmpty(int code, boolean stale) throws Exception {
+    void uncommittedPositionIsEmpty(int code, boolean stale) throws Exception {
         try (ScriptedNode node = new ScriptedNode(responding(code, AnswerHeader.notFound(45, stale)));
                 TidemarkConnection connection = connect(node)) {
             assertThat(connection.query(KEY, Consistency.LINEARIZABLE))
@@ -120,7 +120,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void batchQueryRespondsInTheOrderOfTheKeys() throws Exception {
+    void batchQueryReturnsOffsetsInKeyOrder() throws Exception {
         byte[] body = QueryOffsetsResponseBody.of(new long[] {QueryOffsetsResponseBody.NONE, 7})
                 .encode();
         try (ScriptedNode node = new ScriptedNode((request, peer) -> peer.send(RemotingCommand.response(
@@ -138,7 +138,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void batchResponseOfAnotherLengthIsNotBelieved() throws Exception {
+    void batchResponseOfTheWrongLengthIsRejected() throws Exception {
         byte[] body = QueryOffsetsResponseBody.of(new long[] {1, 2}).encode();
         try (ScriptedNode node = new ScriptedNode((request, peer) -> peer.send(RemotingCommand.response(
                         request, 0, null, AnswerHeader.success(1).toFields(), body)));
@@ -218,7 +218,7 @@ class TidemarkConnectionTest {
         "1, OutcomeUnknownException",
         "777, OutcomeUnknownException"
     })
-    void codeAloneIsUnderstoodAndAnUnknownOneLeavesTheOutcomeUnknown(int code, String exception) throws Exception {
+    void responseCodeWithoutErrorKindSelectsTheException(int code, String exception) throws Exception {
         try (ScriptedNode node = new ScriptedNode(
                         (request, peer) -> peer.send(RemotingCommand.response(request, code, null, ExtFields.EMPTY)));
                 TidemarkConnection connection = connect(node)) {
@@ -229,7 +229,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void unknownCodeToAReadIsARejection() throws Exception {
+    void unknownResponseCodeToAReadIsARejection() throws Exception {
         try (ScriptedNode node = new ScriptedNode((request, peer) ->
                         peer.send(RemotingCommand.response(request, 777, "what?", ExtFields.EMPTY)));
                 TidemarkConnection connection = connect(node)) {
@@ -240,7 +240,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void nobodyListeningIsUnavailable() throws Exception {
+    void closedPortIsUnavailable() throws Exception {
         ServerAddress address;
         try (ServerSocket closedSoon = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             address = new ServerAddress("127.0.0.1", closedSoon.getLocalPort());
@@ -252,7 +252,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void silenceLeavesACommitUnknownAndAReadUndone() throws Exception {
+    void timeoutIsAnUnknownOutcomeOnlyForWrites() throws Exception {
         try (ScriptedNode node = new ScriptedNode((request, peer) -> {});
                 TidemarkConnection connection = TidemarkConnection.open(node.address(), SHORT)) {
             assertUnknownForChangesOnly(connection);
@@ -288,7 +288,7 @@ class TidemarkConnectionTest {
                 "0000000409000000",
                 "0000000400000064"
             })
-    void whatIsNoFrameEndsTheConnection(String hex) throws Exception {
+    void malformedFrameClosesTheConnection(String hex) throws Exception {
         byte[] bytes = HexFormat.of().parseHex(hex);
         try (ScriptedNode node = new ScriptedNode((request, peer) -> peer.sendBytes(bytes));
                 TidemarkConnection connection = connect(node)) {
@@ -309,7 +309,7 @@ class TidemarkConnectionTest {
     }
 
     @Test
-    void lateResponseIsNotTakenForTheNextOne() throws Exception {
+    void lateResponseIsNotMatchedToTheNextRequest() throws Exception {
         AtomicReference<Optional<RemotingCommand>> held = new AtomicReference<>(Optional.empty());
         Behaviour oneLate = (request, peer) -> {
             Optional<RemotingCommand> first = held.getAndSet(Optional.of(request));

@@ -167,7 +167,7 @@ class PackageTest {
     }
 
     @Test
-    void theCommandLineStartsWithoutWhatOnlyANodeNeeds() throws IOException {
+    void commandLineStartsWithoutTheServersLibraries() throws IOException {
         assertThat(jars(unpacked.resolve("lib")))
                 .doesNotContainAnyElementsOf(jars(unpacked.resolve("lib").resolve("server")))
                 .noneMatch(jar -> jar.startsWith("jraft") || jar.startsWith("rocksdb"));

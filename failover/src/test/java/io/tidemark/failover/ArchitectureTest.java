@@ -13,7 +13,7 @@ class ArchitectureTest {
 
     /** A saved history is judged without a cluster, a network or a client. */
     @ArchTest
-    static final ArchRule historiesKnowCoreAlone = classes()
+    static final ArchRule historyDependsOnlyOnCore = classes()
             .that()
             .resideInAPackage("io.tidemark.failover.history..")
             .should()

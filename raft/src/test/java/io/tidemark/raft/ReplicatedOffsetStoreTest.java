@@ -47,7 +47,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
     }
 
     @Test
-    void everyNodeIsConnectedToEveryOtherAlsoWhileItFollows() {
+    void everyNodeConnectsToEveryOtherEvenAsAFollower() {
         leader();
         for (ReplicatedOffsetStore store : stores.values()) {
             for (MemberAddress member : members) {
@@ -61,7 +61,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
     }
 
     @Test
-    void everyNodeHearsWhereClientsReachEveryMember() {
+    void everyNodeLearnsEveryMembersClientAddress() {
         leader();
         for (OffsetStore store : stores.values()) {
             await(store.status().nodeId() + " knows every client address")
@@ -90,7 +90,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
     }
 
     @Test
-    void everyNodeHearsHowEveryOtherIs() throws Exception {
+    void everyNodeLearnsTheStateOfItsPeers() throws Exception {
         String leader = leader();
         assertThat(commit(store(leader), 1)).startsWith("committed@");
         for (ReplicatedOffsetStore store : stores.values()) {
@@ -133,7 +133,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
     }
 
     @Test
-    void stoppedLeaderHandsOverAndFindsEverythingAgain() throws Exception {
+    void stoppedLeaderTransfersLeadershipAndCatchesUpOnRestart() throws Exception {
         String first = leader();
         assertThat(commit(store(first), 10)).startsWith("committed@");
         store(first).close();
@@ -168,7 +168,7 @@ class ReplicatedOffsetStoreTest extends ThreeStores {
     }
 
     @Test
-    void leadershipGoesWhereItIsAskedTo() {
+    void leadershipIsTransferredToTheRequestedNode() {
         String first = leader();
         String target = first.equals("n1") ? "n2" : "n1";
         CompletableFuture<String> done = new CompletableFuture<>();

@@ -13,7 +13,7 @@ class ArchitectureTest {
 
     /** Names of positions, and of RocketMQ what an offset store meets. No Netty, no JRaft, no RocksDB. */
     @ArchTest
-    static final ArchRule knowsBothClientsAlone = classes()
+    static final ArchRule dependsOnlyOnTheTwoClients = classes()
             .that()
             .resideInAPackage("io.tidemark.rocketmq..")
             .should()

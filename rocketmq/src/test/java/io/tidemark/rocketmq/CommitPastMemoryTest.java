@@ -27,7 +27,7 @@ class CommitPastMemoryTest {
     private final TidemarkOffsetStore store = consumer.store;
 
     @Test
-    void theSyncFormWaits() throws Exception {
+    void syncCommitWaits() throws Exception {
         cluster.keepWaiting();
         CompletableFuture<@Nullable Void> returned = new CompletableFuture<>();
         Thread application = new Thread(() -> {
@@ -47,7 +47,7 @@ class CommitPastMemoryTest {
     }
 
     @Test
-    void theSyncFormTellsWhyNot() {
+    void syncCommitThrowsTheCause() {
         cluster.reject(Rejections.unavailable(), Rejections.held());
         assertThatThrownBy(() -> store.updateConsumeOffsetToBroker(Q0, 10, false))
                 .isInstanceOf(MQClientException.class)
@@ -62,7 +62,7 @@ class CommitPastMemoryTest {
     }
 
     @Test
-    void theOnewayFormDoesNotWait() throws Exception {
+    void onewayCommitDoesNotWait() throws Exception {
         cluster.keepWaiting();
         store.updateConsumeOffsetToBroker(Q0, 10, true);
         cluster.respond(Rejections.busy());
@@ -70,7 +70,7 @@ class CommitPastMemoryTest {
     }
 
     @Test
-    void anOffsetPastMemoryStandsUntilMemoryMoves() throws Exception {
+    void directCommitStandsUntilTheInMemoryOffsetMoves() throws Exception {
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         store.updateConsumeOffsetToBroker(Q0, 25, false);
@@ -83,7 +83,7 @@ class CommitPastMemoryTest {
     }
 
     @Test
-    void anOffsetPastMemoryStandsThoughMemoryWasNeverSent() throws Exception {
+    void directCommitSupersedesAnUnsentInMemoryOffset() throws Exception {
         store.updateOffset(Q0, 10, false);
         store.updateConsumeOffsetToBroker(Q0, 25, false);
         store.persist(Q0);
@@ -91,7 +91,7 @@ class CommitPastMemoryTest {
     }
 
     @Test
-    void memoryIsSentOnlyOnceTheCommitPastItHasFailed() throws Exception {
+    void inMemoryOffsetIsSentOnlyAfterTheDirectCommitFails() throws Exception {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.updateConsumeOffsetToBroker(Q0, 25, true);

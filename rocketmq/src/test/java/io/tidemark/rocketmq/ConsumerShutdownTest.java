@@ -34,7 +34,7 @@ class ConsumerShutdownTest {
     }
 
     @Test
-    void aShutdownIsToldFromTheScheduler() {
+    void shutdownIsDistinguishedFromAScheduledPersist() {
         Looking consumer = new Looking();
         consumer.shutdown();
         assertThat(consumer.seen).isTrue();
@@ -43,7 +43,7 @@ class ConsumerShutdownTest {
     }
 
     @Test
-    void anotherShutdownIsNone() {
+    void shutdownMethodOfAnotherClassIsIgnored() {
         assertThat(
                         new Object() {
                             boolean shutdown() {
@@ -62,7 +62,7 @@ class ConsumerShutdownTest {
                 DefaultLitePullConsumerImpl.class,
                 DefaultMQPullConsumerImpl.class
             })
-    void everyConsumerHasSuchAShutdown(Class<?> consumer) throws Exception {
+    void everyConsumerClassDeclaresShutdown(Class<?> consumer) throws Exception {
         assertThat(MQConsumerInner.class).isAssignableFrom(consumer);
         assertThat(consumer.getMethod("shutdown").getDeclaringClass()).isEqualTo(consumer);
     }

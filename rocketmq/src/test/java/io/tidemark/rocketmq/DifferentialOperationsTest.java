@@ -101,7 +101,7 @@ class DifferentialOperationsTest {
     }
 
     @Test
-    void resetOfAStoppedGroupOnVersion4IsLoggedAndTakesEffectAfterADeleteInTidemark() throws Exception {
+    void stoppedGroupsResetOnVersion4IsLoggedAndNeedsADeleteInTidemark() throws Exception {
         try (TwinGroups groups = new TwinGroups(deployment, "reset4")) {
             MessageQueue queue = groups.addQueue(rocketMq.version4Broker());
             groups.send(queue, 40);
@@ -299,7 +299,7 @@ class DifferentialOperationsTest {
     }
 
     @Test
-    void consumerThatStartsWhileTidemarkHasNoQuorumResumesAtTheBrokersOffset() throws Exception {
+    void consumerStartedWithoutAQuorumResumesAtTheBrokersOffset() throws Exception {
         try (TwinGroups groups = new TwinGroups(deployment, "no-quorum")) {
             MessageQueue queue = groups.addQueue();
             groups.send(queue, 30);

@@ -42,7 +42,7 @@ class FinalPersistTest {
     }
 
     @Test
-    void theShutdownWaitsForCommitsOfQueuesThatWereGivenAway() throws Exception {
+    void shutdownWaitsForCommitsOfReleasedQueues() throws Exception {
         TidemarkOffsetStore store = store(LONG);
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
@@ -56,7 +56,7 @@ class FinalPersistTest {
     }
 
     @Test
-    void whatMayGoBetterIsTriedAgain() throws Exception {
+    void transientFailureIsRetried() throws Exception {
         TidemarkOffsetStore store = store(LONG);
         cluster.reject(Rejections.busy(), Rejections.outcomeUnknown(), Rejections.busy());
         store.updateOffset(Q0, 10, false);
@@ -67,7 +67,7 @@ class FinalPersistTest {
     }
 
     @Test
-    void anOlderCommitThatGoesWellEndsNoTrying() throws Exception {
+    void successOfAnOlderCommitDoesNotStopRetries() throws Exception {
         TidemarkOffsetStore store = store(LONG);
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
@@ -82,7 +82,7 @@ class FinalPersistTest {
     }
 
     @Test
-    void whatTheClientHasTriedForLongEnoughIsTold() throws Exception {
+    void commitThatExhaustedTheClientsRetriesIsLogged() throws Exception {
         TidemarkOffsetStore store = store(LONG);
         cluster.reject(Rejections.unavailable());
         store.updateOffset(Q0, 10, false);
@@ -93,7 +93,7 @@ class FinalPersistTest {
     }
 
     @Test
-    void theWaitingIsBoundedAndWhatIsLeftIsTold() throws Exception {
+    void waitIsBoundedAndUncommittedOffsetsAreLogged() throws Exception {
         TidemarkOffsetStore store = store(Duration.ofMillis(50));
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
@@ -103,7 +103,7 @@ class FinalPersistTest {
     }
 
     @Test
-    void anOffsetThatNobodyPersistsIsTold() throws Exception {
+    void unpersistedOffsetIsLogged() throws Exception {
         TidemarkOffsetStore store = store(LONG);
         store.updateOffset(Q0, 10, false);
         shutDown(store, Set.of()).join();
@@ -126,7 +126,7 @@ class FinalPersistTest {
     }
 
     @Test
-    void whatIsConsumedAfterwardsIsTold() throws Exception {
+    void consumptionAfterShutdownIsLoggedOnce() throws Exception {
         TidemarkOffsetStore store = store(LONG);
         store.updateOffset(Q0, 10, false);
         shutDown(store, Set.of(Q0)).join();

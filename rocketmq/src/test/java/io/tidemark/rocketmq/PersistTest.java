@@ -32,7 +32,7 @@ class PersistTest {
     private final TidemarkOffsetStore store = consumer.store;
 
     @Test
-    void onlyWhatHasChangedIsSent() {
+    void onlyChangedOffsetsAreSent() {
         store.updateOffset(Q0, 10, false);
         store.updateOffset(Q1, 20, false);
         store.persistAll(Set.of(Q0, Q1));
@@ -47,7 +47,7 @@ class PersistTest {
 
     /** A lite pull consumer commits some of its queues, and later others. */
     @Test
-    void whatOtherQueuesHaveIsSentTooAndNotForgottenBefore() {
+    void offsetOfAnUnnamedQueueIsSentAndKeptUntilCommitted() {
         cluster.reject(Rejections.unavailable());
         store.updateOffset(Q1, 20, false);
         store.persistAll(Set.of(Q0));
@@ -96,7 +96,7 @@ class PersistTest {
     }
 
     @Test
-    void ofTwoThreadsThatPersistTheOneWithTheOlderOffsetIsNotTheLastToSend() throws Exception {
+    void concurrentPersistsSendTheNewerOffsetLast() throws Exception {
         store.updateOffset(Q0, 10, false);
         AtomicReference<@Nullable Thread> other = new AtomicReference<>();
         cluster.beforeNextCommit(() -> {
@@ -114,7 +114,7 @@ class PersistTest {
 
     @ParameterizedTest
     @MethodSource("passing")
-    void whatFailedIsSentAgainWithTheNewestOffset(TidemarkException failure) {
+    void failedCommitIsRetriedWithTheNewestOffset(TidemarkException failure) {
         cluster.reject(failure);
         store.updateOffset(Q0, 10, false);
         store.persistAll(Set.of(Q0));
@@ -167,7 +167,7 @@ class PersistTest {
     }
 
     @Test
-    void anOffsetThatComesBackIsSentAgainWhenThatFailedWhileAnotherWasInFlight() {
+    void revertedOffsetIsResentIfItFailedBehindAnInFlightCommit() {
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         cluster.keepWaiting();
@@ -183,7 +183,7 @@ class PersistTest {
 
     /** What failed may be in the cluster all the same. */
     @Test
-    void anOffsetThatComesBackIsSentAgainWhenAnotherHasFailedSince() {
+    void revertedOffsetIsResentAfterAnotherCommitFailed() {
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
         cluster.reject(Rejections.outcomeUnknown());

@@ -35,7 +35,7 @@ class QueueHandoverTest {
     private final TidemarkOffsetStore store = consumer.store;
 
     @Test
-    void aNewQueueSendsAgainWhatStandsSinceItsFormerOwnerMayCommitLate() throws Exception {
+    void newQueueResendsItsOffsetToOverrideALateFormerOwner() throws Exception {
         TidemarkOffsetStore young = consumer.store("billing", LONG);
         young.updateOffset(Q0, 10, false);
         young.persistAll(Set.of(Q0));
@@ -51,7 +51,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void whatIsCommittedStaysSoWhenItCannotBeSentAgain() {
+    void failedResendLeavesTheOffsetCommitted() {
         TidemarkOffsetStore young = consumer.store("billing", LONG);
         young.updateOffset(Q0, 10, false);
         young.persistAll(Set.of(Q0));
@@ -65,7 +65,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void whatWasSentAgainStandsWhenTheFirstCommitFails() {
+    void successfulResendCoversAFailedFirstCommit() {
         TidemarkOffsetStore young = consumer.store("billing", LONG);
         cluster.keepWaiting();
         young.updateOffset(Q0, 10, false);
@@ -79,7 +79,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aNewQueueSendsNothingAgainThatIsNotItsOwnOrWhenItIsGivenAway() {
+    void newQueueResendsNeitherAfterAReadNorOnRelease() {
         TidemarkOffsetStore young = consumer.store("billing", LONG);
         cluster.table.put(KEY0, 40L);
         assertThat(young.readOffset(Q0, READ_FROM_STORE)).isEqualTo(40);
@@ -143,7 +143,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aQueueIsGivenAwayOnceItsLastCommitCompletes() throws Exception {
+    void queueIsReleasedOnceItsLastCommitCompletes() throws Exception {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
@@ -155,7 +155,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aRejectionInTheClientHidesNoCommitThatIsInFlight() throws Exception {
+    void releaseWaitsForAnInFlightCommitDespiteALaterRejection() throws Exception {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
@@ -170,7 +170,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aShutdownThatMayNotWaitHurriesNoQueueThatChangesHands() throws Exception {
+    void zeroShutdownWaitDoesNotShortenAHandover() throws Exception {
         TidemarkOffsetStore hasty =
                 new TidemarkOffsetStore(cluster, "billing", Duration.ZERO, Duration.ZERO, () -> false);
         cluster.keepWaiting();
@@ -187,7 +187,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void whileTheClusterIsAwayNoFurtherQueueIsWaitedFor() {
+    void releaseDoesNotWaitAgainWhileTheClusterIsUnresponsive() {
         LocalOffsets offsets = new LocalOffsets();
         CommitsInFlight inFlight = new CommitsInFlight(Duration.ofMillis(50));
         QueueCommits commits = new QueueCommits("billing", cluster, offsets, inFlight, Duration.ZERO);
@@ -203,7 +203,7 @@ class QueueHandoverTest {
 
     /** The next owner of a queue goes on from there, and a commit may fail for what passes at once. */
     @Test
-    void aCommitThatFailedKeepsNoOtherQueueFromWaitingForItsLastOne() throws Exception {
+    void releaseStillWaitsAfterAnotherQueuesCommitFailed() throws Exception {
         cluster.reject(Rejections.unavailable());
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);
@@ -217,7 +217,7 @@ class QueueHandoverTest {
     }
 
     @Test
-    void aLastCommitThatFailsIsTold() throws Exception {
+    void failedLastCommitIsLogged() throws Exception {
         cluster.keepWaiting();
         store.updateOffset(Q0, 10, false);
         store.persist(Q0);

@@ -75,7 +75,7 @@ class RealConsumersTest {
     }
 
     @Test
-    void pushConsumerGoesOnWhereTheLastOneStopped() throws Exception {
+    void pushConsumerResumesWhereItsPredecessorStopped() throws Exception {
         rocketMq.createTopic("stopped", QUEUES);
         List<String> sent = send("stopped", "m", 200);
 
@@ -151,7 +151,7 @@ class RealConsumersTest {
     }
 
     @Test
-    void litePullConsumerGoesOnWhereTheLastOneStopped() throws Exception {
+    void litePullConsumerResumesWhereItsPredecessorStopped() throws Exception {
         rocketMq.createTopic("lite", QUEUES);
         List<String> sent = send("lite", "m", 120);
 
@@ -179,7 +179,7 @@ class RealConsumersTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "staging"})
     @SuppressWarnings("deprecation") // RocketMQ's oldest consumer, which is still used
-    void pullConsumerReadsWhatItHasCommitted(String namespace) throws Exception {
+    void pullConsumerReadsItsCommittedOffset(String namespace) throws Exception {
         String topic = NamespaceUtil.wrapNamespace(namespace, "pulled");
         String group = NamespaceUtil.wrapNamespace(namespace, "pulled-group");
         rocketMq.createTopic(topic, 1);

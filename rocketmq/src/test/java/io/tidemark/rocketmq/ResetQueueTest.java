@@ -24,7 +24,7 @@ class ResetQueueTest {
     private final TidemarkOffsetStore store = consumer.store;
 
     @Test
-    void aResetIsToldOnceAndTheOffsetKept() {
+    void resetIsLoggedOnceAndTheOffsetKept() {
         cluster.reject(Rejections.held());
         store.updateOffset(Q0, 10, false);
         store.persistAll(Set.of(Q0));

@@ -58,7 +58,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void anAbsentQueueCanBeFrozenAndFrozenAnew() {
+    void absentQueueCanBeFrozenRepeatedly() {
         store.updateAndFreezeOffset(Q0, 3);
         store.updateAndFreezeOffset(Q0, 4);
         assertThat(consumer.memory(Q0)).isEqualTo(4);
@@ -105,7 +105,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void whatTheStoreReturnsIsInMemoryAndNotSentBack() {
+    void offsetReadFromTheStoreIsCachedAndNotSentBack() {
         cluster.table.put(KEY0, 40L);
         store.updateOffset(Q0, 55, false);
         assertThat(store.readOffset(Q0, READ_FROM_STORE)).isEqualTo(40);
@@ -151,7 +151,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void anInterruptIsAnErrorAndStays() {
+    void interruptFailsTheReadAndStaysSet() {
         cluster.keepWaiting();
         store.updateOffset(Q0, 5, false);
         store.persist(Q0);
@@ -161,7 +161,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void aBadArgumentIsToldApart() {
+    void invalidArgumentHasItsOwnErrorCode() {
         assertThat(store.readOffset(null, READ_FROM_STORE)).isEqualTo(-3);
         assertThat(store.readOffset(Q0, null)).isEqualTo(-3);
         assertThat(store.readOffset(new MessageQueue("a topic", "broker-a", 0), READ_FROM_STORE))
@@ -192,7 +192,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void aReadComesBehindTheCommitThatIsInFlight() throws Exception {
+    void readWaitsForTheCommitInFlight() throws Exception {
         cluster.table.put(KEY0, 7L);
         cluster.keepWaiting();
         store.updateOffset(Q0, 3, false);
@@ -223,7 +223,7 @@ class TidemarkOffsetStoreTest {
     }
 
     @Test
-    void aResponseCountsThoughTheQueueWasRemovedMeanwhile() {
+    void responseCountsEvenIfTheQueueWasRemovedMeanwhile() {
         cluster.table.put(KEY0, 4L);
         cluster.duringRead(() -> {
             store.removeOffset(Q0);

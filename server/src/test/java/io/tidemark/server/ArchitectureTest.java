@@ -143,7 +143,7 @@ class ArchitectureTest {
             .resideInAnyPackage("io.tidemark.client..", "io.tidemark.cli..");
 
     @ArchTest
-    static final ArchRule clientKnowsCoreAlone = noClasses()
+    static final ArchRule clientDependsOnlyOnCore = noClasses()
             .that()
             .resideInAPackage("io.tidemark.client..")
             .should()

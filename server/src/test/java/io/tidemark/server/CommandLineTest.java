@@ -37,7 +37,7 @@ class CommandLineTest {
                     --config a --set =value       | --set =value, expected key=value
                     --config a --colour           | unknown option --colour
                     """)
-    void namesWhatIsWrongAndTellsTheUsage(String arguments, String problem) {
+    void reportsTheErrorAndPrintsTheUsage(String arguments, String problem) {
         assertThatThrownBy(() -> CommandLine.parse(List.of(arguments.split(" "))))
                 .isInstanceOf(UsageException.class)
                 .hasMessageStartingWith(problem)

@@ -43,7 +43,7 @@ class LogFileWatchTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aFileOnAFullDiskIsATroubleUntilThereIsRoom() throws Exception {
+    void fullDiskRaisesAWarningUntilThereIsSpace() throws Exception {
         Files.createSymbolicLink(file(), Path.of("/dev/full"));
         write(file());
         context.getLogger("audit").info("lost");
@@ -77,7 +77,7 @@ class LogFileWatchTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aLineThatIsLostRightAfterTheFileWasOpenedAnewKeepsTheTrouble() throws Exception {
+    void warningStaysIfAReopenedFileFailsAgain() throws Exception {
         Files.createSymbolicLink(file(), Path.of("/dev/full"));
         write(file(), new RollingFileAppender<>() {
             @Override

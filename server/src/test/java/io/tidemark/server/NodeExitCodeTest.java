@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class NodeExitCodeTest {
 
     @Test
-    void systemdDoesNotRestartANodeThatWantsAPerson() throws IOException {
+    void systemdDoesNotRestartAfterExitCodesThatNeedAnOperator() throws IOException {
         assertThat(Files.readAllLines(Path.of("..", "conf", "systemd", "tidemark@.service")))
                 .contains("RestartPreventExitStatus=%d %d %d"
                         .formatted(

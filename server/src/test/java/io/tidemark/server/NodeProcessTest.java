@@ -70,20 +70,20 @@ class NodeProcessTest {
     }
 
     @Test
-    void aBadCommandLineEndsIt() {
+    void exitsOnAnInvalidCommandLine() {
         assertThat(node(goodStore).run(List.of("--colour"))).isEqualTo(NodeExitCode.BAD_SETTINGS);
         assertThat(errors.toString(UTF_8)).contains("unknown option --colour", "usage:");
     }
 
     @Test
-    void badSettingsEndIt() {
+    void exitsOnInvalidSettings() {
         assertThat(node(goodStore).run(List.of("--config", config.toString(), "--set", "listenPort=x")))
                 .isEqualTo(NodeExitCode.BAD_SETTINGS);
         assertThat(errors.toString(UTF_8)).contains("--set: listenPort=x, expected a port");
     }
 
     @Test
-    void accountsThatCannotBeReadEndItAndAreNamedWithoutTheirSecrets() throws IOException {
+    void exitsOnUnreadableAccountsWithoutLoggingSecrets() throws IOException {
         Path accounts = Files.writeString(directory.resolve("accounts.conf"), "ops.secretKey=short\nops.*@*=ALL");
 
         assertThat(node(goodStore).run(List.of("--config", config.toString(), "--set", "accountsPath=" + accounts)))
@@ -125,7 +125,7 @@ class NodeProcessTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"listenPort", "httpPort"})
-    void aPortInUseEndsItBeforeTheStoreIsOpened(String port) throws IOException {
+    void exitsOnAPortInUseBeforeOpeningTheStore(String port) throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             assertThat(node(goodStore)
                             .run(List.of("--config", config.toString(), "--set", port + "=" + taken.getLocalPort())))
@@ -136,7 +136,7 @@ class NodeProcessTest {
 
     @ParameterizedTest
     @EnumSource(names = {"DATA_REFUSED", "WIPED", "RESOURCE_MISSING"})
-    void aStoreThatDoesNotOpenSaysWithWhichCodeItEnds(NodeExitCode code) {
+    void exitsWithTheCodeOfAStoreThatFailsToOpen(NodeExitCode code) {
         StoreFactory rejecting = (settings, host) -> {
             throw new NodeStartException(code, "run: member replace n1", new IOException("no data"));
         };
@@ -145,7 +145,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void whatNobodyForesawEndsIt() {
+    void exitsOnAnUnexpectedException() {
         StoreFactory broken = (settings, host) -> {
             throw new IllegalStateException("broken");
         };
@@ -154,7 +154,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void toldToStopItStopsAcceptingThenClosesTheStore() throws Exception {
+    void stopClosesTheListenerBeforeTheStore() throws Exception {
         StoreFactory factory = (settings, host) -> {
             opened.complete(host.onFault());
             return new OpenStore(new StartingStore("n1", host.troubles(), Runnable::run), () -> {
@@ -175,7 +175,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void toldToStopWhileItWaitsForOthersItDoesNotWaitOn() throws Exception {
+    void stopAbortsTheWaitForOtherNodes() throws Exception {
         CountDownLatch waiting = new CountDownLatch(1);
         StoreFactory forming = (settings, host) -> {
             waiting.countDown();
@@ -192,7 +192,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void toldToStopWhileItsStorageIsLoadedItDoesNotCallThatCorrupt() throws Exception {
+    void stopWhileLoadingStorageIsNotReportedAsCorruption() throws Exception {
         CountDownLatch loading = new CountDownLatch(1);
         StoreFactory interrupted = (settings, host) -> {
             loading.countDown();
@@ -212,7 +212,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void aFaultOfTheStoreEndsIt() throws Exception {
+    void exitsOnAStoreFault() throws Exception {
         NodeProcess node = node(goodStore);
         CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
 
@@ -224,7 +224,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void aFaultThatNoRestartHealsHasAnExitCodeThatNoSupervisorRestartsAfter() throws Exception {
+    void permanentFaultExitsWithACodeThatPreventsRestarts() throws Exception {
         NodeProcess node = node(goodStore);
         CompletableFuture<NodeExitCode> ended = CompletableFuture.supplyAsync(() -> run(node));
 
@@ -234,7 +234,7 @@ class NodeProcessTest {
     }
 
     @Test
-    void aStoreThatDoesNotCloseIsNotWaitedForForEver() throws Exception {
+    void waitForTheStoreToCloseIsBounded() throws Exception {
         CountDownLatch released = new CountDownLatch(1);
         StoreFactory hanging = (settings, host) -> {
             opened.complete(host.onFault());

@@ -26,7 +26,7 @@ class OpenPortsTest {
         "::1, 192.0.2.1, other nodes at 192.0.2.1 with tls.raft.enable=false.",
         "192.0.2.1, 192.0.2.1, 'clients at listenAddress=192.0.2.1 with tls.server.mode=disabled, and for other nodes'"
     })
-    void portsThatOthersReachWithoutTlsAreNamed(String clients, String raft, String named) throws Exception {
+    void warnsOfExposedPortsWithoutTls(String clients, String raft, String named) throws Exception {
         assertThat(warnings(clients, raft, "")).singleElement().asString().contains("it listens for " + named);
     }
 
@@ -37,7 +37,7 @@ class OpenPortsTest {
     }
 
     @Test
-    void onlyPortsThatRequireACertificateAreNotNamed() throws Exception {
+    void warnsUnlessAPortRequiresACertificate() throws Exception {
         assertThat(warnings("0.0.0.0", "192.0.2.1", tls("enforcing", "require")))
                 .isEmpty();
         assertThat(warnings("0.0.0.0", "192.0.2.1", tls("permissive", "require")))
@@ -51,7 +51,7 @@ class OpenPortsTest {
     }
 
     @Test
-    void whoReachesHttpCanReadUnlessCertificatesAreAskedFor() throws Exception {
+    void warnsOfExposedHttpUnlessItRequiresCertificates() throws Exception {
         TlsFiles node =
                 CertificateAuthority.create(directory.resolve("authority")).issue("node");
         String encrypted = """
@@ -70,7 +70,7 @@ class OpenPortsTest {
     }
 
     @Test
-    void accountsStandForCertificatesButKeepNobodyFromListening() throws Exception {
+    void accountsReplaceClientCertificatesButNotTls() throws Exception {
         assertThat(warnings("0.0.0.0", "127.0.0.1", "", false))
                 .containsExactly(
                         "anyone on the network path between this node and clients at listenAddress=0.0.0.0 can read,"

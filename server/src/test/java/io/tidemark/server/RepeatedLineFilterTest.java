@@ -30,7 +30,7 @@ class RepeatedLineFilterTest {
     }
 
     @Test
-    void aTextThatRepeatsIsWrittenSomeTimesAMinuteAndEverythingElseAlways() {
+    void throttlesOnlyRepeatedMessages() {
         RepeatedLineFilter filter = new RepeatedLineFilter(clock::get);
         filter.setLoggers("library.");
         context.addTurboFilter(filter);
@@ -57,7 +57,7 @@ class RepeatedLineFilterTest {
     }
 
     @Test
-    void theDistributionsSettingsOfTheLogHoldBackWhatJRaftRepeats(@TempDir Path logs) throws Exception {
+    void shippedLogConfigurationThrottlesJRaftsRepeats(@TempDir Path logs) throws Exception {
         context.putProperty("logging.path", logs.toString());
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(context);

@@ -79,7 +79,7 @@ class StartCacheTest {
     }
 
     @Test
-    void anArchiveThatOthersCanReplaceOrThatIsCorruptIsIgnoredInSilence() throws Exception {
+    void unsafeOrCorruptArchiveIsSilentlyIgnored() throws Exception {
         assertThat(run("start-cache", "cli").waitFor()).isZero();
         Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("rwxrwxr-x"));
         assertThat(startsFromArchive()).isFalse();

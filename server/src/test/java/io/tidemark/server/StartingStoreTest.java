@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class StartingStoreTest {
 
     @Test
-    void theStatusTellsWhatTheNodeWaitsFor() {
+    void statusReportsTheReasonForWaiting() {
         Troubles troubles = new Troubles();
         StartingStore store = new StartingStore("n1", troubles, Runnable::run);
         assertThat(store.status().troubles()).containsExactly("the node is starting");

@@ -77,7 +77,7 @@ class LoadCommandTest {
     }
 
     @Test
-    void commitsGrowAndAreThereAfterwards() throws TidemarkException {
+    void committedOffsetsIncreaseAndAreStored() throws TidemarkException {
         assertThat(load()).as(err.toString()).isZero();
 
         assertThat(out.toString()).contains("1/1 s", "commit").doesNotContain("errors with code");
@@ -94,7 +94,7 @@ class LoadCommandTest {
     }
 
     @Test
-    void eachKindOfTheMixIsMeasuredForItself() throws IOException {
+    void eachRequestKindIsMeasuredSeparately() throws IOException {
         Path json = directory.resolve("mix.json");
 
         assertThat(load("--queries", "40", "--batches", "30", "--batch-positions", "4", "--json", json.toString()))
@@ -114,7 +114,7 @@ class LoadCommandTest {
     }
 
     @Test
-    void anOpenLoopAsksForNoMoreThanItsRate() throws IOException {
+    void openLoopDoesNotExceedItsRate() throws IOException {
         Path json = directory.resolve("open.json");
 
         assertThat(load("--rate", "200", "--json", json.toString()))
@@ -137,7 +137,7 @@ class LoadCommandTest {
     }
 
     @Test
-    void theSameIsDoneWithTls() throws IOException {
+    void runsWithTls() throws IOException {
         Path json = directory.resolve("tls.json");
 
         assertThat(load("--tls-ca", authority.certificate().toString(), "--json", json.toString()))
@@ -156,7 +156,7 @@ class LoadCommandTest {
     }
 
     @Test
-    void aServerThatIsNotThereIsNamed() {
+    void unreachableServerIsNamed() {
         assertThat(execute(List.of("--server", "127.0.0.1:1", "--through", "given")))
                 .isEqualTo(1);
 
@@ -164,7 +164,7 @@ class LoadCommandTest {
     }
 
     @Test
-    void aNonsensicalPlanIsRejectedWithItsField() {
+    void invalidPlanIsRejectedNamingTheField() {
         assertThat(load("--groups", "1")).isEqualTo(2);
         assertThat(err.toString()).contains("groups=1, expected 2 to");
         assertThat(load("--queries", "60", "--batches", "60")).isEqualTo(2);

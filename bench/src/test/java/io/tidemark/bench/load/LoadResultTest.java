@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class LoadResultTest {
 
     @Test
-    void aClosedLoopThatStoodStillIsCorrectedForWhatItDidNotSend() {
+    void closedLoopLatencyIsCorrectedForCoordinatedOmission() {
         LoadResult.Operations commits = commits(plan(0));
 
         assertThat(commits.count()).isEqualTo(1000);
@@ -27,21 +27,21 @@ class LoadResultTest {
     }
 
     @Test
-    void anOpenLoopHasLeftNothingOut() {
+    void openLoopLatencyNeedsNoCorrection() {
         LoadResult.Operations commits = commits(plan(1000));
 
         assertThat(commits.corrected()).isEqualTo(commits.latency());
     }
 
     @Test
-    void positionsOfBatchesAreTold() {
+    void batchResultReportsPositionsPerSecond() {
         LoadResult result = result(plan(0), RequestKind.BATCH);
 
         assertThat(result.lines().get(0)).contains("batch", "100/s", "(1,600 positions/s)");
     }
 
     @Test
-    void errorsMakeItBadAndAreTold() {
+    void errorsFailTheRunAndAreReported() {
         LoadResult result = LoadResult.of(
                 plan(0),
                 List.of(),

@@ -33,13 +33,13 @@ class BenchmarksTest {
     }
 
     @Test
-    void everyBenchmarkOfTheTableTheCodecsAndTheSnapshotGivesAFigure() throws RunnerException {
+    void tableCodecAndSnapshotBenchmarksProduceResults() throws RunnerException {
         assertEachRuns(small().exclude(OF_CLUSTERS).param("positions", "1000").build());
     }
 
     @Test
     @Tag("slow")
-    void everyBenchmarkOfClustersGivesAFigure() throws RunnerException {
+    void clusterBenchmarksProduceResults() throws RunnerException {
         assertEachRuns(small().include(OF_CLUSTERS)
                 .param("positions", "1000")
                 .param("heap", "256m")

@@ -17,7 +17,7 @@ class ClosedLoopTest {
     private static final Duration SHORT = Duration.ofMillis(200);
 
     @Test
-    void aSlotHasOneOperationInFlightAtMost() throws InterruptedException {
+    void slotHasAtMostOneOperationInFlight() throws InterruptedException {
         Set<Integer> inFlight = ConcurrentHashMap.newKeySet();
         AtomicInteger doubled = new AtomicInteger();
 
@@ -35,7 +35,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void whatTheWarmUpDidDoesNotCount() throws InterruptedException {
+    void warmUpOperationsAreNotCounted() throws InterruptedException {
         AtomicInteger begun = new AtomicInteger();
 
         Speed speed = ClosedLoop.run(1, SHORT.multipliedBy(3), SHORT, slot -> {
@@ -49,7 +49,7 @@ class ClosedLoopTest {
     }
 
     @Test
-    void anOperationThatFailsEndsIt() {
+    void failedOperationEndsTheLoop() {
         assertThatThrownBy(() -> ClosedLoop.run(
                         2, Duration.ZERO, SHORT, slot -> CompletableFuture.failedFuture(new IOException("broken"))))
                 .isInstanceOf(IllegalStateException.class)

@@ -33,7 +33,7 @@ class PeersCommandTest {
 
     @Test
     @Tag("slow")
-    void eachContestantDoesTheWorkThatItTakes() throws IOException {
+    void eachSystemRunsTheWorkloadsThatItSupports() throws IOException {
         assertThat(execute(
                         "--only",
                         "Tidemark,Netty,stock JRaft",
@@ -60,7 +60,7 @@ class PeersCommandTest {
     }
 
     @Test
-    void onesThatAreMissingAreSkippedWithALine() {
+    void missingSystemIsReportedAndSkipped() {
         System.setProperty("tidemark.tree", directory.toString());
 
         assertThat(execute("--only", "RocketMQ", "--rounds", "1")).isZero();
@@ -69,7 +69,7 @@ class PeersCommandTest {
     }
 
     @Test
-    void namesThatMeanNothingAreRejectedBeforeAnythingIsWritten() {
+    void invalidOptionsAreRejectedBeforeAnythingIsWritten() {
         assertThat(execute("--work", "1x64,2x2")).isEqualTo(2);
         assertThat(execute("--only", "kafka")).isEqualTo(2);
         assertThat(execute("--rounds", "0")).isEqualTo(2);

@@ -24,7 +24,7 @@ class PeersResultsTest {
             .with(new PeersResults.Row("Absent", "nowhere", "no jar", List.of()));
 
     @Test
-    void tellsTheMedianOfTheRoundsAndHowManyTimesAsFastOursIs() throws IOException {
+    void reportsMedianOfRoundsAndTidemarksSpeedup() throws IOException {
         String page = Files.readString(results.write(directory));
 
         assertThat(page)
@@ -34,7 +34,7 @@ class PeersResultsTest {
     }
 
     @Test
-    void ofTwoRoundsTellsTheOneThatIsWorseForOurs() throws IOException {
+    void medianOfTwoRoundsIsTheWorseOneForTidemark() throws IOException {
         PeersResults two = new PeersResults(
                 "scripts/peers",
                 "abc",
@@ -62,7 +62,7 @@ class PeersResultsTest {
     }
 
     @Test
-    void keepsEachRoundForOthersToJudge() throws IOException {
+    void writesEveryRoundToJson() throws IOException {
         var unused = results.write(directory);
 
         assertThat(new ObjectMapper()
@@ -73,7 +73,7 @@ class PeersResultsTest {
     }
 
     @Test
-    void drawsEveryContestantInEachPanel() throws IOException {
+    void drawsEverySystemInEachPanel() throws IOException {
         var unused = results.write(directory);
 
         assertThat(Files.readString(directory.resolve("peers.svg")).split(">Theirs<", -1))
@@ -81,7 +81,7 @@ class PeersResultsTest {
     }
 
     @Test
-    void aSpeedIsReadAsItWasPrinted() {
+    void speedSurvivesARoundTrip() {
         Speed speed = new Speed(1234.5, 0.25, 17);
 
         assertThat(Speed.parse(speed.toLine())).isEqualTo(speed);

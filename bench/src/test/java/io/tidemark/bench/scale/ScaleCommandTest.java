@@ -74,7 +74,7 @@ class ScaleCommandTest {
     }
 
     @Test
-    void anOverloadMovesTwiceAsManyPositionsAndHasFiguresOfItsOwn() {
+    void overloadDoublesTheLoadAndIsMeasuredSeparately() {
         long second = 1_000_000_000L;
         Measurements load = new Measurements(new ScalePlan(1, 1, 5, 10, 30, 10, 4), 0);
 
@@ -104,7 +104,7 @@ class ScaleCommandTest {
     }
 
     @Test
-    void thePauseIsThePluginsUnlessItIsGiven() {
+    void pluginPauseGrowsWithThePositionsUpToALimit() {
         assertThat(ScalePlan.pluginPauseMillis(200, 1_000_000, 5)).isEqualTo(25);
         assertThat(ScalePlan.pluginPauseMillis(200, 4_000_000, 5)).isEqualTo(62);
         assertThat(ScalePlan.pluginPauseMillis(200, 10_000_000, 0.25)).isEqualTo(62);

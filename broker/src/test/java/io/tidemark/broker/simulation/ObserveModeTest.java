@@ -49,7 +49,7 @@ class ObserveModeTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anObserverKeepsItsOffsetsAndCountsWhatItRepeats(boolean observedBefore) {
+    void observerKeepsItsOffsetsAndCountsRepeatedMessages(boolean observedBefore) {
         consumeAndCrash(observedBefore ? OBSERVE : FULL);
 
         play(OBSERVE, STARTS, ATTACH);
@@ -61,7 +61,7 @@ class ObserveModeTest {
     }
 
     @Test
-    void theFullModeLoadsWhatAnObserverHasPublished() {
+    void fullModeLoadsAnObserversPublishedOffsets() {
         consumeAndCrash(OBSERVE);
 
         play(FULL, STARTS, ATTACH);
@@ -79,7 +79,7 @@ class ObserveModeTest {
     }
 
     @Test
-    void anObserverCannotTellTheGainBeforeItsBrokerHasSavedOnce() {
+    void observerCannotEstimateTheGainBeforeTheFirstSave() {
         play(PRODUCE.with(100), STOP.on(MASTER), SET_JAR.with(2), STARTS, CONSUME.with(80), STOP.on(MASTER));
 
         play(OBSERVE, STARTS, CONSUME.with(20), ATTACH, CRASH.on(MASTER), STARTS, ATTACH);

@@ -52,7 +52,7 @@ class SimulationTest {
     }
 
     @Test
-    void aSeedAlwaysPlaysTheSame() {
+    void sameSeedProducesTheSameScript() {
         assertThat(Script.of(7, Setup.Bug.NONE).describe())
                 .isEqualTo(Script.of(7, Setup.Bug.NONE).describe());
     }

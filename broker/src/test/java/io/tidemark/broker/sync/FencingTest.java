@@ -60,7 +60,7 @@ class FencingTest extends TermFixture {
     }
 
     @Test
-    void aMasterWithANewAddressTakesTheClaimAlthoughTidemarkFailedDuringItsObservation() {
+    void masterWithANewAddressTakesTheClaimDespiteATidemarkOutage() {
         Running second = start(rival(Role.master(0)));
         tidemark.down = true;
         second.run(30);

@@ -11,7 +11,7 @@ class LineageTest {
     private static final String TEXT = "1 cluster=east store=a:3 seen=c pop=0 log=rs:1z,2s:-1, table=b:5,0:2,";
 
     @Test
-    void readsWhatItWrites() {
+    void survivesARoundTrip() {
         Lineage lineage = Lineage.parse(TEXT);
 
         assertThat(lineage.checkpoints).extracting(prefix -> prefix.position).containsExactly(1_000L, 100L);
@@ -26,7 +26,7 @@ class LineageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"2 cluster=east", "1 cluster=east store=zzzzzzzzzzzzz:3 seen=c pop=0 log= table=", "x"})
-    void textThatItCannotReadProvesNothing(String text) {
+    void unreadableTextProvesNothing(String text) {
         assertThat(Lineage.parse(text)).isSameAs(Lineage.EMPTY);
     }
 

@@ -105,7 +105,7 @@ class MergeTest extends TermFixture {
     }
 
     @Test
-    void aSlaveWithoutOffsetsTakesTidemarksUpToWhereItsLogDivergesEvenIfItHasGrownSince() {
+    void emptySlaveTakesTidemarksOffsetsUpToTheLogDivergence() {
         publishWithoutSlave(1_900);
         FakeBroker promoted = new FakeBroker();
         promoted.divergesAfter = 1_000;
@@ -121,7 +121,7 @@ class MergeTest extends TermFixture {
     }
 
     @Test
-    void anOffsetBeyondAShortLogIsLoweredForConsumersButNotInTheTableOrInTidemark() {
+    void offsetBeyondAShortLogIsLoweredOnlyForConsumers() {
         first.broker.commit(ROW, 0, 900);
         first.run(2);
         FakeBroker truncated = first.broker.saved();
@@ -181,7 +181,7 @@ class MergeTest extends TermFixture {
     }
 
     @Test
-    void offsetsOfTwoLogsAreNotTakenIfTidemarkFailedHalfwayThroughReplacingThem() {
+    void partlyReplacedOffsetsOfTwoLogsAreNotTaken() {
         FakeBroker other = new FakeBroker();
         other.divergesAfter = 0;
         for (int group = 0; group < 12_000; group++) {

@@ -208,7 +208,7 @@ class PublishingTest extends TermFixture {
     }
 
     @Test
-    void anImportThatOverflowsIsTakenEvenIfItIsAheadOfTheLastCheckpoint() {
+    void overflowingImportIsTakenEvenAheadOfTheLastCheckpoint() {
         master.run(20);
         tidemark.watchDelayed = true;
         broker.end = 2_000;

@@ -90,7 +90,7 @@ class SlaveTermTest extends TermFixture {
     }
 
     @Test
-    void aSlaveThatGetsNoCopiesStillTakesTidemarksOffsetsAfterManyRestartsOfItsMaster() {
+    void slaveWithoutCopiesTakesTidemarksOffsetsAfterManyMasterRestarts() {
         Running latest = master;
         for (int restart = 0; restart < 8; restart++) {
             latest = start(latest.broker.saved());

@@ -94,7 +94,7 @@ class LeaderSearchTest {
     }
 
     @Test
-    void aLeaderThatFallsSilentIsGivenUpAfterASecondAndNotSoughtAgainAtOnce() throws IOException {
+    void silentLeaderIsDroppedAfterASecondAndNotRetriedAtOnce() throws IOException {
         startAtAFollower(1);
         awaitWritesTo(leader);
         await().until(() -> {

@@ -15,7 +15,7 @@ class NewFileTest {
     Path directory;
 
     @Test
-    void aFileThatSomebodyElseMadeMeanwhileStays() throws Exception {
+    void fileCreatedConcurrentlyIsKept() throws Exception {
         Path path = directory.resolve("backup.json");
         NewFile file = NewFile.at(path, false);
 
@@ -31,7 +31,7 @@ class NewFileTest {
     }
 
     @Test
-    void twoThatWriteOneNameDoNotDisturbEachOther() throws Exception {
+    void concurrentWritersOfOnePathDoNotInterfere() throws Exception {
         Path path = directory.resolve("backup.json");
         Path written = NewFile.at(path, true).write(part -> {
             Files.writeString(part, "first");

@@ -24,7 +24,7 @@ class PositionFileReaderTest {
     Path directory;
 
     @Test
-    void columnsMayStandInAnyOrderAmongOthersAndWithoutABroker() throws Exception {
+    void acceptsAnyColumnOrderExtraColumnsAndNoBrokerColumn() throws Exception {
         PositionFile file = read("offset,who,queueId,group,topic\n5,x,1,g,t\n 6 ,y, 0 ,g,t\n", "b");
 
         assertThat(file.format()).isEqualTo(FileFormat.csv);
@@ -33,7 +33,7 @@ class PositionFileReaderTest {
     }
 
     @Test
-    void quotesEmptyLinesCrlfAndAByteOrderMarkAreTaken() throws Exception {
+    void acceptsQuotesEmptyLinesCrlfAndAByteOrderMark() throws Exception {
         PositionFile file = read(
                 "\ufeffbroker,topic,group,queueId,offset\r\n\"b\",\"t\",g,0,5\r\n\r\n,t,g,65535,9223372036854775807\r\n",
                 "");
@@ -58,7 +58,7 @@ class PositionFileReaderTest {
                 "b@c,t,g,0,1",
                 ",t,g,0,7"
             })
-    void aLineThatIsNoPositionIsToldByItsNumber(String line) throws Exception {
+    void invalidLineIsReportedByNumber(String line) throws Exception {
         PositionFile file = read("broker,topic,group,queueId,offset\n,t,g,0,7\n\n" + line + "\n,t,g,9,9\n", "");
 
         assertThat(file.positions()).hasSize(2);
@@ -78,7 +78,7 @@ class PositionFileReaderTest {
     }
 
     @Test
-    void aQuoteThatIsNotClosedRejectsTheFile() {
+    void unclosedQuoteIsRejected() {
         assertThatThrownBy(() -> read("broker,topic,group,queueId,offset\n,\"t,g,0,1\n", ""))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("line 2")
@@ -99,7 +99,7 @@ class PositionFileReaderTest {
     }
 
     @Test
-    void aTableOfTwoNamesForOneBrokerIsRejected() throws Exception {
+    void tableWithTwoNamesForOneBrokerIsRejected() throws Exception {
         Path file = directory.resolve("ours.json");
         OffsetTable.Builder table = new OffsetTable.Builder();
         table.put("t@g", 0, 1);

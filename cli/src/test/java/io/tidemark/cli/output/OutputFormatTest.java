@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class OutputFormatTest {
 
     @Test
-    void tableAlignsNumbersToTheRightAndShowsADashForNothing() throws IOException {
+    void tableRightAlignsNumbersAndShowsADashForMissingValues() throws IOException {
         assertThat(print(OutputFormat.table)).isEqualTo("""
                 NAME  QUEUE ID  HELD  NOTES
                 a            7  yes   x; y
@@ -32,7 +32,7 @@ class OutputFormatTest {
     }
 
     @Test
-    void csvQuotesWhatHasToBe() throws IOException {
+    void csvQuotesOnlyWhereNeeded() throws IOException {
         assertThat(print(OutputFormat.csv)).isEqualTo("""
                 name,queueId,held,notes
                 a,7,true,x; y

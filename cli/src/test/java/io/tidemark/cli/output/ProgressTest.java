@@ -12,7 +12,7 @@ class ProgressTest {
     private final StringWriter err = new StringWriter();
 
     @Test
-    void drawsABarOnATerminalAndTakesItAway() {
+    void drawsABarOnATerminalAndErasesIt() {
         try (Progress progress = new Progress(terminal(true), "importing", 2_000)) {
             progress.advance(1_000);
             assertThat(err.toString())
@@ -22,7 +22,7 @@ class ProgressTest {
     }
 
     @Test
-    void drawsItAgainOnlyNowAndThen() {
+    void throttlesRedraws() {
         try (Progress progress = new Progress(terminal(true), "importing", 1_000_000)) {
             for (int i = 0; i < 10_000; i++) {
                 progress.advance(100);
@@ -32,7 +32,7 @@ class ProgressTest {
     }
 
     @Test
-    void writesNothingElsewhere() {
+    void writesNothingWithoutATerminal() {
         try (Progress progress = new Progress(terminal(false), "importing", 10)) {
             progress.advance(5);
         }
@@ -40,7 +40,7 @@ class ProgressTest {
     }
 
     @Test
-    void nothingToDoIsAFullBar() {
+    void zeroTotalDrawsAFullBar() {
         try (Progress progress = new Progress(terminal(true), "importing", 0)) {
             progress.advance(0);
             assertThat(err.toString()).contains("[" + "#".repeat(30) + "]");

@@ -41,7 +41,7 @@ class BatchesTest {
     /** A limited client may send 10 s of commits at once, and must then wait until it has earned what it sent. */
     @ParameterizedTest
     @ValueSource(ints = {500, 1_000, 2_000, 3_000, 10_000})
-    void underARateLimitABatchWaitsAboutASecondOrAsLongAsTheSmallest(int perSecond) {
+    void rateLimitSizesBatchesToAboutOneSecondOrTheMinimum(int perSecond) {
         double smallestBatchSeconds = 1_000.0 / perSecond;
         double seconds = 0;
         int committed = 0;

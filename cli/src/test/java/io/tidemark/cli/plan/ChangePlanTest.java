@@ -14,7 +14,7 @@ class ChangePlanTest {
             List.of(move(0, null, 5L), move(1, 5L, 6L), move(2, 5L, 4L), move(3, 5L, 5L), move(4, 0L, null));
 
     @Test
-    void movesThatChangeNothingAreCountedOnly() {
+    void unchangedPositionsAreCountedButNotPlanned() {
         ChangePlan plan = ChangePlan.of(MOVES);
 
         assertThat(plan.moves()).hasSize(4).doesNotContain(MOVES.get(3));
@@ -23,7 +23,7 @@ class ChangePlanTest {
     }
 
     @Test
-    void aPlanOfEveryMoveKeepsThemToo() {
+    void ofEveryKeepsUnchangedPositions() {
         ChangePlan plan = ChangePlan.ofEvery(List.of(move(3, 5L, 5L)));
 
         assertThat(plan.isEmpty()).isFalse();
@@ -32,12 +32,12 @@ class ChangePlanTest {
     }
 
     @Test
-    void differenceIsKnownOfMovesOnly() {
+    void newAndDeletedPositionsHaveNoDifference() {
         assertThat(MOVES).extracting(PlannedMove::difference).containsExactly(null, 1L, -1L, 0L, null);
     }
 
     @Test
-    void nothingIsNothing() {
+    void planWithoutMovesIsEmpty() {
         assertThat(ChangePlan.of(List.of()).isEmpty()).isTrue();
         assertThat(ChangePlan.of(List.of()).summary()).isEqualTo("0 positions");
     }

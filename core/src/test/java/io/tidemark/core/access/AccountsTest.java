@@ -27,7 +27,7 @@ class AccountsTest {
     Path directory;
 
     @Test
-    void anEntryIsAboutOneNameOrThoseThatBeginLikeItOrAll() throws Exception {
+    void entryMatchesANameAPrefixOrEverything() throws Exception {
         Account account = account("*@billing=COMMIT", "orders*@audit=GET");
 
         assertThat(account.may(COMMIT, "orders", "billing")).isTrue();
@@ -39,7 +39,7 @@ class AccountsTest {
     }
 
     @Test
-    void whatIsAboutAllTopicsOrGroupsTakesAnEntryThatIsToo() throws Exception {
+    void requestForAllTopicsOrGroupsNeedsAWildcardEntry() throws Exception {
         Account account = account("*@billing=ADMIN", "orders@*=GET");
 
         assertThat(account.may(ADMIN, "", "billing")).isTrue();
@@ -50,7 +50,7 @@ class AccountsTest {
     }
 
     @Test
-    void whatIsDeniedIsNoPartOfAnythingLarger() throws Exception {
+    void denyAlsoBlocksWiderRequestsThatOverlapIt() throws Exception {
         Account account = account("*@*=ADMIN", "*@pay*=DENY");
 
         assertThat(account.may(GET, "orders", "payroll")).isFalse();
@@ -92,7 +92,7 @@ class AccountsTest {
 
     /** RocketMQ's consumers read their group's retry topic beside every other one. */
     @Test
-    void whoReadsATopicForAGroupReadsWhatItRetries() throws Exception {
+    void topicPermissionCoversTheGroupsRetryAndDeadLetterTopics() throws Exception {
         Account account = account("orders@billing=COMMIT");
 
         assertThat(account.may(COMMIT, "%RETRY%billing", "billing")).isTrue();
@@ -114,7 +114,7 @@ class AccountsTest {
     }
 
     @Test
-    void anAccountHasTheLimitsThatAreNamed() throws Exception {
+    void accountHasItsConfiguredLimits() throws Exception {
         Account account = account("positionsMax=20000", "connectionsMax=0");
 
         assertThat(account.limit(AccountLimit.POSITIONS)).hasValue(20_000);
@@ -209,7 +209,7 @@ class AccountsTest {
                 "good.commitsPerSecondMax=12345678 | 2: good.commitsPerSecondMax, expected a number",
                 "good.positionsMax=20,000 | 2: good.positionsMax, expected a number"
             })
-    void whatIsWrongIsToldWithItsLineAndWithoutASecret(String line, String problem) {
+    void errorNamesItsLineAndHidesTheSecret(String line, String problem) {
         AccountsException wrong = rejected("good.secretKey=" + SECRET + '\n' + line);
 
         assertThat(wrong.problems())
@@ -220,7 +220,7 @@ class AccountsTest {
     }
 
     @Test
-    void allProblemsAreToldInTheOrderOfTheFile() {
+    void allProblemsAreReportedInFileOrder() {
         assertThat(rejected("# accounts\n\na.*@*=GET\nb.secretKey=short\nb.*@*=ALL")
                         .problems())
                 .satisfiesExactly(
@@ -230,7 +230,7 @@ class AccountsTest {
     }
 
     @Test
-    void aFileWithoutAnAccountIsNone() {
+    void fileWithoutAccountsIsRejected() {
         assertThat(rejected("").problems()).singleElement().asString().contains("the file defines no account");
         assertThat(rejected("# a.secretKey=" + SECRET).problems()).hasSize(1);
         assertThat(catchThrowableOfType(AccountsException.class, () -> Accounts.read(directory.resolve("none"))))

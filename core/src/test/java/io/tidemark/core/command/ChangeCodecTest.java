@@ -58,7 +58,7 @@ class ChangeCodecTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void eachCommandIsWrittenAsItsPageSaysAndReadBack(Entry entry) throws Exception {
+    void everyCommandHasItsDocumentedBytes(Entry entry) throws Exception {
         byte[] expected = EntryBytes.withChecksum(EntryBytes.ofHex(entry.hex));
 
         byte[] encoded = CommandCodec.encode(entry.command);
@@ -75,7 +75,7 @@ class ChangeCodecTest {
 
     @ParameterizedTest
     @MethodSource("entries")
-    void everyCutBodyWithAGoodChecksumIsCorruption(Entry entry) {
+    void truncatedBodyWithAValidChecksumIsCorrupt(Entry entry) {
         byte[] whole = EntryBytes.ofHex(entry.hex);
         for (int length = 12; length < whole.length; length++) {
             byte[] cut = EntryBytes.withChecksum(Arrays.copyOf(whole, length));
@@ -107,7 +107,7 @@ class ChangeCodecTest {
                 NO_OP + "00", // a byte left over
                 RAISE + "00", // no such level
             })
-    void bodyThatContradictsItselfIsCorruption(String hex) {
+    void inconsistentBodyIsCorrupt(String hex) {
         assertThatThrownBy(() -> CommandCodec.decode(EntryBytes.withChecksum(EntryBytes.ofHex(hex))))
                 .isInstanceOf(DamagedCommandException.class);
     }

@@ -70,7 +70,7 @@ class ClaimsTest {
     }
 
     @Test
-    void oneUnseenChangeTooManyBlocksWritesUntilAWriteHasSeenTheOverflow() {
+    void overflowOfUnseenChangesBlocksWritesUntilOneHasSeenIt() {
         long token = apply(claim("b", 0, 0, 1));
         apply(commit("t@g@b", Claim.UNSEEN_CHANGES_MAX));
         assertThat(changes(0).rows().positions()).isEqualTo(Claim.UNSEEN_CHANGES_MAX);

@@ -58,7 +58,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void everyFlippedBitIsCorruption() throws Exception {
+    void everyFlippedBitIsDetected() throws Exception {
         byte[] golden = golden("commit-offsets-v1.hex");
         for (int at = 0; at < golden.length; at++) {
             for (int bit = 0; bit < Byte.SIZE; bit++) {
@@ -72,7 +72,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void everyShorterOrLongerEntryIsCorruption() throws Exception {
+    void truncatedOrExtendedEntryIsCorrupt() throws Exception {
         byte[] golden = golden("commit-offsets-v1.hex");
         for (int length = 0; length < golden.length + 20; length++) {
             if (length != golden.length) {
@@ -86,7 +86,7 @@ class CommandCodecTest {
 
     /** A body cut anywhere, with the checksum that a cut body would have. */
     @Test
-    void everyCutBodyWithAGoodChecksumIsCorruption() throws Exception {
+    void truncatedBodyWithAValidChecksumIsCorrupt() throws Exception {
         byte[] golden = golden("commit-offsets-v1.hex");
         for (int length = 4; length < golden.length - 4; length++) {
             byte[] cut = EntryBytes.withChecksum(Arrays.copyOf(golden, length));
@@ -97,13 +97,13 @@ class CommandCodecTest {
     }
 
     @Test
-    void entryBeyondTheGreatestLengthIsCorruption() {
+    void oversizedEntryIsCorrupt() {
         assertThatThrownBy(() -> CommandCodec.decode(new byte[CommandCodec.MAX_COMMAND_BYTES + 1]))
                 .hasMessage("length=1048577, expected 8 to 1048576");
     }
 
     @Test
-    void otherMagicIsCorruption() {
+    void wrongMagicIsCorrupt() {
         assertThatThrownBy(() -> decode("544e 01 01 0000018bcfe5687b 01 01" + ROW))
                 .isInstanceOf(DamagedCommandException.class)
                 .hasMessage("magic=544e, expected 544d");
@@ -126,12 +126,12 @@ class CommandCodecTest {
     }
 
     @Test
-    void shortestEntryOfAnotherVersionIsNotTakenForCorruption() {
+    void shortestEntryOfAnotherVersionIsNotReportedAsCorrupt() {
         assertThatThrownBy(() -> decode("544d 02 01")).isInstanceOf(UnknownCommandException.class);
     }
 
     @Test
-    void wellMadeBodyIsRead() throws Exception {
+    void wellFormedBodyIsRead() throws Exception {
         assertThat(decode(HEADER + "01 01" + ROW))
                 .hasToString("CommitOffsets[timeMillis=1700000000123, rows=1, positions=1]");
     }
@@ -162,12 +162,12 @@ class CommandCodecTest {
                 "01 01 03 544047 01 00 85", // a number without an end
                 "01 01" + ROW + "00", // a byte left over
             })
-    void bodyThatContradictsItselfIsCorruption(String body) {
+    void inconsistentBodyIsCorrupt(String body) {
         assertThatThrownBy(() -> decode(HEADER + body)).isInstanceOf(DamagedCommandException.class);
     }
 
     @Test
-    void timeBeforeTheEpochIsCorruption() {
+    void timeBeforeTheEpochIsCorrupt() {
         assertThatThrownBy(() -> decode("544d 01 01 ffffffffffffffff 01 01" + ROW))
                 .isInstanceOf(DamagedCommandException.class);
     }
@@ -194,7 +194,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void greatestEntryIsWrittenAndOneByteMoreIsRejected() throws Exception {
+    void largestEntryIsWrittenAndOneMoreByteIsRejected() throws Exception {
         CommitOffsets.Builder builder = new CommitOffsets.Builder();
         fill(builder, "TopicA@GroupA", 65_000);
         fill(builder, "TopicB@GroupA", spare(builder) / 10 - 10);

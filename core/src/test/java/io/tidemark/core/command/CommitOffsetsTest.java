@@ -54,7 +54,7 @@ class CommitOffsetsTest {
     }
 
     @Test
-    void commandOfNothingIsRejected() {
+    void emptyCommandIsRejected() {
         assertThatThrownBy(() -> builder.build(5)).isInstanceOf(IllegalStateException.class);
     }
 

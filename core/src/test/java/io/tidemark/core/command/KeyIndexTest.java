@@ -15,7 +15,7 @@ class KeyIndexTest {
 
     @Test
     @Timeout(20)
-    void keysThatMeetUnderAWellKnownHashAreNumberedAllTheSame() {
+    void keysThatCollideUnderAWellKnownHashAreIndexed() {
         KeyIndex index = new KeyIndex();
         for (int i = 0; i < KEYS; i++) {
             assertThat(index.numberOf(i * INVERSE_OF_GOLDEN_RATIO)).isEqualTo(i);

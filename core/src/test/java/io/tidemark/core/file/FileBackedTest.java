@@ -36,13 +36,13 @@ class FileBackedTest {
     }
 
     @Test
-    void aFileThatStaysIsReadOnce() throws Exception {
+    void unchangedFileIsReadOnce() throws Exception {
         assertThat(text.refresh()).isFalse();
         assertThat(text.current()).isEqualTo("one");
     }
 
     @Test
-    void aFileInThePlaceOfAnotherIsReadThoughItLooksAsOld() throws Exception {
+    void replacedFileIsReadDespiteTheSameModificationTime() throws Exception {
         FileTime modified = Files.getLastModifiedTime(file);
         Path next = Files.writeString(directory.resolve("next"), "two");
         Files.setLastModifiedTime(next, modified);
@@ -53,7 +53,7 @@ class FileBackedTest {
     }
 
     @Test
-    void whatCannotBeReadIsToldOnceAndChangesNothing() throws Exception {
+    void unreadableFileIsReportedOnceAndChangesNothing() throws Exception {
         Files.delete(file);
 
         assertThatThrownBy(text::refresh).hasMessage(file.toString());
@@ -69,7 +69,7 @@ class FileBackedTest {
     }
 
     @Test
-    void aFileThatCouldNotBeReadIsTriedAgainThoughItLooksTheSame() throws Exception {
+    void unreadableFileIsRetriedEvenIfUnchanged() throws Exception {
         Files.writeString(file, "four");
         forbidden = true;
         assertThatThrownBy(text::refresh).hasMessage("forbidden");

@@ -54,17 +54,17 @@ class OffsetTableConcurrencyTest {
     }
 
     @Test
-    void readerThatComesInTheMiddleOfAnEntrySeesTheWholeOfIt() throws Exception {
+    void readDuringAnApplySeesTheWholeEntry() throws Exception {
         assertThat(startedInTheMiddleOfAnEntry(this::readOnce).get()).isEqualTo(2);
     }
 
     @Test
-    void freezeThatComesInTheMiddleOfAnEntryHoldsTheWholeOfIt() throws Exception {
+    void freezeDuringAnApplyIncludesTheWholeEntry() throws Exception {
         assertThat(startedInTheMiddleOfAnEntry(this::freezeOnce).get()).isEqualTo(2);
     }
 
     @Test
-    void entryThatComesInTheMiddleOfAReadWaitsForItsEnd() throws Exception {
+    void applyWaitsForARunningRead() throws Exception {
         List<Future<?>> entries = new ArrayList<>();
         table.<Boolean>read(view -> {
             entries.add(threads.submit(waiting(() -> {

@@ -19,7 +19,7 @@ class OffsetTableMemoryTest {
     private final OffsetTable table = new OffsetTable();
 
     @Test
-    void rowWithOneHighQueueIdAllocatesWhatItCarries() {
+    void sparseRowAllocatesOnlyForItsPositions() {
         long index = 0;
         apply(++index, 0, 1);
         for (int queueId : new int[] {PositionKey.QUEUE_ID_MAX, 40_000, 1}) {
@@ -84,7 +84,7 @@ class OffsetTableMemoryTest {
     }
 
     @Test
-    void aTableThatIsEmptiedTakesNothingByItsOwnWords() {
+    void emptiedTableReportsZeroHeapBytes() {
         apply(1, 0, 1);
         apply(2, 1, 1);
         long two = table.heapBytes();

@@ -69,7 +69,7 @@ class OffsetTableModelTest {
 
     @ParameterizedTest
     @MethodSource("io.tidemark.core.Seeds#seeds")
-    void hashDoesNotDependOnTheWayThere(long seed) {
+    void hashIsIndependentOfTheTablesHistory(long seed) {
         Random random = new Random(seed);
         List<Position> puts = new ArrayList<>();
         for (int i = 0; i < 200; i++) {

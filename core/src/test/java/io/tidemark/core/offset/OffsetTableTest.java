@@ -68,7 +68,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void aRowTellsWhenAnOffsetOfItLastChangedAndWhenItWasCommitted() {
+    void rowRecordsItsMovedAndCommittedTimes() {
         table.apply(1, 1, 5_000, editor -> editor.put(ROW, 0, 7));
         table.apply(2, 1, 9_999, editor -> editor.put(ROW, 0, 7));
         FrozenOffsets before = table.freeze();
@@ -88,7 +88,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void entryThatDoesNotFollowIsRejectedAndChangesNothing() {
+    void outOfOrderEntryIsRejectedAndChangesNothing() {
         put(5, ROW, 0, 10);
 
         assertThatThrownBy(() -> put(5, ROW, 0, 11)).isInstanceOf(IllegalArgumentException.class);
@@ -117,7 +117,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void loadedTableHealsAHalfAppliedOne() {
+    void loadingATableRecoversFromAHalfAppliedEntry() {
         assertThatThrownBy(() -> put(1, ROW, 0, -1)).isInstanceOf(IllegalArgumentException.class);
 
         table.replaceWith(loaded(9, ROW, 0, 90));
@@ -137,7 +137,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void frozenViewStaysWhileTheTableGoesOn() {
+    void frozenViewIsUnaffectedByLaterEntries() {
         put(1, ROW, 0, 10);
         FrozenOffsets first = table.freeze();
         put(2, ROW, 0, 20);
@@ -152,7 +152,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void freezeWithinARunOfPutsToOneRowIsNotWrittenThrough() {
+    void frozenRowIsUnaffectedByLaterPutsToIt() {
         put(1, ROW, 0, 10);
         FrozenOffsets frozen = table.freeze();
         put(2, ROW, 0, 11);
@@ -162,7 +162,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void replacedTableHasAllOfTheLoadedOneAndNothingOfItsOwn() {
+    void replaceKeepsOnlyTheLoadedTablesContent() {
         put(1, "Old@GroupA", 0, 10);
         FrozenOffsets frozen = table.freeze();
         OffsetTable loaded = loaded(9, ROW, 4, 90);
@@ -201,7 +201,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void builderRejectsWhatNoClientCouldHaveCommitted() {
+    void builderRejectsInvalidPositions() {
         OffsetTable.Builder builder = new OffsetTable.Builder();
 
         assertThatThrownBy(() -> builder.put("no key", 0, 1)).isInstanceOf(InvalidPositionException.class);
@@ -232,7 +232,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void rowsCanBeTakenInPartsInAnOrderThatIsThatOfEveryReplica() {
+    void rowsArePagedInTheSameOrderOnEveryReplica() {
         List<String> keys = new ArrayList<>();
         for (int i = 0; i < 3_000; i++) {
             keys.add("T" + i + "@G");
@@ -255,7 +255,7 @@ class OffsetTableTest {
     }
 
     @Test
-    void partsGoOnBehindARowThatWasTakenOutMeanwhile() {
+    void pagingContinuesAfterARemovedRow() {
         for (int i = 0; i < 100; i++) {
             put(i + 1, "T" + i + "@G", 0, 1);
         }

@@ -29,7 +29,7 @@ class ReleasedViewsTest {
     }
 
     @Test
-    void openViewsAndBookmarksNeverChangeInWhateverOrderOthersAreReleased() {
+    void openViewsAndBookmarksAreUnaffectedByAnyReleaseOrder() {
         SplittableRandom random = new SplittableRandom(7);
         Map<String, Long> model = new HashMap<>();
         Map<String, Long> bookmarked = Map.of();

@@ -24,7 +24,7 @@ class RowKeyTest {
 
     @ParameterizedTest
     @CsvSource({"'', T, G", "b, T, G", "broker.x, %RETRY%g, g", "b_1, ns%T|x, ns%G"})
-    void keyComesApartIntoItsParts(String broker, String topic, String group) {
+    void keySplitsIntoItsParts(String broker, String topic, String group) {
         String row = RowKey.of(broker, topic, group);
 
         assertThat(RowKey.topic(row)).isEqualTo(topic);
@@ -69,7 +69,7 @@ class RowKeyTest {
     }
 
     @Test
-    void groupAndBrokerHaveTheirGreatestLengths() {
+    void groupAndBrokerLengthsAreLimited() {
         String group = "g".repeat(255);
         String broker = "b".repeat(127);
         String topic = "%RETRY%" + "t".repeat(383);
@@ -105,7 +105,7 @@ class RowKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "T", "@", "T@", "@G", "T@G@", "T@@b", "T@G@b@c", "T @G", "T@G@b\n"})
-    void whatIsNoKeyIsRejected(String row) {
+    void malformedKeyIsRejected(String row) {
         assertThatThrownBy(() -> RowKey.requireValid(row)).isInstanceOf(InvalidPositionException.class);
     }
 

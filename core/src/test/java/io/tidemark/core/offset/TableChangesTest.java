@@ -67,7 +67,7 @@ class TableChangesTest {
     }
 
     @Test
-    void whatIsRemovedAtOnceWithAllElseLeavesTheHashOfAnEmptyTable() {
+    void removingTheLastRowRestoresTheEmptyHash() {
         put("A@G", 1, 2, 3);
         change(editor -> editor.putHeld("A@G", 1, 7));
 
@@ -91,7 +91,7 @@ class TableChangesTest {
     }
 
     @Test
-    void aCopyReplacesTheSameTopicsOfTheOtherGroupAndNoMore() {
+    void copyReplacesOnlyMatchingTopicsOfTheTargetGroup() {
         put("A@G", 1, 2);
         put("A@H", 7, 8, 9);
         put("B@H", 5);
@@ -112,7 +112,7 @@ class TableChangesTest {
     }
 
     @Test
-    void aHeldPositionIsAnotherTableUntilItIsLetGo() {
+    void holdChangesTheHashUntilReleased() {
         put("A@G", 10);
         long hash = table.summary().hash();
 
@@ -136,7 +136,7 @@ class TableChangesTest {
     }
 
     @Test
-    void lettingGoOfWhatIsNotHeldChangesNothing() {
+    void releasingAnUnheldPositionChangesNothing() {
         put("A@G", 1);
 
         assertThat(change(editor -> {
@@ -149,7 +149,7 @@ class TableChangesTest {
     }
 
     @Test
-    void aSelectionNamesSomething() {
+    void emptyOrInvalidSelectionIsRejected() {
         assertThatThrownBy(() -> new RowSelection("", "", "")).hasMessageContaining("group and topic are both missing");
         assertThatThrownBy(() -> new RowSelection("a b", "G", "")).isInstanceOf(InvalidPositionException.class);
         assertThatThrownBy(() -> new RowSelection("A", "G", "b@c")).isInstanceOf(InvalidPositionException.class);

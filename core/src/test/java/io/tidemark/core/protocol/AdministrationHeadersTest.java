@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AdministrationHeadersTest {
 
     @Test
-    void everyHeaderIsReadAsItIsWritten() {
+    void everyHeaderSurvivesARoundTrip() {
         List.of(
                         new DeleteOffsetsRequestHeader("G", "", "", false),
                         new DeleteOffsetsRequestHeader("", "T", "broker-b", false),
@@ -37,7 +37,7 @@ class AdministrationHeadersTest {
     }
 
     @Test
-    void aPartOfASnapshotIsOneOfANewOneOrOfOneThatIsNamed() {
+    void snapshotRequestHasBothRevisionAndFromOrNeither() {
         assertThat(ReadSnapshotRequestHeader.FIRST.toFields().isEmpty()).isTrue();
         assertThat(ReadSnapshotRequestHeader.from(ExtFields.EMPTY)).isEqualTo(ReadSnapshotRequestHeader.FIRST);
         assertThatThrownBy(() -> ReadSnapshotRequestHeader.from(ExtFields.of("from", "0")))
@@ -52,7 +52,7 @@ class AdministrationHeadersTest {
     }
 
     @Test
-    void whatIsNotNamedIsNotSent() {
+    void unsetFieldsAreOmitted() {
         assertThat(new DeleteOffsetsRequestHeader("G", "", "", false).toFields())
                 .isEqualTo(ExtFields.of("consumerGroup", "G"));
         assertThat(new CloneGroupRequestHeader("G", "H", "", "", true).toFields())
@@ -91,7 +91,7 @@ class AdministrationHeadersTest {
     }
 
     @Test
-    void aBrokerBesideAllOfThemIsRejected() {
+    void brokerNameWithAllBrokersIsRejected() {
         ExtFields all = ExtFields.builder()
                 .add("consumerGroup", "G")
                 .add("srcGroup", "G")
@@ -106,7 +106,7 @@ class AdministrationHeadersTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"revision", "changed"})
-    void aResponseWithoutItsNumbersIsNotBelieved(String field) {
+    void responseWithoutItsNumbersIsRejected(String field) {
         ExtFields other = ExtFields.of(field.equals("revision") ? "changed" : "revision", "1");
 
         assertThatThrownBy(() -> ChangedResponseHeader.from(other))

@@ -42,7 +42,7 @@ class BatchBodiesTest {
     private static final String RESPONSE_HEX = "01" + "03" + "01" + "00" + "ffffffffffffffff7f";
 
     @Test
-    void theBytesAreThoseOfTheDocument() {
+    void writesTheDocumentedBytes() {
         assertThat(hex(COMMIT.encode())).isEqualTo(COMMIT_HEX);
         assertThat(hex(QUERY.encode())).isEqualTo(QUERY_HEX);
         assertThat(hex(QueryOffsetsResponseBody.of(new long[] {0, -1, Long.MAX_VALUE - 1})
@@ -51,7 +51,7 @@ class BatchBodiesTest {
     }
 
     @Test
-    void theDocumentsBytesAreRead() {
+    void readsTheDocumentedBytes() {
         CommitOffsetsBody commit = CommitOffsetsBody.decode(bytes(COMMIT_HEX));
         assertThat(positions(commit)).containsExactly("/T/G/0=5", "/T/G/300=0", "b/T/H/1=123456789012");
         assertThat(commit.positions().rowCount()).isEqualTo(2);
@@ -70,7 +70,7 @@ class BatchBodiesTest {
     }
 
     @Test
-    void randomBatchesAreReadAsTheyWereWritten() {
+    void randomBatchesSurviveARoundTrip() {
         Random random = new Random(SEED);
         for (int round = 0; round < 100; round++) {
             CommitOffsetsBody.Builder commit = CommitOffsetsBody.builder();

@@ -26,7 +26,7 @@ class GoldenFramesTest {
 
     @ParameterizedTest
     @MethodSource("goldenFrames")
-    void aFrameOfRocketMqIsWrittenAgainByteForByte(Golden golden) throws MalformedFrameException {
+    void rocketMqFrameIsReencodedByteForByte(Golden golden) throws MalformedFrameException {
         RemotingCommand command = RemotingFrameCodec.decode(golden.payload());
 
         assertThat(command.serializeType()).isEqualTo(golden.type());
@@ -67,7 +67,7 @@ class GoldenFramesTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void aOnewayCommitIsKnownAsOne(SerializeType type) throws MalformedFrameException {
+    void onewayCommitIsRecognized(SerializeType type) throws MalformedFrameException {
         RemotingCommand command = decoded("update-oneway", type);
 
         assertThat(command.isOneway()).isTrue();

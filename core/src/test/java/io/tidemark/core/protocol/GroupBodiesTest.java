@@ -36,14 +36,14 @@ class GroupBodiesTest {
     private static final String EMPTY_HEX = "01" + "00" + "00" + "00" + "00";
 
     @Test
-    void theBytesAreThoseOfTheDocument() {
+    void writesTheDocumentedBytes() {
         assertThat(HexFormat.of().formatHex(PAGE.encode())).isEqualTo(PAGE_HEX);
         assertThat(HexFormat.of().formatHex(GroupOffsetsBody.builder().build().encode()))
                 .isEqualTo(EMPTY_HEX);
     }
 
     @Test
-    void theDocumentsBytesAreRead() {
+    void readsTheDocumentedBytes() {
         GroupOffsetsBody page = GroupOffsetsBody.decode(bytes(PAGE_HEX));
 
         assertThat(page.positions().size()).isEqualTo(3);
@@ -57,7 +57,7 @@ class GroupBodiesTest {
     }
 
     @Test
-    void randomPagesAreReadAsTheyWereWritten() {
+    void randomPagesSurviveARoundTrip() {
         Random random = new Random(SEED);
         for (int round = 0; round < 100; round++) {
             GroupOffsetsBody.Builder builder = GroupOffsetsBody.builder();
@@ -81,7 +81,7 @@ class GroupBodiesTest {
     }
 
     @Test
-    void everyCutAndEveryMutationIsReadOrRejectedWithAName() {
+    void everyTruncationAndMutationIsReadOrRejectedByName() {
         byte[] body = bytes(PAGE_HEX);
         for (int at = 0; at < body.length; at++) {
             byte[] cut = Arrays.copyOf(body, at);
@@ -125,7 +125,7 @@ class GroupBodiesTest {
     }
 
     @Test
-    void aPageHasAsManyPositionsAsABatchAtMost() {
+    void pageIsLimitedToTheBatchSize() {
         GroupOffsetsBody.Builder builder = GroupOffsetsBody.builder();
         for (int i = 0; i <= CommitOffsetsBody.POSITIONS_MAX; i++) {
             builder.add("", "T", "G", i, 1, false);
@@ -134,7 +134,7 @@ class GroupBodiesTest {
     }
 
     @Test
-    void aListOfGroupsIsReadAsItIsWrittenAndUnknownMembersAreSkipped() {
+    void groupListSurvivesARoundTripAndSkipsUnknownMembers() {
         GroupListBody list = new GroupListBody(List.of(
                 new GroupListBody.Group("G", 2, 16, 1, 1_000, 2_000),
                 new GroupListBody.Group("H", 1, 10_000_000_000L, 3, 0, 0)));
@@ -160,12 +160,12 @@ class GroupBodiesTest {
                 "{\"groups\":7}",
                 "_\0\0\0\r"
             })
-    void whatIsNoListOfGroupsIsRejected(String text) {
+    void malformedGroupListIsRejected(String text) {
         assertInvalid(() -> GroupListBody.decode(text.getBytes(UTF_8)), "body", "not a list of groups");
     }
 
     @Test
-    void headersAreReadAsTheyAreWritten() {
+    void headersSurviveARoundTrip() {
         for (Consistency consistency : Consistency.values()) {
             for (String after : List.of("", "T@G")) {
                 var describe = new DescribeGroupRequestHeader("G", after, consistency);

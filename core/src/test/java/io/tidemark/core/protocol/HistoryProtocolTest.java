@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class HistoryProtocolTest {
 
     @Test
-    void headersSurviveTheirFields() {
+    void headersSurviveARoundTrip() {
         AuthorHeader author = new AuthorHeader("😀".repeat(256), 7, true, 9);
         HistoryRequestHeader history = new HistoryRequestHeader("g", "t", true, 1, 2, "c", 3, 4);
         AsOfRequestHeader asOf = new AsOfRequestHeader("g", AsOfRequestHeader.UNSET, 0, "c", "t");

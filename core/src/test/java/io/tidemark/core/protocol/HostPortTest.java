@@ -16,7 +16,7 @@ class HostPortTest {
         "[::1]:10912, ::1, 10912",
         "[fe80::1%eth0.100]:10912, fe80::1%eth0.100, 10912"
     })
-    void anAddressIsReadAndWrittenTheSame(String text, String host, int port) {
+    void addressSurvivesARoundTrip(String text, String host, int port) {
         assertThat(HostPort.parse(text)).contains(new HostPort(host, port));
         assertThat(new HostPort(host, port)).hasToString(text);
         assertThat(HostPort.isHost(host)).isTrue();
@@ -24,7 +24,7 @@ class HostPortTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"h", ":1", "h:0", "h:65536", "a=b:1", "h%e0:1", "::1:7", "[:7", "[h]:7", "[::1%]:7"})
-    void whatIsNoAddressIsNotRead(String text) {
+    void invalidAddressIsNotParsed(String text) {
         assertThat(HostPort.parse(text)).isEmpty();
     }
 }

@@ -42,7 +42,7 @@ class MalformedFrameTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4, RemotingFrameCodec.FRAME_BYTES_MAX - 4})
-    void aLengthWithinBoundsIsTaken(int length) throws MalformedFrameException {
+    void lengthWithinBoundsIsAccepted(int length) throws MalformedFrameException {
         RemotingFrameCodec.checkLength(length);
     }
 
@@ -235,12 +235,12 @@ class MalformedFrameTest {
                 "{\"extFields\":{\"topic\":\"T\"}",
                 "{code:15}",
             })
-    void jsonThatIsNoHeaderIsRejected(String header) {
+    void jsonThatIsNotAHeaderIsRejected(String header) {
         assertRejected(json(header), "=");
     }
 
     @Test
-    void jsonThatIsDeepIsRejected() {
+    void deeplyNestedJsonIsRejected() {
         assertRejected(json("{\"x\":" + "[".repeat(100_000) + "]".repeat(100_000) + "}"), "StreamConstraintsException");
     }
 

@@ -50,7 +50,7 @@ class NodeStatusBodyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "[]", "{", "{}", "{\"name\":1", "\"text\"", "_\0\0\0\r"})
-    void whatIsNoStatusIsRejected(String text) {
+    void malformedStatusIsRejected(String text) {
         assertThatThrownBy(() -> NodeStatusBody.decode(text.getBytes(StandardCharsets.UTF_8)))
                 .isInstanceOfSatisfying(
                         InvalidFieldException.class, e -> assertThat(e.field()).isEqualTo("body"));

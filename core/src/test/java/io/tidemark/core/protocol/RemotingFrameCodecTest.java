@@ -51,7 +51,7 @@ class RemotingFrameCodecTest {
     }
 
     @Test
-    void theUsualNamesAreNotMadeAnew() throws MalformedFrameException {
+    void commonFieldNamesAreInterned() throws MalformedFrameException {
         RemotingCommand command = RemotingFrameCodec.decode(
                 GoldenFrames.named("update-sync", SerializeType.ROCKETMQ).payload());
 
@@ -111,7 +111,7 @@ class RemotingFrameCodecTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void aFrameIsWrittenWhereTheBufferStands(SerializeType type) {
+    void frameIsWrittenAtTheBuffersPosition(SerializeType type) {
         RemotingCommand command = RemotingCommand.request(11_001, 1, ExtFields.EMPTY, new byte[] {1, 2, 3})
                 .withSerializeType(type);
         byte[] frame = RemotingFrameCodec.encode(command);
@@ -126,7 +126,7 @@ class RemotingFrameCodecTest {
     }
 
     @Test
-    void whatCannotBeAFrameIsNotWritten() {
+    void unencodableCommandIsRejected() {
         byte[] body = new byte[RemotingFrameCodec.FRAME_BYTES_MAX];
         RemotingCommand tooLarge = RemotingCommand.request(1, 1, ExtFields.EMPTY, body);
         RemotingCommand longHeader =

@@ -22,7 +22,7 @@ class RequestSignerTest {
             "billing");
 
     @Test
-    void aSignedRequestIsTheSameWithItsAccount() {
+    void signingKeepsTheRequestAndAddsTheAccessKey() {
         assertThat(signer.hasSigned(signed)).isTrue();
         assertThat(signed.extFields().get("AccessKey")).isEqualTo("billing");
         assertThat(signed.extFields().get("topic")).isEqualTo("orders");
@@ -30,7 +30,7 @@ class RequestSignerTest {
     }
 
     @Test
-    void theOrderOfTheFieldsIsTheSendersOwn() {
+    void signatureIsIndependentOfFieldOrder() {
         ExtFields.Builder turned = ExtFields.builder();
         for (int i = signed.extFields().size() - 1; i >= 0; i--) {
             turned.add(signed.extFields().name(i), signed.extFields().value(i));
@@ -39,7 +39,7 @@ class RequestSignerTest {
     }
 
     @Test
-    void whatWasChangedOrSignedWithAnotherSecretIsRejected() {
+    void tamperedRequestOrWrongSecretIsRejected() {
         assertThat(new RequestSigner("another secret").hasSigned(signed)).isFalse();
         assertThat(signer.hasSigned(signed.withExtFields(ExtFields.EMPTY))).isFalse();
         assertThat(signer.hasSigned(signed.withExtFields(signed.extFields().with("Signature", "?"))))
@@ -51,7 +51,7 @@ class RequestSignerTest {
 
     /** A handler reads the last of equal names, so that one has to be the signed one. */
     @Test
-    void aSecondFieldOfTheSameNameIsAChange() {
+    void duplicateFieldInvalidatesTheSignature() {
         assertThat(signer.hasSigned(signed.withExtFields(signed.extFields().with("topic", "payroll"))))
                 .isFalse();
         assertThat(signer.hasSigned(signed.withExtFields(signed.extFields().with("topic", "orders"))))

@@ -100,7 +100,7 @@ class RocketMqFramesTest {
 
     @ParameterizedTest
     @MethodSource("frames")
-    void weReadWhatRocketMqWrites(Plain plain) throws Exception {
+    void readsFramesThatRocketMqWrites(Plain plain) throws Exception {
         ByteBuffer frame = theirs(plain).encode();
         assertThat(frame.getInt()).isEqualTo(frame.remaining());
 
@@ -119,7 +119,7 @@ class RocketMqFramesTest {
 
     @ParameterizedTest
     @MethodSource("frames")
-    void rocketMqReadsWhatWeWrite(Plain plain) throws Exception {
+    void rocketMqReadsTidemarksFrames(Plain plain) throws Exception {
         byte[] frame = RemotingFrameCodec.encode(ours(plain));
         assertThat(ByteBuffer.wrap(frame).getInt()).isEqualTo(frame.length - 4);
 
@@ -150,7 +150,7 @@ class RocketMqFramesTest {
     }
 
     @Test
-    void ourRequestCodesAreFreeInRocketMq() throws IllegalAccessException {
+    void tidemarksRequestCodesAreUnusedInRocketMq() throws IllegalAccessException {
         List<Integer> taken = new ArrayList<>();
         for (var field : org.apache.rocketmq.remoting.protocol.RequestCode.class.getFields()) {
             taken.add(field.getInt(null));

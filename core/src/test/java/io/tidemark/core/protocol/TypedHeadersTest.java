@@ -16,7 +16,7 @@ class TypedHeadersTest {
             new UpdateConsumerOffsetRequestHeader("G", "T", 3, 17, "broker-a");
 
     @Test
-    void everyHeaderIsReadAsItIsWritten() {
+    void everyHeaderSurvivesARoundTrip() {
         assertThat(UpdateConsumerOffsetRequestHeader.from(UPDATE.toFields())).isEqualTo(UPDATE);
         for (Consistency consistency : Consistency.values()) {
             var query = new QueryConsumerOffsetRequestHeader("G", "T", 3, "", consistency);
@@ -41,7 +41,7 @@ class TypedHeadersTest {
 
     @ParameterizedTest
     @EnumSource(ErrorKind.class)
-    void everyErrorKindIsReadAsItIsWritten(ErrorKind kind) {
+    void everyErrorKindSurvivesARoundTrip(ErrorKind kind) {
         AnswerHeader error = AnswerHeader.error(kind);
 
         assertThat(AnswerHeader.from(error.toFields())).isEqualTo(error);
@@ -49,7 +49,7 @@ class TypedHeadersTest {
     }
 
     @Test
-    void onlyALinearizableReadSaysNotFound() {
+    void onlyALinearizableReadReturnsNotFound() {
         assertThat(ErrorKind.values())
                 .filteredOn(kind -> kind.code() == ResponseCode.QUERY_NOT_FOUND)
                 .containsExactly(ErrorKind.NOT_FOUND);
@@ -112,7 +112,7 @@ class TypedHeadersTest {
     }
 
     @Test
-    void ofEqualNamesTheLastCounts() {
+    void lastDuplicateFieldWins() {
         ExtFields fields =
                 ExtFields.builder().add("a", "1").add("b", "2").add("a", "3").build();
 

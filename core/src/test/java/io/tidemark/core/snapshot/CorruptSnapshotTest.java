@@ -80,7 +80,7 @@ class CorruptSnapshotTest {
     }
 
     @Test
-    void aMissingFileIsNoEmptyTable() {
+    void missingFileIsNotLoadedAsAnEmptyTable() {
         assertThatThrownBy(() -> loader.load(directory.resolve("none.json"))).isInstanceOf(NoSuchFileException.class);
     }
 
@@ -171,7 +171,7 @@ class CorruptSnapshotTest {
     }
 
     @Test
-    void aFileOfRocketMqsOwnIsNoSnapshot() {
+    void rocketMqFileIsRejectedAsASnapshot() {
         Path rocketMq = Path.of("src/test/resources/golden/consumerOffset-rocketmq-5.5.0.json");
         assertThatThrownBy(() -> loader.load(rocketMq))
                 .isInstanceOf(SnapshotFormatException.class)

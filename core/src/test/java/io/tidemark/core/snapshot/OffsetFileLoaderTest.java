@@ -24,7 +24,7 @@ class OffsetFileLoaderTest {
     Path directory;
 
     @Test
-    void aFileOfTidemarkIsOurs() throws IOException {
+    void recognizesATidemarkFile() throws IOException {
         assertThat(loader.load(OURS)).isInstanceOfSatisfying(OffsetFile.Ours.class, file -> {
             assertThat(file.snapshot().origin().nodeId()).isEqualTo("n2");
             assertThat(file.table().positions()).isEqualTo(9);
@@ -33,7 +33,7 @@ class OffsetFileLoaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rocketmq-4.9.7", "rocketmq-5.5.0"})
-    void aFileOfABrokerIsRocketMqs(String name) throws IOException {
+    void recognizesARocketMqFile(String name) throws IOException {
         assertThat(loader.load(golden(name)))
                 .isInstanceOfSatisfying(
                         OffsetFile.RocketMq.class,
@@ -41,7 +41,7 @@ class OffsetFileLoaderTest {
     }
 
     @Test
-    void theResponseToASlaveIsInRocketMqsForm() throws IOException {
+    void tableSentToASlaveIsInRocketMqFormat() throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         new OffsetSnapshotWriter()
                 .writeOffsetTable(new OffsetSnapshotLoader().load(OURS).table().freeze(), body, Long.MAX_VALUE);
@@ -50,7 +50,7 @@ class OffsetFileLoaderTest {
     }
 
     @Test
-    void aFileOfTidemarkThatIsCutOffAnywhereBehindItsBeginIsToldAsOurs() throws IOException {
+    void truncatedTidemarkFileIsReportedAsMissingItsTrailer() throws IOException {
         String whole = Files.readString(OURS);
         for (int length = 30; length < whole.length(); length += 7) {
             assertThat(rejection(write(whole.substring(0, length))).problem())
@@ -60,21 +60,21 @@ class OffsetFileLoaderTest {
     }
 
     @Test
-    void aChangedDigitOfAFileOfTidemarkIsToldByItsChecksum() throws IOException {
+    void changedDigitInATidemarkFileFailsTheChecksum() throws IOException {
         String changed = Files.readString(OURS).replaceFirst(":250", ":251");
 
         assertThat(rejection(write(changed)).problem()).contains("the file is corrupt or was modified");
     }
 
     @Test
-    void aFileOfTidemarkThatWasLaidOutAnewIsToldAsOurs() throws IOException {
+    void reformattedTidemarkFileIsRecognizedAndRejected() throws IOException {
         String changed = Files.readString(OURS).replace("\n", " ");
 
         assertThat(rejection(write(changed)).problem()).contains("no crc32c trailer");
     }
 
     @Test
-    void whatIsWrongWithAFileOfABrokerIsToldByLineAndColumn() throws IOException {
+    void errorInABrokerFileHasItsLineAndColumn() throws IOException {
         String whole = Files.readString(golden("rocketmq-5.5.0"));
 
         assertThat(rejection(write(whole.substring(0, whole.length() / 2))).problem())
@@ -86,7 +86,7 @@ class OffsetFileLoaderTest {
     }
 
     @Test
-    void aMissingFileIsMissing() {
+    void missingFileIsReportedAsMissing() {
         assertThat(catchThrowableOfType(NoSuchFileException.class, () -> loader.load(directory.resolve("none"))))
                 .isNotNull();
     }

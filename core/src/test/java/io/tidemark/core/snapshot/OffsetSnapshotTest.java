@@ -37,7 +37,7 @@ class OffsetSnapshotTest {
     Path directory;
 
     @Test
-    void whatWasWrittenIsLoaded() throws IOException {
+    void writtenTableIsLoaded() throws IOException {
         OffsetTable table = Tables.table(Tables.SMALL);
         LoadedSnapshot loaded = roundTrip(table);
 
@@ -70,7 +70,7 @@ class OffsetSnapshotTest {
     }
 
     @Test
-    void whatIsAppliedWhileAViewIsWrittenIsNotInIt() throws IOException {
+    void entriesAppliedDuringAWriteAreNotInTheFile() throws IOException {
         OffsetTable table = Tables.table(Tables.SMALL);
         TableSummary before = table.summary();
         Map<String, Map<Integer, Long>> content = Tables.content(table.freeze());
@@ -116,7 +116,7 @@ class OffsetSnapshotTest {
     }
 
     @Test
-    void theResponseSaysWhatLiesOnTheDisk() throws IOException {
+    void writeReturnsTheFilesPathSizeAndChecksum() throws IOException {
         Path path = directory.resolve("consumerOffset.json");
         SnapshotFile file = writer.write(Tables.table(Tables.SMALL).freeze(), Tables.ORIGIN, path);
 
@@ -151,7 +151,7 @@ class OffsetSnapshotTest {
     }
 
     @Test
-    void aTableThatIsNotWhatItSaysGetsNoTrailer() {
+    void tableWithAWrongHashGetsNoTrailer() {
         ImportedRow row = ImportedRow.of("T@G", new TreeMap<>(Map.of(0, 1L)));
         TableSummary wrong = Tables.summary(1, 1, 1, 1, ImportedRow.of("T@G", new TreeMap<>(Map.of(0, 2L))));
         Path path = directory.resolve("consumerOffset.json");
@@ -164,7 +164,7 @@ class OffsetSnapshotTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void aFullDiskIsTold() {
+    void fullDiskIsReported() {
         assertThatThrownBy(() -> writer.write(Tables.table(Tables.SMALL).freeze(), Tables.ORIGIN, Path.of("/dev/full")))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("No space left");

@@ -69,7 +69,7 @@ class RocketMqOffsetLoaderTest {
                 "{\"dataVersion\":{},\"groupTopicMap\":{}}",
                 "\0\0\0\0"
             })
-    void whatHasNoTableIsNoEmptyTable(String text) throws IOException {
+    void fileWithoutAnOffsetTableIsRejected(String text) throws IOException {
         Path path = write(text);
         assertThatThrownBy(() -> loader.load(path))
                 .isInstanceOf(SnapshotFormatException.class)
@@ -77,13 +77,13 @@ class RocketMqOffsetLoaderTest {
     }
 
     @Test
-    void aTableThatIsThereMayBeEmpty() throws IOException {
+    void offsetTableMayBeEmpty() throws IOException {
         assertThat(loader.load(write("{\"offsetTable\":{}}")).table().positions())
                 .isZero();
     }
 
     @Test
-    void entriesThatBreakTheRulesAreLeftOutAndTold() throws IOException {
+    void invalidEntriesAreSkippedAndReported() throws IOException {
         RocketMqOffsets loaded = loader.load(write("""
                 {"offsetTable":{
                   "T@G":{0:1,-1:2,65536:3,65535:4,1:-5,2:9223372036854775808,3:1.5,4:"6",5:{"a":[1]},6:null,07:1,x:1},
@@ -105,7 +105,7 @@ class RocketMqOffsetLoaderTest {
     }
 
     @Test
-    void ofManyRejectedEntriesTheFirstAreToldAndAllAreCounted() throws IOException {
+    void reportsTheFirstRejectedEntriesAndCountsAll() throws IOException {
         StringBuilder text = new StringBuilder("{\"offsetTable\":{\"T@G\":{\"0\":1}");
         for (int i = 0; i < 1_500; i++) {
             text.append(",\"bad").append(i).append("\":{\"0\":1}");

@@ -70,7 +70,7 @@ class RocketMqReadsSnapshotTest {
     }
 
     @Test
-    void anOffsetTableBeyondTheLimitIsBrokenOff() throws IOException {
+    void writingStopsAtTheOffsetTableSizeLimit() throws IOException {
         OffsetTable table = Tables.table(Tables.SMALL);
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         writer.writeOffsetTable(table.freeze(), body, Long.MAX_VALUE);
@@ -88,7 +88,7 @@ class RocketMqReadsSnapshotTest {
     }
 
     @Test
-    void whatABrokerPersistsIsLoaded() throws IOException {
+    void loadsAFileThatABrokerPersisted() throws IOException {
         ConsumerOffsetManager broker = broker();
         OffsetTable table = randomTable();
         Tables.defaultContent(table.freeze())

@@ -95,7 +95,7 @@ class PemFileTest {
     }
 
     @Test
-    void aCertificateShouldBeRenewedTwoWeeksBeforeItsEnd() throws Exception {
+    void warnsTwoWeeksBeforeACertificateExpires() throws Exception {
         certify("node", "ed25519");
         Identity identity = new IdentityFiles(file("node.crt"), file("node.key"), "").read();
         Instant end = identity.validUntil();
@@ -107,7 +107,7 @@ class PemFileTest {
     }
 
     @Test
-    void corruptionIsNamed() throws Exception {
+    void corruptFileIsReported() throws Exception {
         certify("node", "ed25519");
         String certificate = Files.readString(file("node.crt"));
         Files.writeString(file("torn.crt"), certificate + certificate.replaceFirst("\nMII", "\nMIII"));

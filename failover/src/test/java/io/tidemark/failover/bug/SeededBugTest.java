@@ -12,7 +12,7 @@ class SeededBugTest {
 
     @ParameterizedTest
     @EnumSource(SeededBug.class)
-    void hasRulesThatTellWhenTheyTakeEffect(SeededBug bug) throws Exception {
+    void rulesLogWhenTheyTakeEffect(SeededBug bug) throws Exception {
         String rules = Files.readString(Path.of("src", "bugs", bug.script()));
 
         assertThat(rules).startsWith("# Bug " + bug.number()).contains("traceln(\"" + BuggyFault.TOOK_EFFECT + "\")");

@@ -42,7 +42,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void anUnknownFaultIsNamedBesideAllOthersToo() {
+    void unknownFaultIsNamedEvenTogetherWithAll() {
         assertThat(execute(
                         "run", "all", "F99", "--dir", directory.resolve("run").toString()))
                 .isEqualTo(2);
@@ -60,7 +60,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void nonsensicalNumbersAreRejected() {
+    void invalidNumbersAreRejected() {
         assertThat(execute("run", "F2", "--rounds", "0", "--dir", directory.toString()))
                 .isEqualTo(2);
         assertThat(err.toString()).contains("rounds=0");
@@ -70,7 +70,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void etcdIsLostToNoOtherFaultThanItsOwn() {
+    void etcdRunRejectsUnsupportedFaults() {
         assertThat(execute("etcd", "F13", "--dir", directory.resolve("run").toString()))
                 .isEqualTo(2);
 
@@ -79,7 +79,7 @@ class FailoverCommandTest {
     }
 
     @Test
-    void aReportWithoutResultsSaysWhichFileIsMissing() {
+    void reportWithoutResultsNamesTheMissingFile() {
         assertThat(execute("report", "--dir", directory.toString())).isEqualTo(1);
 
         assertThat(err.toString()).contains("results.json");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MixedFaultsTest {
 
     @Test
-    void eachOfThemIsInTheCatalogOnceAndTakesAnyCluster() {
+    void eachMixedFaultIsInTheCatalogOnceAndNeedsNoClusterSetup() {
         assertThat(MixedFaults.others())
                 .extracting(Fault::id)
                 .doesNotHaveDuplicates()

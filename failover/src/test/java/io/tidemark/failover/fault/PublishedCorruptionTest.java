@@ -21,7 +21,7 @@ class PublishedCorruptionTest {
     Path directory;
 
     @Test
-    void aTableOfAnotherClusterIsWhole() throws IOException {
+    void tableOfAnotherClusterIsAValidFile() throws IOException {
         Path file = Files.writeString(
                 directory.resolve("consumerOffset.json"),
                 PublishedCorruption.ofAnotherCluster(Files.readString(EXAMPLE)));
@@ -31,7 +31,7 @@ class PublishedCorruptionTest {
     }
 
     @Test
-    void aTableOfTheFutureIsWholeAndTheSameTable() throws IOException {
+    void futureTableHasTheSameHashAndAHigherIndex() throws IOException {
         LoadedSnapshot present = loader.load(EXAMPLE);
 
         Path file = Files.writeString(

@@ -11,7 +11,7 @@ class TornReplacementTest {
     private static final String FIRST = "link(\"/n1/snapshot\", \"/n1/config/consumerOffset.json.source.tmp\") = 0";
 
     @Test
-    void aReplacementGoesFromOneFirstCallToTheNextAndSignalsAreNoPartOfIt() {
+    void replacementSpansTwoFirstCallsAndIgnoresSignals() {
         List<String> lines = List.of(
                 "close(7) = 0",
                 FIRST,
@@ -25,7 +25,7 @@ class TornReplacementTest {
     }
 
     @Test
-    void oneThatIsCutOffIsNone() {
+    void incompleteReplacementThrows() {
         assertThatThrownBy(() -> TornReplacement.firstReplacement(List.of(FIRST, "fsync(8) = 0")))
                 .isInstanceOf(IllegalStateException.class);
     }

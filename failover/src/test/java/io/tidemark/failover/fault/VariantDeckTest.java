@@ -12,7 +12,7 @@ class VariantDeckTest {
     private static final List<String> VARIANTS = List.of("a", "b", "c", "d", "e");
 
     @Test
-    void eachVariantComesBeforeAnyComesAgain() {
+    void everyVariantIsDealtBeforeAnyRepeats() {
         VariantDeck<String> deck = new VariantDeck<>(VARIANTS);
         Random random = new Random(1);
         for (int round = 0; round < 10; round++) {

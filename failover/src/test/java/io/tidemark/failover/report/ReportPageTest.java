@@ -25,7 +25,7 @@ class ReportPageTest {
     Path directory;
 
     @Test
-    void resultsAreReadAsTheyWereWritten() throws Exception {
+    void resultsSurviveARoundTrip() throws Exception {
         RunResults results = results(KILL, TORN, SKIPPED);
         results.write(directory);
 
@@ -39,14 +39,14 @@ class ReportPageTest {
     }
 
     @Test
-    void resultsOfSomethingElseAreRejected() throws Exception {
+    void resultsInAnotherFormatAreRejected() throws Exception {
         Files.writeString(directory.resolve("results.json"), "[]");
 
         assertThatThrownBy(() -> RunResults.read(directory)).isInstanceOf(IOException.class);
     }
 
     @Test
-    void eachFaultHasARowAndEachFailureIsTold() throws Exception {
+    void eachFaultHasARowAndEachFailureIsListed() throws Exception {
         Path page = new ReportPage(results(KILL, TORN, SKIPPED)).write(directory);
 
         assertThat(page)
@@ -62,7 +62,7 @@ class ReportPageTest {
     }
 
     @Test
-    void aLimitThatWasNeitherKeptNorJudgedIsTold() throws Exception {
+    void exceededLimitIsReportedEvenIfNotEnforced() throws Exception {
         FaultResult late = new FaultResult("F2", "late", "", KILL.rounds(), List.of("gap p50 900 ms"), List.of());
 
         assertThat(new ReportPage(results(late)).write(directory))
@@ -83,7 +83,7 @@ class ReportPageTest {
     }
 
     @Test
-    void whatNobodyCheckedIsNotCalledValid() throws IOException {
+    void uncheckedHistoryIsNotReportedAsValid() throws IOException {
         RunResults measured =
                 results(fault("etcd-F2", "etcd, the leader dies", "")).asUnchecked();
 

@@ -21,28 +21,28 @@ class CommitSeriesTest {
     }
 
     @Test
-    void aGapThatEndedBeforeTheInjuryDoesNotCount() {
+    void gapThatEndedBeforeTheFaultIsIgnored() {
         assertThat(CommitSeries.of(10, 60, 80, 90).longestGap(65, 90)).isEqualTo(Duration.ofNanos(20));
     }
 
     @Test
-    void aGapCountsFromTheLastCommitBeforeTheInjury() {
+    void gapStartsAtTheLastCommitBeforeTheFault() {
         assertThat(CommitSeries.of(10, 60).longestGap(30, 60)).isEqualTo(Duration.ofNanos(50));
     }
 
     @Test
-    void aGapCountsNoLongerThanThereWereClients() {
+    void gapIsCutOffWhenTheClientsStop() {
         assertThat(CommitSeries.of(10, 20, 500).longestGap(0, 50)).isEqualTo(Duration.ofNanos(30));
         assertThat(CommitSeries.of(10, 20, 500, 900).longestGap(0, 50)).isEqualTo(Duration.ofNanos(30));
     }
 
     @Test
-    void aGapThatNoCommitEndsLastsAsLongAsTheClients() {
+    void openGapLastsUntilTheClientsStop() {
         assertThat(CommitSeries.of(10, 20).longestGap(25, 500)).isEqualTo(Duration.ofNanos(480));
     }
 
     @Test
-    void whatWasNotAcknowledgedDoesNotEndAGap() {
+    void unacknowledgedCommitDoesNotEndAGap() {
         History history = History.of(List.of(
                 operation(0, OperationKind.COMMIT, Outcome.OK, 10),
                 operation(1, OperationKind.COMMIT, Outcome.REFUSED, 20),

@@ -41,7 +41,7 @@ class FaultResultTest {
     }
 
     @Test
-    void quantilesAreGapsThatWereSeen() {
+    void quantilesAreObservedGaps() {
         FaultResult result = result(false, 40, 10, 30, 20);
 
         assertThat(result.gapMillis(0.5)).isEqualTo(20);
@@ -55,7 +55,7 @@ class FaultResultTest {
     }
 
     @Test
-    void eachLimitIsJudgedByItself() {
+    void eachLimitIsCheckedSeparately() {
         assertThat(result(true, 110, 120, 90).allFailures()).containsExactly("gap p50 110 ms, expected at most 100 ms");
         assertThat(result(true, 90, 90, 250).allFailures()).containsExactly("gap p99 250 ms, expected at most 200 ms");
         assertThat(result(true, 90, 90, 310).allFailures())
@@ -64,7 +64,7 @@ class FaultResultTest {
     }
 
     @Test
-    void gapsAreToldAndNotJudgedWhereTimeIsNot() {
+    void gapsAreOnlyReportedWhenTimingIsNotEnforced() {
         FaultResult result = result(false, 150);
 
         assertThat(result.isGood()).isTrue();
@@ -72,19 +72,19 @@ class FaultResultTest {
     }
 
     @Test
-    void theSlowdownOfTheMiddleRoundIsJudged() {
+    void medianSlowdownIsChecked() {
         assertThat(slowedDown(1, 9, 3).allFailures()).isEmpty();
         assertThat(slowedDown(1, 9, 3.5).allFailures()).containsExactly("slowdown 3.50, expected at most 3.00");
     }
 
     @Test
-    void aSlowdownThatIsNotKnownKeepsNoPromise() {
+    void unknownSlowdownFailsTheLimit() {
         assertThat(slowedDown(0, 0, 4).slowdown()).isEqualTo(4);
         assertThat(slowedDown(0).allFailures()).singleElement().asString().contains("is not known");
     }
 
     @Test
-    void oneBadRoundMakesAFaultBad() {
+    void oneFailedRoundFailsTheFault() {
         RoundResult bad = new RoundResult(
                 2, 7, 100, 10, 1, 1, 2, 3, List.of(), List.of("n1 died"), List.of(), List.of("the tables differ"));
         FaultResult result = FaultResult.of(new Promising(), List.of(round(1, 10), bad), true);
@@ -94,7 +94,7 @@ class FaultResultTest {
     }
 
     @Test
-    void whatWasSkippedHasNotFailed() {
+    void skippedFaultIsNotAFailure() {
         FaultResult skipped = FaultResult.skipped(new Promising(), "needs root");
 
         assertThat(skipped.isSkipped()).isTrue();

@@ -37,7 +37,7 @@ class RoundTest {
     }
 
     @Test
-    void anElectionFailsARoundThatJudgesTime() {
+    void electionFailsARoundThatEnforcesTiming() {
         Round round = round(true);
 
         round.requireAtMost(0, 1, "terms begun");
@@ -47,7 +47,7 @@ class RoundTest {
     }
 
     @Test
-    void whatIsNotJudgedIsTold() {
+    void unenforcedLimitsAreReportedAsExcused() {
         Round round = round(false);
 
         round.requireAtMost(0, 1, "terms begun");
@@ -61,7 +61,7 @@ class RoundTest {
     }
 
     @Test
-    void anInjuryLastsAThirdOfTheRoundButNoLessThanItNeeds() {
+    void faultLastsAThirdOfTheRoundOrItsMinimum() {
         Round round = round(true);
 
         assertThat(round.holdAtLeast(Duration.ofSeconds(1))).isEqualTo(Duration.ofSeconds(2));
@@ -69,7 +69,7 @@ class RoundTest {
     }
 
     @Test
-    void aQuickRunFailsOnAnElectionOnlyWithALongTimeoutAndTheMachineToItself() {
+    void quickRunFailsOnAnElectionOnlyWithALongTimeoutOnAnIdleMachine() {
         Duration timeout = Duration.ofSeconds(1);
 
         assertThat(failuresOfAnElection(quickPlan(true).withElectionTimeout(timeout)))

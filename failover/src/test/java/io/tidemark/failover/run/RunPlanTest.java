@@ -15,7 +15,7 @@ class RunPlanTest {
     private final Fault fault = FaultCatalog.named("F2").orElseThrow();
 
     @Test
-    void roundsThatFollowEachOtherChooseIndependently() {
+    void consecutiveRoundsChooseIndependently() {
         RunPlan plan = new RunPlan(100, 17, Duration.ofSeconds(1), LoadShape.LIGHT, Map.of(), false);
 
         long changes = IntStream.range(1, plan.rounds())

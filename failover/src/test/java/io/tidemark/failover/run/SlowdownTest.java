@@ -21,7 +21,7 @@ class SlowdownTest {
     private final List<Operation> operations = new ArrayList<>();
 
     @Test
-    void aCommitThatReachesIntoTheInjuryBelongsToIt() {
+    void commitThatOverlapsTheFaultCountsForIt() {
         commit(Outcome.OK, 600, 610);
         commit(Outcome.OK, 990, 1_020);
         assertThat(slowdown()).isEqualTo(3);
@@ -31,7 +31,7 @@ class SlowdownTest {
     }
 
     @Test
-    void oneCommitOfAHundredMayTakeAnyTime() {
+    void slowestPercentOfCommitsIsIgnored() {
         commit(Outcome.OK, 600, 610);
         for (int i = 0; i < 99; i++) {
             commit(Outcome.OK, 1_100, 1_120);
@@ -42,7 +42,7 @@ class SlowdownTest {
     }
 
     @Test
-    void neitherTheBeginOfARoundNorItsEndIsSteady() {
+    void baselineExcludesTheStartAndEndOfARound() {
         commit(Outcome.OK, 0, 400);
         commit(Outcome.OK, 600, 610);
         commit(Outcome.OK, 1_100, 1_120);
@@ -52,7 +52,7 @@ class SlowdownTest {
     }
 
     @Test
-    void whatWasNotAcknowledgedTellsNothing() {
+    void unacknowledgedCommitsAreIgnored() {
         commit(Outcome.OK, 600, 610);
         commit(Outcome.UNKNOWN, 1_100, 1_900);
 

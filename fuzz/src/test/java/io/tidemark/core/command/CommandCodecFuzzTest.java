@@ -101,7 +101,7 @@ class CommandCodecFuzzTest {
     /** An exception while a command is applied would stop every node at the same entry. */
     @MethodSource("commands")
     @FuzzTest
-    void whatIsReadIsWrittenAsItWasAndCanBeApplied(byte[] unsealed) {
+    void decodedCommandReencodesExactlyAndCanBeApplied(byte[] unsealed) {
         byte[] entry = Checksums.sealed(unsealed);
         Command command = AllocationBound.hold(entry, () -> read(entry));
         if (command == null) {

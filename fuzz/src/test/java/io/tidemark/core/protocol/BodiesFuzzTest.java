@@ -103,7 +103,7 @@ class BodiesFuzzTest {
 
     @MethodSource("bodies")
     @FuzzTest
-    void whatIsReadIsWrittenAndReadAlike(byte[] body) {
+    void decodedBodySurvivesARoundTrip(byte[] body) {
         for (Kind<?> kind : KINDS) {
             kind.tryOn(body);
         }

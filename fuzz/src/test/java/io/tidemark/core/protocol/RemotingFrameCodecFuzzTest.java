@@ -21,7 +21,7 @@ class RemotingFrameCodecFuzzTest {
 
     @MethodSource("payloads")
     @FuzzTest
-    void whatIsReadIsWrittenAndReadAlike(byte[] payload) throws MalformedFrameException {
+    void decodedFrameSurvivesARoundTrip(byte[] payload) throws MalformedFrameException {
         RemotingCommand command = AllocationBound.hold(payload, () -> read(payload));
         if (command == null) {
             return;

@@ -48,7 +48,7 @@ class OffsetFileLoaderFuzzTest {
     /** What was taken is what a RocketMQ slave would be sent, and reads as the same positions. */
     @MethodSource("files")
     @FuzzTest
-    void whatIsTakenIsWrittenAndReadAlike(byte[] bytes) throws IOException {
+    void acceptedFileSurvivesARoundTrip(byte[] bytes) throws IOException {
         Path file = input.holding(bytes);
         OffsetFile taken = AllocationBound.hold(bytes, () -> load(file));
         if (taken instanceof OffsetFile.RocketMq) {

@@ -49,7 +49,7 @@ class MessageSerializerFuzzTest {
 
     @MethodSource("messages")
     @FuzzTest
-    void whatIsReadIsOneOfOurMessagesAndWrittenAndReadAlike(byte[] bytes) throws CodecException {
+    void decodedMessageSurvivesARoundTrip(byte[] bytes) throws CodecException {
         for (Class<?> kind : KINDS) {
             Object message = AllocationBound.hold(bytes, () -> read(bytes, kind));
             if (message != null) {

@@ -44,7 +44,7 @@ class StoredEntryFuzzTest {
 
     @MethodSource("entries")
     @FuzzTest
-    void anEntryIsReadOrToldToBeCorrupt(byte[] unsealed) throws IOException {
+    void entryIsDecodedOrReportedAsCorrupt(byte[] unsealed) throws IOException {
         byte[] stored = Checksums.sealed(unsealed);
         StoredEntry read = AllocationBound.hold(stored, () -> StoredEntry.decode(INDEX, stored, 1));
         LogEntry entry = read.entry();

@@ -15,7 +15,7 @@ class ElectionTimerWatchTest {
     private final ElectionTimerWatch watch = new ElectionTimerWatch(group.members, leadership);
 
     @Test
-    void aNodeThatWasStartedAsALearnerLacksItUntilATermBeginsInWhichItVotes() {
+    void nodeStartedAsALearnerLacksTheTimerUntilANewTermAsVoter() {
         group.removeVoter(SELF);
         group.addLearner(SELF);
         watch.nodeStarted();
@@ -32,7 +32,7 @@ class ElectionTimerWatchTest {
     }
 
     @Test
-    void aNodeThatWasStartedAsAVoterOrAStrangerHasIt() {
+    void nodeStartedAsAVoterOrNonMemberHasTheTimer() {
         watch.nodeStarted();
         assertThat(watch.lacksTimer()).isFalse();
 

@@ -33,7 +33,7 @@ class LogStallWatchTest {
     }
 
     @Test
-    void leadershipIsOfferedForAsLongAsOneWriteDoesNotReturn() {
+    void leadershipIsOfferedWhileAWriteHangs() {
         sees(1, 1, 1, 1, 1);
         assertThat(handOvers).hasSize(2).allMatch(BooleanSupplier::getAsBoolean);
         assertThat(troubles.lines()).singleElement().asString().contains("is stalled", "directory=/log");

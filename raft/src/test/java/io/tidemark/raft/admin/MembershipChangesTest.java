@@ -61,7 +61,7 @@ class MembershipChangesTest {
     // ---- add ----
 
     @Test
-    void aNodeThatWaitsBecomesALearnerAndItsNameIsKnown() throws InterruptedException {
+    void waitingNodeBecomesANamedLearner() throws InterruptedException {
         group.runs(4);
         requireDone(changes.add(member("n4", 4)), "node=n4", "learner");
         assertThat(group.learners()).isEqualTo("n4");
@@ -71,7 +71,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void addingOnceMoreChangesNothing() throws InterruptedException {
+    void addIsIdempotent() throws InterruptedException {
         group.runs(4);
         changes.add(member("n4", 4));
         requireDone(changes.add(member("n4", 4)), "learner already");
@@ -80,7 +80,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aNodeThatDoesNotRunYetIsWaitedFor() throws InterruptedException {
+    void addWaitsForTheNodeToStart() throws InterruptedException {
         requireAskAgain(changes.add(member("n4", 4)), "127.0.0.1:4", "start node=n4");
         assertThat(group.changes).isEmpty();
     }
@@ -94,20 +94,20 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aNodeThatCallsItselfDifferentlyIsRejected() throws InterruptedException {
+    void nodeWithADifferentNameIsRejected() throws InterruptedException {
         group.runs(4, "n5", 0, false);
         requireRejected(changes.add(member("n4", 4)), "n5=127.0.0.1:4");
         assertThat(group.changes).isEmpty();
     }
 
     @Test
-    void anAddressWhoseMemberIsSilentAndNamelessCountsAsAddedAlready() throws InterruptedException {
+    void silentUnnamedMemberAtTheAddressCountsAsAdded() throws InterruptedException {
         group.addLearner(FakeGroup.peer(4));
         requireDone(changes.add(member("n4", 4)), "learner already");
     }
 
     @Test
-    void theAddressOfARemovedMemberServesANewOne() throws InterruptedException {
+    void removedMembersAddressCanBeReused() throws InterruptedException {
         changes.remove("n3");
         group.runs(3, "n7", 0, false);
         requireDone(changes.add(member("n7", 3)), "node=n7");
@@ -149,7 +149,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aStrangerIsNotPromoted() throws InterruptedException {
+    void nonMemberIsNotPromoted() throws InterruptedException {
         requireRejected(changes.promote("n9"), "node=n9 is not known", "[n1, n2, n3]", "add it first");
         group.removeVoter(FakeGroup.peer(3));
         group.isDown(3);
@@ -161,7 +161,7 @@ class MembershipChangesTest {
 
     /** Each command asks again and again until it is done: one that is still at it must not undo a removal. */
     @Test
-    void whoWasRemovedIsNotBroughtBackButByAddingIt() throws InterruptedException {
+    void removedNodeReturnsOnlyThroughAdd() throws InterruptedException {
         group.runs(4);
         changes.add(member("n4", 4));
         requireDone(changes.remove("n4"), "was removed; stop it");
@@ -174,7 +174,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aPromotionThatBrokeOffBetweenItsTwoChangesGoesOn() throws InterruptedException {
+    void interruptedPromotionResumes() throws InterruptedException {
         group.runs(4);
         changes.add(member("n4", 4));
         group.lastsAfter(0);
@@ -227,7 +227,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aDirectoryThatAnOldBuildCreatedCannotJoinAClusterThatStartedAtANewerLevel() throws InterruptedException {
+    void oldBuildsDirectoryCannotJoinAClusterStartedAtANewerLevel() throws InterruptedException {
         initialFormatLevel = FormatLevel.NEWEST;
         group.runs(4);
 
@@ -237,7 +237,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterThatDoesNotRespondIsAskedAgain() throws InterruptedException {
+    void unresponsiveVoterIsAskedAgain() throws InterruptedException {
         group.runs(4, "n4", Long.MAX_VALUE / 2, true);
         changes.add(member("n4", 4));
         changes.promote("n4");
@@ -260,7 +260,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aLearnerThatCannotBeMadeAVoterIsALearnerAgainAndCanBeTriedAnew() throws InterruptedException {
+    void failedPromotionRestoresTheLearnerAndCanBeRetried() throws InterruptedException {
         group.runs(4);
         changes.add(member("n4", 4));
         group.failsAfter(1);
@@ -271,7 +271,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterThatWasStartedAsALearnerIsDoneOnceLeadershipHasMoved() throws InterruptedException {
+    void promotionOfANodeStartedAsALearnerEndsWithALeadershipTransfer() throws InterruptedException {
         group.runs(4, "n4", Long.MAX_VALUE / 2, true);
         changes.add(member("n4", 4));
         changes.promote("n4");
@@ -283,7 +283,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterWhoseChangeLastsIsWaitedForAndLeadershipMovesAllTheSame() throws InterruptedException {
+    void slowPromotionIsAwaitedAndStillTransfersLeadership() throws InterruptedException {
         group.runs(4, "n4", Long.MAX_VALUE / 2, true);
         changes.add(member("n4", 4));
         group.lastsAfter(1);
@@ -299,7 +299,7 @@ class MembershipChangesTest {
     // ---- remove ----
 
     @Test
-    void aVoterIsRemovedAndRemovingItOnceMoreChangesNothing() throws InterruptedException {
+    void voterRemovalIsIdempotent() throws InterruptedException {
         requireDone(changes.remove("n3"), "was removed; stop it", "2 voters remain");
         requireDone(changes.remove("n3"), "is not a member");
         assertThat(group.changes).containsExactly("-voter n3");
@@ -317,7 +317,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterStaysWhenTheOthersAreNoQuorum() throws InterruptedException {
+    void voterIsNotRemovedIfTheRestLackAQuorum() throws InterruptedException {
         group.isDown(3);
         requireRejected(changes.remove("n2"), "only 1 of 2 voters respond", "not a quorum");
         requireRejected(changes.remove("n1"), "only 1 of 2 voters respond");
@@ -327,14 +327,14 @@ class MembershipChangesTest {
     }
 
     @Test
-    void theOnlyVoterStays() throws InterruptedException {
+    void onlyVoterIsNotRemoved() throws InterruptedException {
         changes.remove("n3");
         changes.remove("n2");
         requireRejected(changes.remove("n1"), "the only voter");
     }
 
     @Test
-    void aLeaderHandsOverBeforeItIsRemoved() throws InterruptedException {
+    void leaderTransfersLeadershipBeforeItsRemoval() throws InterruptedException {
         requireAskAgain(changes.remove("n1"), "transferred leadership to node=n2");
         assertThat(group.changes).isEmpty();
         takesOver = Optional.empty();
@@ -342,7 +342,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aStrangerIsNotRemoved() throws InterruptedException {
+    void nonMemberIsNotRemoved() throws InterruptedException {
         requireRejected(changes.remove("n9"), "node=n9 is not known", "[n1, n2, n3]");
     }
 
@@ -360,7 +360,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterThatRespondsIsNotReplaced() throws InterruptedException {
+    void respondingVoterIsNotReplaced() throws InterruptedException {
         requireDone(changes.replace("n3"), "takes part");
         group.isSlow(3);
         requireAskAgain(changes.replace("n3"), "responded to a recent heartbeat");
@@ -375,7 +375,7 @@ class MembershipChangesTest {
     }
 
     @Test
-    void aVoterIsNotReplacedWhenTheOthersAreNoQuorum() throws InterruptedException {
+    void voterIsNotReplacedIfTheRestLackAQuorum() throws InterruptedException {
         group.isDown(2);
         group.isDown(3);
         requireRejected(changes.replace("n3"), "only 1 of 2 voters respond");
@@ -464,7 +464,7 @@ class MembershipChangesTest {
     // ---- all ----
 
     @Test
-    void nothingIsBegunWhileAChangeIsInFlight() throws InterruptedException {
+    void noChangeStartsWhileAnotherIsInFlight() throws InterruptedException {
         group.runs(4);
         group.changes();
         requireAskAgain(changes.add(member("n4", 4)), "in progress");

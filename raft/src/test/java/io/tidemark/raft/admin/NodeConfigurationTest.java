@@ -54,7 +54,7 @@ class NodeConfigurationTest {
     }
 
     @Test
-    void aNodeThatHasTakenTheWholeLogBeforeItIsWaitedForBecomesAVoterAlsoWhileNobodyCommits() throws Exception {
+    void alreadyCaughtUpNodeBecomesAVoterInAnIdleCluster() throws Exception {
         List<Endpoint> addresses = Ports.free(2);
         PeerId second = new PeerId(addresses.get(1), 0);
         HeldUpOptions options = new HeldUpOptions();

@@ -144,7 +144,7 @@ class OffsetStateMachineTest {
     }
 
     @Test
-    void leaderAppliesTheCommandItHoldsAndRespondsWithTheIndex() {
+    void leaderAppliesItsOwnCommandAndReturnsTheIndex() {
         RecordingCommit commit = new RecordingCommit("commit", position("a", 0, 9));
         CommitOffsets held = command("a", 9);
         machine.onApply(new Entries().add(ByteBuffer.wrap(new byte[] {1}), proposed(held, commit)));
@@ -154,7 +154,7 @@ class OffsetStateMachineTest {
     }
 
     @Test
-    void anEntryThatCannotBeAppliedIsSkippedAndItsClientToldSo() {
+    void inapplicableEntryIsSkippedAndItsClientNotified() {
         table.apply(1, 1, 0, editor -> {}); // so that the first entry does not follow
         RecordingCommit commit = new RecordingCommit("commit", position("a", 0, 9));
         CommitOffsets held = command("a", 9);
@@ -170,7 +170,7 @@ class OffsetStateMachineTest {
     }
 
     @Test
-    void corruptEntryStopsThisNodeBeforeAnythingBehindItIsApplied() {
+    void corruptEntryStopsTheNodeBeforeLaterEntriesApply() {
         byte[] corrupt = CommandCodec.encode(command("a", 7));
         corrupt[corrupt.length / 2] ^= 1;
         Entries entries = new Entries()
@@ -189,7 +189,7 @@ class OffsetStateMachineTest {
     }
 
     @Test
-    void aDiskWithoutRoomForALeadersSnapshotIsNamedInTheFault() {
+    void faultNamesADiskTooFullForTheLeadersSnapshot() {
         machine.onError(new RaftException(ErrorType.ERROR_TYPE_SNAPSHOT, RaftError.EIO, "EIO"));
 
         assertThat(faults)

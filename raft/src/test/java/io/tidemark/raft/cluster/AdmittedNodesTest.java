@@ -34,14 +34,14 @@ class AdmittedNodesTest {
     }
 
     @Test
-    void aNewNodeListensToThoseOfItsSettingsAndWhomTheyTellOf() {
+    void newNodeAdmitsConfiguredPeersAndThePeersTheyReport() {
         told = List.of(new Endpoint("h3", 1));
 
         assertThat(hosts()).containsExactly("h1", "h2", "h3");
     }
 
     @Test
-    void aNodeThatKnowsItsLeaderListensToMembersAlone() {
+    void nodeWithALeaderAdmitsOnlyMembers() {
         configure("h1", "h2", "h3");
         told = List.of(new Endpoint("h9", 1));
         leadership.follow(new PeerId("h3", 1), 7);
@@ -52,7 +52,7 @@ class AdmittedNodesTest {
     }
 
     @Test
-    void aNodeThatWasAwayListensToALeaderThatCameMeanwhileUntilItKnowsIt() {
+    void returningNodeAdmitsALeaderThatJoinedMeanwhile() {
         configure("h1", "h2", "h3");
         told = List.of(new Endpoint("h4", 1));
         assertThat(hosts()).containsExactly("h1", "h2", "h3", "h4");
@@ -62,7 +62,7 @@ class AdmittedNodesTest {
     }
 
     @Test
-    void whoIsRemovedIsHeardOutAndThenRejectedThoughTheSettingsNameIt() {
+    void removedNodeIsRejectedAfterAGracePeriodEvenIfConfigured() {
         configure("h1", "h2", "h3");
         leadership.follow(new PeerId("h3", 1), 7);
         assertThat(hosts()).contains("h2");

@@ -73,7 +73,7 @@ class MembershipWatchTest {
     }
 
     @Test
-    void aNodeIsKnownByTheNameThatItGivesItself() {
+    void nodeIsKnownByItsSelfReportedName() {
         group.runs(3, "n7", 0, false);
         look(1);
         assertThat(group.members.name(FakeGroup.peer(3))).isEqualTo("n7");
@@ -83,7 +83,7 @@ class MembershipWatchTest {
     }
 
     @Test
-    void aNodeThatTheLeaderNamesNoMemberSaysSoUntilItHasALeader() {
+    void nonMemberWarnsUntilItHasALeader() {
         leadersWord = Optional.of(Standing.NO_MEMBER);
         look(2);
         assertThat(troubles.lines()).isEmpty();
@@ -96,7 +96,7 @@ class MembershipWatchTest {
     }
 
     @Test
-    void aLearnerThatWasRemovedSaysSoThoughItStillHasALeader() {
+    void removedLearnerWarnsEvenWithALeader() {
         group.removeVoter(FakeGroup.peer(1));
         group.addLearner(FakeGroup.peer(1));
         leadership.follow(FakeGroup.peer(2), 1);
@@ -109,7 +109,7 @@ class MembershipWatchTest {
     }
 
     @Test
-    void anElectionIsNoTrouble() {
+    void electionRaisesNoWarning() {
         leadersWord = Optional.of(Standing.VOTER);
         look(5);
         assertThat(troubles.lines()).isEmpty();
@@ -119,7 +119,7 @@ class MembershipWatchTest {
     }
 
     @Test
-    void aNodeThatHeardOfItsRemovalSaysSoAlsoWhenNoLeaderResponds() {
+    void nodeThatLearnedOfItsRemovalWarnsEvenWithoutALeader() {
         look(1);
         group.removeVoter(group.members.self());
         look(3);

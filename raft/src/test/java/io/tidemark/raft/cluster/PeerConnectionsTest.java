@@ -61,7 +61,7 @@ class PeerConnectionsTest {
     }
 
     @Test
-    void everyMemberIsConnectedToAgainAndAgainWhateverHappened() {
+    void keepsReconnectingToEveryMemberAfterAnyFailure() {
         ScriptedPeers peers = new ScriptedPeers(List.of(SECOND, THIRD)) {
             @Override
             public void connect(Endpoint peer) {
@@ -82,7 +82,7 @@ class PeerConnectionsTest {
 
     /** A connect to a host that is off takes a second, and who is not heard for three counts as silent. */
     @Test
-    void whoIsConnectedIsAskedAgainAfterEachConnectToAnother() {
+    void connectedPeerIsPolledAfterEachConnectToAnother() {
         ScriptedPeers peers = new ScriptedPeers(List.of(SECOND, THIRD, FOURTH), SECOND);
         try (PeerConnections connections = connections(peers)) {
             connections.start();
@@ -92,7 +92,7 @@ class PeerConnectionsTest {
     }
 
     @Test
-    void aMemberThatComesLaterIsConnectedTo() {
+    void connectsToAMemberAddedLater() {
         ScriptedPeers peers = new ScriptedPeers(List.of(SECOND));
         try (PeerConnections connections = connections(peers)) {
             connections.start();
@@ -103,7 +103,7 @@ class PeerConnectionsTest {
     }
 
     @Test
-    void closingWaitsForTheConnectThatIsInFlightAndNoOtherOneFollows() throws InterruptedException {
+    void closeWaitsForTheConnectInFlightAndStartsNoOther() throws InterruptedException {
         CountDownLatch connecting = new CountDownLatch(1);
         CountDownLatch connected = new CountDownLatch(1);
         ScriptedPeers peers = new ScriptedPeers(List.of(SECOND, THIRD)) {
@@ -137,7 +137,7 @@ class PeerConnectionsTest {
     }
 
     @Test
-    void oneThatWasNeverStartedCanBeClosed() {
+    void canBeClosedWithoutBeingStarted() {
         ScriptedPeers peers = new ScriptedPeers(List.of(SECOND));
         connections(peers).close();
         assertThat(peers.events).isEmpty();

@@ -25,7 +25,7 @@ class PeerDirectoryTest {
 
     /** The thread of the administration asks: it would never do anything again. */
     @Test
-    void aResponseThatCannotBeReadIsNotWaitedForForever() throws Exception {
+    void unreadableResponseIsNotAwaitedForever() throws Exception {
         List<Endpoint> addresses = Ports.free(2);
         try (RaftRpc asking = new RaftRpc(addresses.get(0));
                 RaftRpc asked = new RaftRpc(addresses.get(1))) {

@@ -24,7 +24,7 @@ class BootstrapFileTest {
     private final List<BootstrapRecord> heard = new ArrayList<>();
 
     @Test
-    void isToldUntilItWasHeardAndThenNoMore() throws IOException {
+    void recordIsRedeliveredUntilItIsHandled() throws IOException {
         BootstrapFile file = new BootstrapFile(DataDirectory.at(root));
         file.write(BOOTSTRAP);
 
@@ -39,7 +39,7 @@ class BootstrapFileTest {
     }
 
     @Test
-    void aCorruptOneIsNotBelievedAndStaysForAPerson() throws IOException {
+    void corruptFileIsIgnoredAndKept() throws IOException {
         DataDirectory directory = DataDirectory.at(root);
         Files.writeString(directory.bootstrapFile(), "damaged");
 

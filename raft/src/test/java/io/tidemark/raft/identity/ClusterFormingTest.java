@@ -48,7 +48,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void threeNodesBootstrapOneClusterAndOneOfThemIsLate() throws Exception {
+    void threeNodesBootstrapOneClusterEvenIfOneIsLate() throws Exception {
         TestNode first = cluster.start("n1", true);
         TestNode third = cluster.start("n3", true);
         assertThat(first.directory.identityFile()).doesNotExist();
@@ -76,7 +76,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void noneIsBootstrappedBeforeAllAreThere() throws Exception {
+    void bootstrapWaitsForAllNodes() throws Exception {
         TestNode first = cluster.start("n1", true);
         TestNode second = cluster.start("n2", true);
         // A node that was started without --form is not one of the founders.
@@ -114,7 +114,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void aFirstStartThatStopsAfterItsIncarnationGoesOn() throws Exception {
+    void firstStartResumesAfterWritingItsIncarnation() throws Exception {
         String incarnation = incarnation("n2");
         cluster.form();
         assertThat(cluster.identity("n2").incarnation()).isEqualTo(incarnation);
@@ -123,7 +123,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void aFirstStartThatStopsBetweenStorageAndIdentityGoesOn() throws Exception {
+    void firstStartResumesBetweenStorageAndIdentity() throws Exception {
         DataDirectory directory = cluster.directory("n2");
         String incarnation = incarnation("n2");
         NewStorage.create(directory);
@@ -132,7 +132,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void aFirstStartThatStopsInTheMiddleOfItsStorageGoesOn() throws Exception {
+    void firstStartResumesWithHalfCreatedStorage() throws Exception {
         DataDirectory directory = cluster.directory("n2");
         NewStorage.create(directory);
         delete(directory.log());
@@ -143,7 +143,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void aFirstStartThatStopsBeforeItsLogHasAFirstIndexGoesOn() throws Exception {
+    void firstStartResumesBeforeItsLogHasAFirstIndex() throws Exception {
         DataDirectory directory = cluster.directory("n1");
         NewStorage.create(directory);
         delete(directory.log());
@@ -157,7 +157,7 @@ class ClusterFormingTest {
     }
 
     @Test
-    void aBootstrapMemberThatNeverHeardTheOutcomeAdoptsIt() throws Exception {
+    void nodeThatMissedTheBootstrapOutcomeAdoptsIt() throws Exception {
         for (boolean form : new boolean[] {true, false}) {
             cluster.formAnew();
             // As if n2 had stopped after it answered hellos, and before it recorded the identity.

@@ -84,7 +84,7 @@ class LostStorageTest {
     }
 
     @Test
-    void onlyTheLeadersWordCounts() throws Exception {
+    void wipedNodeTrustsOnlyTheLeadersMembership() throws Exception {
         cluster.form();
         cluster.wipe("n3");
         TestNode first = cluster.start("n1", false);
@@ -113,7 +113,7 @@ class LostStorageTest {
     }
 
     @Test
-    void aVoterWithoutItsLogWasWiped() throws Exception {
+    void voterWithoutItsLogCountsAsWiped() throws Exception {
         cluster.form();
         DataDirectory directory = cluster.directory("n2");
         delete(directory.log());
@@ -129,7 +129,7 @@ class LostStorageTest {
     }
 
     @Test
-    void whoLostItsStorageDoesNotCountAsOneOfItsCluster() throws Exception {
+    void nodeThatLostItsStorageDoesNotCountInARollCall() throws Exception {
         cluster.form();
         delete(cluster.directory("n2").log());
         flipBit(cluster.directory("n3").raftMetaFile());
@@ -141,7 +141,7 @@ class LostStorageTest {
     }
 
     @Test
-    void aReplacedVoterWithoutItsVoteBeginsAnewAndKeepsTheRemains() throws Exception {
+    void replacedVoterWithoutItsVoteStartsEmptyAndKeepsOldFiles() throws Exception {
         String clusterId = cluster.form();
         DataDirectory directory = cluster.directory("n2");
         final String before = cluster.identity("n2").incarnation();
@@ -175,7 +175,7 @@ class LostStorageTest {
     }
 
     @Test
-    void aReplacedVoterWithACorruptIdentityBeginsAnew() throws Exception {
+    void replacedVoterWithACorruptIdentityStartsEmpty() throws Exception {
         cluster.form();
         DataDirectory directory = cluster.directory("n2");
         flipBit(directory.identityFile());

@@ -45,7 +45,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void aNodeThatComesLaterFindsTheLeaderThroughTheOneMemberThatItNames() throws Exception {
+    void lateNodeFindsTheLeaderThroughItsOnlyConfiguredPeer() throws Exception {
         String clusterId = cluster.form();
         TestNode leader = cluster.start("n1", false);
         leader.await();
@@ -67,7 +67,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void aNodeWhosePeersAreAllGoneFindsTheLeaderAmongTheMembersThatItKnows() throws Exception {
+    void nodeWhosePeersAreGoneFindsTheLeaderAmongKnownMembers() throws Exception {
         cluster.form();
         TestNode removed = cluster.start("n3", false);
         removed.await();
@@ -113,7 +113,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void aClusterWhosePlaceWasTakenDoesNotComeBack() throws Exception {
+    void replacedClusterCannotRestart() throws Exception {
         String old = cluster.form();
         String bootstrapped = bootstrap("n1");
         assertThat(bootstrapped).isNotEqualTo(old);
@@ -141,7 +141,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void aNodeTellsItsClusterWhileItStillReadsItsData() throws Exception {
+    void nodeReportsItsClusterWhileLoadingItsData() throws Exception {
         String old = cluster.form();
         String bootstrapped = bootstrap("n1");
         Path vote = cluster.directory("n1").raftMetaFile();
@@ -164,7 +164,7 @@ class NodeIdentityTest {
     }
 
     @Test
-    void whatIsLeftOfTheOldClusterKeepsTheNewOneFromStartingOnlyWhenItHasALeader() throws Exception {
+    void oldClusterBlocksItsReplacementOnlyWhileItHasALeader() throws Exception {
         String old = cluster.form();
         String bootstrapped = bootstrap("n1");
         TestNode left = cluster.start("n2", false);

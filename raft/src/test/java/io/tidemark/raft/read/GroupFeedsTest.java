@@ -78,7 +78,7 @@ class GroupFeedsTest {
     }
 
     @Test
-    void aGroupBeyondTheLimitGetsNoFeedAndTakesNoneAway() {
+    void groupBeyondTheLimitGetsNoFeedAndEvictsNone() {
         for (int i = 0; i < GroupFeeds.FEEDS_MAX; i++) {
             read("g" + i, -1);
         }

@@ -106,7 +106,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void oneReadIndexLetsAllThatWaitThrough() throws InterruptedException {
+    void oneReadIndexReleasesAllWaitingReads() throws InterruptedException {
         Read first = new Read();
         Read second = new Read();
         leadership.lead(1);
@@ -132,7 +132,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void oneThatCannotBeToldOfItsRejectionKeepsTheGateOpenForTheOthers() throws InterruptedException {
+    void throwingListenerDoesNotBlockOtherReads() throws InterruptedException {
         gate.submit(new PendingRead.OfPositions(
                 new OffsetQuery(List.of(KEY), ReadConsistency.LINEARIZABLE),
                 new QueryListener() {
@@ -159,7 +159,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void readThatCameAfterAReadIndexWasAskedForWaitsForTheNext() throws InterruptedException {
+    void readArrivingAfterAReadIndexRequestWaitsForTheNext() throws InterruptedException {
         leadership.lead(1);
         Read first = new Read();
         ReadIndexListener one = nextAsked();
@@ -174,7 +174,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void withoutALeaderAReadIsRejectedAtItsDeadlineAndNeverReturnsNotFound() {
+    void readWithoutALeaderIsRejectedAtItsDeadlineNotReportedMissing() {
         Read read = new Read();
         skippedNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2600));
         leadership.lose(); // wakes the gate, which looks at the clock
@@ -183,7 +183,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void failedReadIndexIsAskedAgain() throws InterruptedException {
+    void failedReadIndexIsRetried() throws InterruptedException {
         leadership.follow(new PeerId("127.0.0.1", 1), 1);
         Read read = new Read();
         nextAsked().run(new Status(RaftError.EAGAIN, "not yet"), -1, new byte[0]);
@@ -192,7 +192,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void aReadIsRejectedWithTheReasonForWhichNoReadIndexLetItThrough() throws InterruptedException {
+    void rejectedReadReportsWhyTheReadIndexFailed() throws InterruptedException {
         leadership.follow(new PeerId("127.0.0.1", 1), 1);
         Read read = new Read();
         // In the words of JRaft's ReadOnlyServiceImpl.
@@ -208,7 +208,7 @@ class ReadIndexGateTest {
 
     /** A node whose disk is slow answers each later than it is waited for. */
     @Test
-    void aLateResponseLetsTheReadsThroughThatCameBeforeItsQuestionAndNoOthers() throws InterruptedException {
+    void lateReadIndexReleasesOnlyEarlierReads() throws InterruptedException {
         leadership.lead(1);
         Read first = new Read();
         ReadIndexListener one = nextAsked();
@@ -228,7 +228,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void pendingReadIndexIsAskedAnewAndGivenUpAtTheDeadline() throws InterruptedException {
+    void readIndexWithoutAResponseIsRetriedUntilTheDeadline() throws InterruptedException {
         leadership.lead(1);
         Read read = new Read();
         nextAsked();
@@ -246,7 +246,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void readsOfManyPositionsDoNotHaveReadsOfFewRejected() throws InterruptedException {
+    void largeReadsDoNotCrowdOutSmallReads() throws InterruptedException {
         Read large = new Read(10_000);
         assertThat(new Read(10_000).result()).isEqualTo("BUSY");
         Read small = new Read();
@@ -260,7 +260,7 @@ class ReadIndexGateTest {
     }
 
     @Test
-    void closeRejectsWhatWaits() throws InterruptedException {
+    void closeRejectsWaitingReads() throws InterruptedException {
         leadership.lead(1);
         Read read = new Read();
         nextAsked();

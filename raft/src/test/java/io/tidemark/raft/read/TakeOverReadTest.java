@@ -72,7 +72,7 @@ class TakeOverReadTest {
     }
 
     @Test
-    void whatIsHeldIsLetGoAndReadOnceMore() {
+    void heldPositionIsReleasedAndReadAgain() {
         letThrough();
         assertThat(results).isEmpty();
         table.apply(2, 1, 0, editor -> editor.release(HELD.row(), HELD.queueId()));
@@ -85,7 +85,7 @@ class TakeOverReadTest {
     }
 
     @Test
-    void aTableThatLagsBehindIsReadUntilItShowsThatNothingIsHeld() {
+    void laggingTableIsReadUntilItShowsTheRelease() {
         letThrough();
         releases.get(0).changed(2, 1);
         letThrough();
@@ -95,7 +95,7 @@ class TakeOverReadTest {
     }
 
     @Test
-    void aReleaseThatFailedIsTold() {
+    void failedReleaseIsReported() {
         letThrough();
         releases.get(0).failed(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
@@ -103,7 +103,7 @@ class TakeOverReadTest {
     }
 
     @Test
-    void aReadThatFailsOnceSomethingWasLetGoIsNoDefiniteError() {
+    void readThatFailsAfterAReleaseHasAnUnknownOutcome() {
         letThrough();
         releases.get(0).changed(2, 1);
         read.failed(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));

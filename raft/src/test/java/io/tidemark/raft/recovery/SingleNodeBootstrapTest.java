@@ -63,7 +63,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void aNodeThatKnowsOfNoVoterHasNothingToGoOnWith() throws Exception {
+    void recoveryIsRejectedIfTheNodeKnowsNoVoter() throws Exception {
         String cluster = joinCluster();
         NewStorage.create(directory);
 
@@ -73,7 +73,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void whoWasAVoterIsAskedAndSoIsWhomTheSettingsName() throws Exception {
+    void recoveryChecksFormerVotersAndConfiguredPeers() throws Exception {
         String cluster = joinCluster();
         storeWithVoter(unnamed);
         assertThat(recovery().objection()).isEmpty();
@@ -85,7 +85,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void aNodeOfAClusterWhosePlaceWasTakenIsToBeAddedToTheNewOne() throws Exception {
+    void nodeOfAReplacedClusterIsDirectedToMemberAdd() throws Exception {
         String cluster = joinCluster();
         storeWithVoter(named);
         try (RaftRpc running = running(named, "another", "one-more," + cluster)) {
@@ -101,7 +101,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void aBackupTakesThePlaceOfACorruptIdentity() throws Exception {
+    void backupReplacesACorruptIdentity() throws Exception {
         String cluster = joinCluster();
         storeWithVoter(own);
         Files.writeString(directory.identityFile(), "damaged");
@@ -131,7 +131,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void theNodeIsToldWhoBootstrappedItsClusterAndWithWhat() throws Exception {
+    void bootstrapRecordsItsUserCommandAndReason() throws Exception {
         String cluster = joinCluster();
         Instant before = Instant.now();
         String bootstrapped;
@@ -153,7 +153,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void anExportOfSomePositionsIsNoBackup() throws Exception {
+    void partialExportIsRejectedAsABackup() throws Exception {
         Path all = written(SnapshotOrigin.export("older", true));
         try (Founding bootstrap = BackupFounding.prepare(settings(), all, false)) {
             assertThat(bootstrap.plan().positions()).isEqualTo(1);
@@ -165,7 +165,7 @@ class SingleNodeBootstrapTest {
     }
 
     @Test
-    void aBackupIsNotBootstrappedWhileAnotherVotes() throws Exception {
+    void restoreIsRejectedWhileAnotherVoterRuns() throws Exception {
         String cluster = joinCluster();
         storeWithVoter(unnamed);
 

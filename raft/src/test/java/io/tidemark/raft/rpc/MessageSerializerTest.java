@@ -28,7 +28,7 @@ class MessageSerializerTest {
     }
 
     @Test
-    void carriesOurMessages() throws CodecException {
+    void carriesTidemarksMessages() throws CodecException {
         Message received =
                 read(messages.serialize(new Message(7, Long.MIN_VALUE, true, "größer", new byte[] {1, 2, 3})));
 
@@ -82,7 +82,7 @@ class MessageSerializerTest {
 
     /** A member of another version, while they are upgraded one after the other. */
     @Test
-    void readsUpToAFieldThatItDoesNotKnowAndDoesWithoutOneThatIsMissing() throws Exception {
+    void stopsAtAnUnknownFieldAndDefaultsMissingFields() throws Exception {
         Message received = read(bytes("number", 7, "newer", List.of("a", 1), "large", 8L));
 
         assertThat(received.number).isEqualTo(7);
@@ -113,7 +113,7 @@ class MessageSerializerTest {
     }
 
     @Test
-    void rejectsRubbish() {
+    void rejectsGarbage() {
         for (int first = 0; first < 256; first++) {
             byte[] bytes = {(byte) first, 0x7f, 0x10, 0x43, 0x05};
             assertThatThrownBy(() -> read(bytes)).as("first=%d", first).isInstanceOf(CodecException.class);

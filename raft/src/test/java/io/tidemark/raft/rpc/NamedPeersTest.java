@@ -83,7 +83,7 @@ class NamedPeersTest {
     }
 
     @Test
-    void certificateIsCheckedAgainstTheMembersNameInsteadOfItsListenAddress(@TempDir Path directory) throws Exception {
+    void certificateIsCheckedAgainstTheMemberNameNotTheListenAddress(@TempDir Path directory) throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         TlsFiles named = authority.issue("named", "DNS:" + member.getIp());
         serve("named", "127.0.0.1", tls(named));

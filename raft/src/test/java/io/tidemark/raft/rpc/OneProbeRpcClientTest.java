@@ -39,7 +39,7 @@ class OneProbeRpcClientTest {
     private final OneProbeRpcClient client = new OneProbeRpcClient(wire, nanos::get);
 
     @Test
-    void aRejectedHeartbeatAsksForNoProbeWhileOneIsOnItsWay() throws Exception {
+    void rejectedHeartbeatTriggersNoProbeWhileOneIsInFlight() throws Exception {
         Told probe = send(FOLLOWER, PROBE);
         Told heartbeat = send(FOLLOWER, HEARTBEAT);
 
@@ -54,7 +54,7 @@ class OneProbeRpcClientTest {
 
     /** The leader repeats one that failed by itself, at an interval that is not known here. */
     @Test
-    void aRejectedHeartbeatAsksForNoProbeWhileAFailedOneIsAboutToBeRepeated() throws Exception {
+    void rejectedHeartbeatTriggersNoProbeWhileARetryIsPending() throws Exception {
         Told failed = send(FOLLOWER, PROBE);
         IllegalStateException failure = new IllegalStateException("the node is starting");
         wire.fail(0, failure);
@@ -68,7 +68,7 @@ class OneProbeRpcClientTest {
     }
 
     @Test
-    void aRejectedHeartbeatAsksForAProbeWhenNothingElseWill() throws Exception {
+    void rejectedHeartbeatTriggersAProbeIfNoneIsPending() throws Exception {
         send(FOLLOWER, PROBE);
         wire.respond(0, REJECTED);
         nanos.addAndGet(OneProbeRpcClient.IDLE_NANOS);
@@ -84,7 +84,7 @@ class OneProbeRpcClientTest {
     }
 
     @Test
-    void anAcceptedHeartbeatIsToldAsItIs() throws Exception {
+    void acceptedHeartbeatIsPassedOnUnchanged() throws Exception {
         Told probe = send(FOLLOWER, PROBE);
         Told heartbeat = send(FOLLOWER, HEARTBEAT);
         AppendEntriesResponse accepted =

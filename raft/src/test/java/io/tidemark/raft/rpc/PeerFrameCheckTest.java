@@ -88,7 +88,7 @@ class PeerFrameCheckTest {
     }
 
     @Test
-    void acceptsFramesWithoutAChecksumOnlyFromTheStartOfAnOlderNodesConnection() {
+    void acceptsUnchecksummedFramesOnlyFromTheStartOfAConnection() {
         byte[] older = {1, 1, 0, 1, 1};
         EmbeddedChannel ofOlderNode = channel(true);
         ofOlderNode.writeInbound(Unpooled.copiedBuffer(older));

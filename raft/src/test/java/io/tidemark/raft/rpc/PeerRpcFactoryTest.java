@@ -18,12 +18,12 @@ import org.junit.jupiter.api.Test;
 class PeerRpcFactoryTest {
 
     @Test
-    void jraftMakesItsClientsWithIt() {
+    void jraftCreatesItsClientsWithThisFactory() {
         assertThat(RpcFactoryHelper.rpcFactory()).isInstanceOf(PeerRpcFactory.class);
     }
 
     @Test
-    void aConnectionOnWhichNothingIsAcknowledgedEndsByItself() throws Exception {
+    void connectionHasATcpUserTimeout() throws Exception {
         assumeTrue(Epoll.isAvailable(), "needs Linux's epoll");
         Endpoint address = Ports.free(1).get(0);
         RpcClient client = RpcFactoryHelper.rpcFactory().createRpcClient(null);

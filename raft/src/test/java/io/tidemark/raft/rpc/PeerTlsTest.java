@@ -54,7 +54,7 @@ class PeerTlsTest {
     }
 
     @Test
-    void nodesOfOneAuthorityTalk() throws Exception {
+    void nodesWithTheSameCaCommunicate() throws Exception {
         TlsFiles files = issue(authority, "127.0.0.1");
 
         // Connecting may take too long the first time, when the JVM has yet to load all of TLS.
@@ -62,7 +62,7 @@ class PeerTlsTest {
     }
 
     @Test
-    void aRenewedCertificateCountsFromTheNextConnectionOn() throws Exception {
+    void renewedCertificateAppliesToTheNextConnection() throws Exception {
         TlsFiles renewed = authority.issue("renewed", "IP:127.0.0.1");
         IdentityFiles forged = issue(stranger, "127.0.0.1").own();
         Files.copy(forged.certificate(), renewed.own().certificate(), StandardCopyOption.REPLACE_EXISTING);
@@ -78,7 +78,7 @@ class PeerTlsTest {
     }
 
     @Test
-    void aCertificateThatExpiresIsATroubleUntilItIsRenewed() throws Exception {
+    void expiringCertificateRaisesAWarningUntilRenewed() throws Exception {
         Troubles troubles = new Troubles();
         PeerTls tls = PeerTls.load(authority.issueExpired("old", "IP:127.0.0.1"), troubles);
         tls.refresh();
@@ -94,7 +94,7 @@ class PeerTlsTest {
     }
 
     @Test
-    void aNodeWithAStrangersCertificateIsNotServed() throws Exception {
+    void nodeWithAnUntrustedCertificateIsNotServed() throws Exception {
         TlsFiles forged = new TlsFiles(issue(stranger, "127.0.0.1").own(), Optional.of(authority.certificate()));
 
         assertThatThrownBy(() -> ask(issue(authority, "127.0.0.1"), forged)).isInstanceOf(ExecutionException.class);
@@ -108,14 +108,14 @@ class PeerTlsTest {
     }
 
     @Test
-    void aNodeWithTheCertificateOfAnotherHostIsNotAsked() throws Exception {
+    void serverWithAnotherHostsCertificateGetsNoRequest() throws Exception {
         assertThatThrownBy(() -> ask(issue(authority, "127.0.0.2"), issue(authority, "127.0.0.1")))
                 .isInstanceOf(ExecutionException.class);
         assertThat(served).hasValue(0);
     }
 
     @Test
-    void aNodeOfTheAuthorityThatIsNoMemberIsToldNamesAndNothingElse() throws Exception {
+    void trustedNonMemberMayOnlyQueryNames() throws Exception {
         Set<Endpoint> members = ConcurrentHashMap.newKeySet();
         try (RaftRpc server = serve(issue(authority, "127.0.0.1"));
                 RaftRpc client = start(issue(authority, "127.0.0.2"))) {

@@ -46,7 +46,7 @@ class RaftRpcTest {
     }
 
     @Test
-    void asksAndResponds() throws Exception {
+    void callReturnsTheResponse() throws Exception {
         server.serve(
                 HelloRequest.class,
                 HelloReply.class,
@@ -64,18 +64,18 @@ class RaftRpcTest {
     }
 
     @Test
-    void tellsThatNobodyResponds() {
+    void callFailsWithoutAResponse() {
         assertFails();
     }
 
     @Test
-    void tellsThatTheRequestIsNotServed() throws Exception {
+    void callFailsForAnUnservedRequest() throws Exception {
         server.start();
         assertFails();
     }
 
     @Test
-    void tellsThatTheHandlerFailed() throws Exception {
+    void callFailsWhenTheHandlerFails() throws Exception {
         server.serve(HelloRequest.class, HelloReply.class, executor, (request, reply) -> {
             throw new IllegalStateException("not today");
         });
@@ -85,7 +85,7 @@ class RaftRpcTest {
 
     /** By the wall clock, which may be set forward meanwhile, every request can have waited too long. */
     @Test
-    void aRequestThatWaitedLongerThanItsSenderIsHandledAllTheSame() throws Exception {
+    void requestIsHandledEvenAfterItsSenderTimedOut() throws Exception {
         CountDownLatch free = new CountDownLatch(1);
         CountDownLatch handled = new CountDownLatch(1);
         Future<?> busy = executor.submit(() -> {
@@ -117,7 +117,7 @@ class RaftRpcTest {
     }
 
     @Test
-    void saysThatThePortIsTaken() throws Exception {
+    void reportsAPortInUse() throws Exception {
         server.start();
         try (RaftRpc second = new RaftRpc(server.address())) {
             assertThatThrownBy(second::start)
@@ -127,7 +127,7 @@ class RaftRpcTest {
     }
 
     @Test
-    void takesThePlaceOfBoltsSerializer() {
+    void replacesBoltsSerializer() {
         assertThat(SerializerManager.getSerializer(SerializerManager.Hessian2)).isInstanceOf(MessageSerializer.class);
     }
 

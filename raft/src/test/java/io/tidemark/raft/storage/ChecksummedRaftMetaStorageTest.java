@@ -78,7 +78,7 @@ class ChecksummedRaftMetaStorageTest {
     }
 
     @Test
-    void doesNotVoteOnAPromiseThatCouldNotBeWritten() throws Exception {
+    void doesNotVoteInATermThatCouldNotBePersisted() throws Exception {
         ChecksummedRaftMetaStorage meta = open(new StartFault());
         assertThat(meta.setTerm(3)).isTrue();
         Path file = directory.raftMetaFile();

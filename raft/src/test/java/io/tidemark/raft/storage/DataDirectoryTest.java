@@ -34,7 +34,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aLogPathIsOneNodesAlsoWhileThatIsStopped() throws Exception {
+    void logPathStaysReservedWhileItsNodeIsStopped() throws Exception {
         DataDirectory first = new DataDirectory(temporary.resolve("n1"), temporary.resolve("disk"));
         DataDirectory second = new DataDirectory(temporary.resolve("n2"), temporary.resolve("disk"));
         DirectoryLock.acquire(first).close();
@@ -46,7 +46,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aNodeThatIsDeniedItsRootClaimsNoLogPath() throws Exception {
+    void nodeThatCannotLockItsRootReservesNoLogPath() throws Exception {
         Path disk = temporary.resolve("disk");
         DataDirectory running = DataDirectory.at(temporary.resolve("n1"));
         try (DirectoryLock held = DirectoryLock.acquire(running)) {
@@ -58,7 +58,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aLogThatAnotherProcessHoldsIsNotCorrupt() throws Exception {
+    void logLockedByAnotherProcessIsNotReportedAsCorrupt() throws Exception {
         DataDirectory directory = DataDirectory.at(temporary.resolve("node"));
         NewStorage.create(directory);
         try (RocksLog held = RocksLog.open(directory.log(), true)) {
@@ -70,7 +70,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aFileThatThisUserMayNotReadIsNotCorrupt() {
+    void fileWithoutReadPermissionIsNotReportedAsCorrupt() {
         Path file = temporary.resolve("raft-meta");
         assertThatThrownBy(() -> StorageInspection.corruption(file, new AccessDeniedException(file.toString())))
                 .isInstanceOf(DirectoryFailedException.class)
@@ -110,7 +110,7 @@ class DataDirectoryTest {
         "5, true",
         "6, true"
     })
-    void aSuccessorTakesItsPlaceAlsoWhenThatWasInterrupted(int steps, boolean logElsewhere) throws Exception {
+    void interruptedSwitchToASuccessorIsCompleted(int steps, boolean logElsewhere) throws Exception {
         Path root = temporary.resolve("node");
         DataDirectory directory =
                 logElsewhere ? new DataDirectory(root, temporary.resolve("disk")) : DataDirectory.at(root);
@@ -183,7 +183,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aCorruptSnapshotIsRejectedBeforeJRaftMeetsIt() throws Exception {
+    void corruptSnapshotIsRejectedBeforeJRaftLoadsIt() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         try (SnapshotFixture snapshots = new SnapshotFixture(fixture.directory)) {
             snapshots.apply("orders", 4711);
@@ -204,7 +204,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void tellsWhenTheLogsDiskIsLow() throws Exception {
+    void reportsLowSpaceOnTheLogDisk() throws Exception {
         long[] free = {1_000};
         try (DiskSpace space = new DiskSpace(temporary, 1_000, directory -> free[0])) {
             space.start();

@@ -26,7 +26,7 @@ class FullDiskTest {
     Path temporary;
 
     @Test
-    void theLastSnapshotStaysAndTheNextOneIsTakenWhenThereIsRoom() throws Exception {
+    void keepsTheLastSnapshotAndSavesAgainOnceThereIsSpace() throws Exception {
         Path disk = Files.createDirectory(temporary.resolve("disk"));
         assumeTrue(
                 run("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", disk.toString()) == 0,

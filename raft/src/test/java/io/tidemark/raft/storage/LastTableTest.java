@@ -28,7 +28,7 @@ class LastTableTest {
     Path temporary;
 
     @Test
-    void isTheSnapshotWithTheLogBehindItApplied() throws Exception {
+    void equalsTheSnapshotPlusLaterLogEntries() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         OffsetTable expected = writeThreeSavedAndThreeLogged(fixture);
 
@@ -55,7 +55,7 @@ class LastTableTest {
     }
 
     @Test
-    void aStorageThatIsMadeOfItHasTheSameAndBeginsBehindIt() throws Exception {
+    void newStorageHasTheSameTableAndStartsAtTheNextIndex() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("node"));
         writeThreeSavedAndThreeLogged(fixture);
         LastTable last = LastTable.read(fixture.directory, FormatLevel.OLDEST);

@@ -15,7 +15,7 @@ class LogEndTest {
     Path temporary;
 
     @Test
-    void isLoweredAlsoWhenARecordThatFailedMayBeInTheFile() throws IOException {
+    void isLoweredEvenAfterAFailedWrite() throws IOException {
         DataDirectory directory = new DataDirectory(temporary.resolve("node"), temporary.resolve("log"));
         Path file = directory.logEndFile();
         Files.createDirectories(DurableFiles.directoryOf(file));

@@ -41,7 +41,7 @@ class OffsetSnapshotStoreTest {
     }
 
     @Test
-    void loadsWhatItSaved() throws Exception {
+    void loadsASavedSnapshot() throws Exception {
         fixture.apply("orders", 4711);
         fixture.ballast.hold();
         assertThat(fixture.take().isOk()).isTrue();
@@ -53,7 +53,7 @@ class OffsetSnapshotStoreTest {
     }
 
     @Test
-    void savesWhatWasFrozenWhileMoreIsApplied() throws Exception {
+    void savesTheFrozenViewWhileEntriesAreApplied() throws Exception {
         fixture.apply("orders", 1);
         CompletableFuture<Status> outcome = new CompletableFuture<>();
         fixture.take(outcome::complete);
@@ -132,7 +132,7 @@ class OffsetSnapshotStoreTest {
     }
 
     @Test
-    void neverSaysEioAndAlwaysSaysSomething() throws Exception {
+    void failedSaveCompletesWithAnErrorOtherThanEio() throws Exception {
         fixture.apply("orders", 1);
         fixture.ballast.hold();
         CompletableFuture<Status> outcome = new CompletableFuture<>();

@@ -92,7 +92,7 @@ class OpenSnapshotsTest {
     }
 
     @Test
-    void oneStaysOpenUntilAllWhoCopyItAreDone() throws Exception {
+    void snapshotStaysOpenUntilAllCopiesFinish() throws Exception {
         takeLarge();
         OpenSnapshots.Part one = snapshots.begin();
         OpenSnapshots.Part other = snapshots.begin();
@@ -103,7 +103,7 @@ class OpenSnapshotsTest {
     }
 
     @Test
-    void aCopyThatNobodyReadsOnIsGivenUp() throws Exception {
+    void idleCopyExpires() throws Exception {
         takeLarge();
         OpenSnapshots.Part first = snapshots.begin();
         now += TimeUnit.SECONDS.toNanos(OpenSnapshots.IDLE_SECONDS) - 1;
@@ -118,7 +118,7 @@ class OpenSnapshotsTest {
     }
 
     @Test
-    void ofTooManyTheOneGoesThatWasNotReadForTheLongestTime() throws Exception {
+    void leastRecentlyReadSnapshotIsEvicted() throws Exception {
         takeLarge();
         OpenSnapshots.Part first = snapshots.begin();
         OpenSnapshots.Part second = beginNext();

@@ -50,7 +50,7 @@ class RocksStoppedLogTest {
     Path temporary;
 
     @Test
-    void tellsEveryEntryByItsTypeTimeAndPositions() throws Exception {
+    void reportsEachEntrysTypeTimeAndPositions() throws Exception {
         LogFixture fixture = written();
 
         assertThat(read(fixture, 1, Long.MAX_VALUE))
@@ -79,7 +79,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsARangeAndEndsWhenThereWereEnough() throws Exception {
+    void readsARangeAndStopsOnRequest() throws Exception {
         LogFixture fixture = written();
 
         assertThat(read(fixture, 3, 4)).extracting(LoggedEntry::index).containsExactly(3L, 4L);
@@ -140,7 +140,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void namesCorruptAndMissingEntriesAndGoesOn() throws Exception {
+    void reportsCorruptAndMissingEntriesAndContinues() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("n1"));
         VerifiedLogStorage log = fixture.open();
         LogEntry senseless = entry(4, 1);
@@ -165,7 +165,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsEveryTypeOfCommandAndHowManyPositionsItNames() throws Exception {
+    void reportsEveryCommandTypeWithItsPositionCount() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("n1"));
         VerifiedLogStorage log = fixture.open();
         CommitOffsets commit = new CommitOffsets.Builder()
@@ -218,7 +218,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsThatAcknowledgedEntriesAreGone() throws Exception {
+    void reportsLostAcknowledgedEntries() throws Exception {
         LogFixture fixture = written();
         try (RocksLog rocks = RocksLog.open(fixture.directory.log(), true)) {
             rocks.delete(4, 6, 1);
@@ -234,7 +234,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void readsWhatIsLeftOfALogThatRocksDbRejects() throws Exception {
+    void readsTheRemainsOfALogThatRocksDbRejects() throws Exception {
         LogFixture killed = written(temporary.resolve("again"), false);
         flipBit(killed.wal(), (int) Files.size(killed.wal()) / 2, 3);
 
@@ -250,7 +250,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsThatTheRecordOfTheEndIsCorrupt() throws Exception {
+    void reportsACorruptLogEndRecord() throws Exception {
         LogFixture fixture = written();
         cut(fixture.directory.logEndFile(), Files.size(fixture.directory.logEndFile()) - 3);
 
@@ -260,7 +260,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsThatAnotherEntryThanThisWasAcknowledged() throws Exception {
+    void reportsATermThatDiffersFromTheAcknowledgedEntry() throws Exception {
         LogFixture fixture = written();
         LogEnd end = LogEnd.open(fixture.directory);
         end.reached(new LogEnd.Place(5, 3));
@@ -272,7 +272,7 @@ class RocksStoppedLogTest {
     }
 
     @Test
-    void tellsACorruptBlockAndReadsOnBehindIt() throws Exception {
+    void reportsACorruptBlockAndContinuesAfterIt() throws Exception {
         LogFixture fixture = LogFixture.create(temporary.resolve("n1"));
         VerifiedLogStorage log = fixture.open();
         Random random = new Random(1);

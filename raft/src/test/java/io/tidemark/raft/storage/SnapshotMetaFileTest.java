@@ -36,13 +36,13 @@ class SnapshotMetaFileTest {
     }
 
     @Test
-    void saysWhatJRaftWrote() {
+    void readsTheMetadataThatJRaftWrote() {
         assertThat(written.getLastIncludedTerm()).isEqualTo(1);
         assertThat(written.getPeersList()).containsExactly("127.0.0.1:1");
     }
 
     @Test
-    void aFlippedBitIsRejectedBeforeJRaftBelievesIt() throws Exception {
+    void flippedBitIsRejectedBeforeJRaftReadsIt() throws Exception {
         int rejected = 0;
         for (int bit = 0; bit < whole.length * Byte.SIZE; bit++) {
             byte[] bytes = whole.clone();

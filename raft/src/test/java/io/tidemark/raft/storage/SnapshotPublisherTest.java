@@ -81,7 +81,7 @@ class SnapshotPublisherTest {
     }
 
     @Test
-    void whatAPersonChangedDoesNotBecomeTheBackup() throws Exception {
+    void manuallyEditedFileDoesNotBecomeTheBackup() throws Exception {
         try (SnapshotPublisher publisher =
                 new SnapshotPublisher(directory, table, current::incrementAndGet, troubles)) {
             snapshot(1);
@@ -101,7 +101,7 @@ class SnapshotPublisherTest {
     }
 
     @Test
-    void whatIsMissingOrCorruptComesBackAtTheNextStart() throws Exception {
+    void missingOrCorruptFilesAreRepublishedAtTheNextStart() throws Exception {
         snapshot(1);
         publishOnce();
         Files.delete(backup());

@@ -76,7 +76,7 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void publishesAgainWhatIsMissingAlsoWhenThereIsNothingNew() throws Exception {
+    void republishesMissingFilesEvenWithoutNewEntries() throws Exception {
         SnapshotScheduler scheduler = scheduler();
         table.index = 10;
         pass(Duration.ofSeconds(5));
@@ -110,7 +110,7 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void tellsHowLongAgoAllThatWasAppliedWasSaved() throws Exception {
+    void reportsSnapshotAgeDurationAndFailures() throws Exception {
         SnapshotScheduler scheduler = scheduler();
         table.index = 10;
         pass(Duration.ofSeconds(5));
@@ -170,7 +170,7 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void writesALargeTableOnceWhileItsLogIsQuickToReplayForAtMostHalfAMinute() throws Exception {
+    void skipsLargeSnapshotsForUpTo30SecondsWhileReplayIsQuick() throws Exception {
         SnapshotScheduler scheduler = scheduler();
         writeSnapshot(1, "x".repeat((int) SnapshotScheduler.LARGE_BYTES));
         table.quickToReplay = true;
@@ -184,7 +184,7 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void takesASnapshotOfALargeTableThatHasChangedMuchAndOfAnySmallOne() throws Exception {
+    void snapshotsSmallTablesAndHeavilyChangedLargeTables() throws Exception {
         SnapshotScheduler scheduler = scheduler();
         writeSnapshot(1, "x".repeat((int) SnapshotScheduler.LARGE_BYTES));
         table.index = 2;
@@ -221,7 +221,7 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void reportsThatThereIsNoSpaceForALeadersSnapshotWithNothingOfItsOwnToSave() throws Exception {
+    void reportsNoSpaceForALeadersSnapshotEvenWithNothingToSave() throws Exception {
         SnapshotScheduler scheduler = scheduler();
         writeSnapshot(1, "x".repeat(1_000));
         table.index = 1;
@@ -273,7 +273,7 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void whoAsksAgainAndAgainFillsHalfOfTheTimeAtMost() throws Exception {
+    void requestedSnapshotsUseAtMostHalfOfTheTime() throws Exception {
         SnapshotScheduler scheduler = scheduler();
         table.index = 1;
         pass(Duration.ofSeconds(5));
@@ -298,7 +298,7 @@ class SnapshotSchedulerTest {
     }
 
     @Test
-    void whoAsksAfterALargeSnapshotWaitsAQuarterOfItsTimeForTheNextToBegin() throws Exception {
+    void pauseBeforeARequestedSnapshotIsAtMostAQuarterOfItsTimeout() throws Exception {
         SnapshotScheduler scheduler = scheduler();
         table.index = 1;
         pass(Duration.ofSeconds(5));

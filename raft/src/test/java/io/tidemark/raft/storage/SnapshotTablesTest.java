@@ -35,7 +35,7 @@ class SnapshotTablesTest {
     }
 
     @Test
-    void whatWasCheckedIsGivenAwayOnce() throws IOException {
+    void checkedTableIsReusedOnce() throws IOException {
         LoadedSnapshot checked = tables.check(one);
 
         assertThat(tables.load(one).table()).isSameAs(checked.table());
@@ -43,7 +43,7 @@ class SnapshotTablesTest {
     }
 
     @Test
-    void itIsForgottenWhenAnotherOneIsLoaded() throws IOException {
+    void checkedTableIsDroppedWhenAnotherIsLoaded() throws IOException {
         LoadedSnapshot checked = tables.check(one);
 
         assertThat(tables.load(other).table()).isNotSameAs(checked.table());

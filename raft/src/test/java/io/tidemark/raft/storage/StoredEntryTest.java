@@ -10,7 +10,7 @@ class StoredEntryTest {
 
     /** JRaft's decoder throws for an address that is none. */
     @Test
-    void aFlippedBitInAMembersPortIsToldAsAnyOtherCorruption() {
+    void flippedBitInAMembersPortFailsTheChecksum() {
         byte[] stored = StoredEntry.encode(LogFixture.configuration(1, 1, new PeerId("127.0.0.1", 7)));
         int port = new String(stored, ISO_8859_1).indexOf(":7") + 1;
         stored[port] ^= 0x40;
@@ -20,7 +20,7 @@ class StoredEntryTest {
 
     /** JRaft's decoder of its version 1, which some damage leads to, makes a list as long as the bytes say. */
     @Test
-    void aFlippedFirstByteTakesNoMemory() {
+    void flippedFirstByteCausesNoLargeAllocation() {
         byte[] stored = StoredEntry.encode(LogFixture.configuration(1, 1, new PeerId("127.0.0.1", 7)));
         stored[0] = (byte) 0xB8;
 
@@ -28,7 +28,7 @@ class StoredEntryTest {
     }
 
     @Test
-    void aConfigurationWithoutMembersIsNone() {
+    void configurationWithoutMembersIsRejected() {
         assertThat(StoredEntry.decode(1, StoredEntry.encode(LogFixture.configuration(1, 1)), 0)
                         .entry())
                 .isNull();

@@ -107,7 +107,7 @@ class TidemarkServiceFactoryTest {
     }
 
     @Test
-    void tellsWhyJRaftDidNotStart() throws Exception {
+    void reportsWhyJRaftDidNotStart() throws Exception {
         for (int i = 0; i < 3; i++) {
             start(i);
         }

@@ -32,7 +32,7 @@ class TwoBlockFileTest {
     }
 
     @Test
-    void eachWriteIsReadBackByAnotherOne() throws IOException {
+    void eachWriteIsReadBackAfterReopening() throws IOException {
         for (int term = 1; term <= 5; term++) {
             write(term);
             assertThat(reopened().read()).containsExactly(Map.entry("term", Integer.toString(term)));
@@ -40,7 +40,7 @@ class TwoBlockFileTest {
     }
 
     @Test
-    void goesOnWhereAnotherOneStopped() throws IOException {
+    void writingContinuesAfterReopening() throws IOException {
         write(1);
         write(2);
         reopened().write(Map.of("term", "3"));
@@ -62,7 +62,7 @@ class TwoBlockFileTest {
     }
 
     @Test
-    void readingChangesNothingAndSettlingWritesItOnceMore() throws IOException {
+    void readDoesNotWriteAndSettleRewritesTheSameBytes() throws IOException {
         write(1);
         write(2);
         write(3);
@@ -78,7 +78,7 @@ class TwoBlockFileTest {
     }
 
     @Test
-    void aWriteThatDidNotReachTheDiskLeavesTheOneBefore() throws IOException {
+    void lostWriteLeavesThePreviousValue() throws IOException {
         write(1);
         write(2);
         byte[] before = Files.readAllBytes(path);
@@ -127,7 +127,7 @@ class TwoBlockFileTest {
     }
 
     @Test
-    void whatIsTooLongForABlockIsRejectedAndNothingIsLost() throws IOException {
+    void oversizedValueIsRejectedAndNothingIsLost() throws IOException {
         write(1);
         assertThatThrownBy(() -> file.write(Map.of("term", "7".repeat(BLOCK))))
                 .isInstanceOf(IOException.class)
@@ -136,7 +136,7 @@ class TwoBlockFileTest {
     }
 
     @Test
-    void aFileThatIsNotThereIsToldAsThat() {
+    void missingFileIsReportedAsMissing() {
         assertThatThrownBy(() -> file.read()).isInstanceOf(NoSuchFileException.class);
     }
 

@@ -108,7 +108,7 @@ class VerifiedLogStorageTest {
 
     /** As an entry of term 0 it would have the node vote for one that has less. */
     @Test
-    void anEntryThatIsCorruptedWhileTheLogIsOpenIsNeverTakenForAMissingOne() throws Exception {
+    void entryCorruptedWhileOpenIsNotReportedAsMissing() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 2_000, 1));
@@ -218,7 +218,7 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void lowersTheRecordBeforeASuffixGoes() throws Exception {
+    void lowersTheRecordBeforeTruncatingASuffix() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 10, 1));
@@ -272,7 +272,7 @@ class VerifiedLogStorageTest {
     }
 
     @Test
-    void goesOnBehindAnInstalledSnapshotThatIsAheadOfTheLog() throws Exception {
+    void continuesAfterAnInstalledSnapshotAheadOfTheLog() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 20, 1));
@@ -308,7 +308,7 @@ class VerifiedLogStorageTest {
 
     /** JRaft has looked whether the index is in the log, and would halt the node. */
     @Test
-    void whatWasDroppedCanBeReadUntilItIsRemoved() throws Exception {
+    void droppedEntriesStayReadableUntilRemoved() throws Exception {
         LogFixture fixture = create();
         VerifiedLogStorage log = fixture.open();
         log.appendEntries(entries(1, 100, 1));

@@ -20,7 +20,7 @@ class LivenessTimersTest {
     private static final TimerTask NOTHING = timeout -> {};
 
     @Test
-    void jraftTakesItsTimersFromIt() {
+    void jraftUsesTheseTimers() {
         assertThat(JRaftUtils.raftTimerFactory()).isInstanceOf(LivenessTimers.class);
     }
 
@@ -37,7 +37,7 @@ class LivenessTimersTest {
     }
 
     @Test
-    void aTimerOfItsFiresAndEnds() {
+    void electionTimerFiresAndStops() {
         Timer timer = new LivenessTimers().getElectionTimer(false, "elections");
         CompletableFuture<Boolean> fired = new CompletableFuture<>();
         try {

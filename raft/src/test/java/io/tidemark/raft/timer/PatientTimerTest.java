@@ -45,7 +45,7 @@ class PatientTimerTest {
     }
 
     @Test
-    void aTaskThatComesInTimeRuns() throws Exception {
+    void punctualTaskRuns() throws Exception {
         Timeout timeout = start();
         fireAfter(150);
 
@@ -55,7 +55,7 @@ class PatientTimerTest {
     }
 
     @Test
-    void oneThatComesLateWaitsOnceMoreAndThenRunsHoweverLateItIs() throws Exception {
+    void lateTaskIsPostponedOnlyOnce() throws Exception {
         Timeout timeout = start();
         fireAfter(151);
         assertThat(runs).isZero();
@@ -67,7 +67,7 @@ class PatientTimerTest {
     }
 
     @Test
-    void oneThatIsCancelledWhileItWaitsAgainNeverRuns() throws Exception {
+    void taskCancelledWhilePostponedNeverRuns() throws Exception {
         Timeout timeout = start();
         fireAfter(500);
 

@@ -38,7 +38,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void returnedBatchGoesBackToTheHeadBeforeWhatCameLater() throws InterruptedException {
+    void returnedBatchIsRequeuedBeforeLaterCommits() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit first = commit("first", "a", 1);
         ProposedBatch one = next(ownLog);
@@ -53,7 +53,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void afterAFailureNothingIsProposedUntilAllInFlightIsSettled() throws InterruptedException {
+    void afterAFailureProposalsWaitForInFlightBatchesToSettle() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.follow(OTHER, 1);
         RecordingCommit first = commit("first", "a", 1);
@@ -73,7 +73,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void returnedBatchThatALaterOneOvertookIsRejectedInsteadOfMovingTheOffsetBack() throws InterruptedException {
+    void overtakenReturnedBatchIsRejectedSoNoOffsetMovesBack() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
         RecordingCommit first = commit("first", "a", 1);
@@ -106,7 +106,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void whatAReplacedLeaderSendsBackIsProposedToTheNextInItsOrder() throws InterruptedException {
+    void batchesReturnedByAnOldLeaderAreReproposedInOrder() throws InterruptedException {
         leadership.follow(OTHER, 1);
         RecordingCommit first = commit("first", "a", 1);
         ProposedBatch returned = next(forwarded);
@@ -125,7 +125,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void theOldestBatchTellsHowLongAReplacedLeaderWasSilent() throws InterruptedException {
+    void oldestBatchDeterminesHowLongTheOldLeaderWasSilent() throws InterruptedException {
         restart(8, 1000, 1000);
         leadership.follow(OTHER, 1);
         RecordingCommit first = commit("sent when the leader fell silent", "a", 1);
@@ -143,7 +143,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void whatAFollowerSentGoesBackAsSoonAsThisNodeLeadsNoLonger() throws InterruptedException {
+    void forwardedCommitIsReturnedOnLossOfLeadership() throws InterruptedException {
         leadership.lead(3);
         assertThat(batcher.pause(Duration.ofSeconds(10))).isTrue();
         BlockingQueue<ForwardReply> replies = new LinkedBlockingQueue<>();
@@ -158,7 +158,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void whatIsInFlightToALeaderThatIsReplacedForItsSilenceIsGivenUp() throws InterruptedException {
+    void batchInFlightToASilentReplacedLeaderHasAnUnknownOutcome() throws InterruptedException {
         leadership.follow(OTHER, 1);
         RecordingCommit orphan = commit("orphan", "a", 1);
         ProposedBatch batch = next(forwarded);
@@ -187,7 +187,7 @@ class BatcherFailoverTest extends BatcherFixture {
     }
 
     @Test
-    void nothingTakesAnotherRouteWhileSomethingIsInFlightOnTheOld() throws InterruptedException {
+    void routeChangesOnlyAfterInFlightBatchesComplete() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
         RecordingCommit inFlight = commit("under way", "a", 1);

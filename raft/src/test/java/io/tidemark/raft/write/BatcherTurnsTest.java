@@ -67,7 +67,7 @@ class BatcherTurnsTest {
     }
 
     @RepeatedTest(4)
-    void everyCommitCompletesOnceAndThoseOfOneThreadStayInOrder() throws Exception {
+    void everyCommitCompletesOnceAndInPerThreadOrder() throws Exception {
         System.out.printf("BatcherTurnsTest: -Dtidemark.test.seed=%d%n", seed);
         Random random = new Random(seed);
         leadership.lead(1);
@@ -109,7 +109,7 @@ class BatcherTurnsTest {
 
     /** Each round ends in silence, so no later commit wakes the batcher for one that it has overlooked. */
     @Test
-    void noCommitIsLeftWaitingWhenNothingComesBehindIt() throws Exception {
+    void lastQueuedCommitIsAlwaysProposed() throws Exception {
         leadership.lead(1);
         ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
         try (OffsetCommitBatcher batcher = start(1)) {

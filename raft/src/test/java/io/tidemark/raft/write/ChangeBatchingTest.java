@@ -58,7 +58,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aChangeKeepsItsPlaceAmongTheCommitsAndIsInFlightAlone() throws InterruptedException {
+    void changeKeepsItsOrderAndIsInFlightAlone() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit before = commit("a", 1);
         ProposedBatch one = next(ownLog);
@@ -81,7 +81,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void commitsToAPositionThatWasResetAreRejectedUntilItIsLetGo() throws InterruptedException {
+    void commitsToAResetPositionAreRejectedUntilItIsReleased() throws InterruptedException {
         leadership.lead(1);
         RecordingChange reset = change(reset("a", 5));
         RecordingCommit early = commit("a", 9);
@@ -139,7 +139,7 @@ class ChangeBatchingTest extends BatcherFixture {
 
     /** Its own table may not know yet that the position was let go. */
     @Test
-    void aFollowerSendsACommitToAHeldPositionAloneAndLetsTheLeaderJudge() throws InterruptedException {
+    void followerForwardsACommitToAHeldPositionInItsOwnBatch() throws InterruptedException {
         table.apply(
                 ++index,
                 1,
@@ -200,7 +200,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void positionsAreLetGoBesideOtherEntries() throws InterruptedException {
+    void releaseIsInFlightTogetherWithOtherEntries() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit commit = commit("a", 1);
         ProposedBatch one = next(ownLog);
@@ -217,7 +217,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void ofChangesThatLookAtEveryRowFewMayWait() {
+    void queuedFullScanChangesAreLimited() {
         List<RecordingChange> deletes = new ArrayList<>();
         for (int i = 0; i < 5; i++) {
             deletes.add(change(TableChange.delete(new RowSelection("", "group", ""))));
@@ -227,7 +227,7 @@ class ChangeBatchingTest extends BatcherFixture {
 
     /** Or the follower would propose the first one again behind a later commit to the same position, which it may not. */
     @Test
-    void whatAFollowerSentBehindABatchThatGoesBackGoesBackToo() throws InterruptedException {
+    void forwardedBatchesAfterARejectedOneAreReturned() throws InterruptedException {
         leadership.lead(1);
         change(reset("a", 5));
         apply(next(ownLog));
@@ -254,7 +254,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aRejectionInPartIsFinalForOneCommitAndSendsSeveralBack() {
+    void partialRejectionFailsASingleCommitButRequeuesSeveral() {
         List<ProposedBatch.Outcome> outcomes = new ArrayList<>();
         CommitForwarder forwarder = new CommitForwarder(
                 "group",
@@ -293,7 +293,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aFollowerSendsAChangeToTheLeaderAndALeaderTakesItInItsTermOnly() throws InterruptedException {
+    void changeIsForwardedAndAcceptedOnlyInTheLeadersTerm() throws InterruptedException {
         leadership.follow(OTHER, 3);
         RecordingChange change = change(TableChange.delete(new RowSelection("a", "", "")));
         ProposedBatch sent = next(forwarded);
@@ -316,7 +316,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aChangeThatCameBackIsProposedAgainInItsPlace() throws InterruptedException {
+    void returnedChangeIsReproposedInOrder() throws InterruptedException {
         leadership.lead(1);
         RecordingChange change = change(reset("a", 5));
         RecordingCommit behind = commit("b", 1);
@@ -332,7 +332,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aCloneOrAResetThatTheTableHasNoRoomForIsRejected() throws InterruptedException {
+    void cloneOrResetBeyondTheTablesCapacityIsRejected() throws InterruptedException {
         restart(8, 10_000, 3);
         leadership.lead(1);
         commit("a", 1);
@@ -353,7 +353,7 @@ class ChangeBatchingTest extends BatcherFixture {
     }
 
     @Test
-    void aCloneForWhichThereIsNoMemoryIsRejectedThoughTheTableHasSome() throws InterruptedException {
+    void cloneLargerThanTheRemainingHeapIsRejected() throws InterruptedException {
         leadership.lead(1);
         commit("a", 1);
         apply(next(ownLog));

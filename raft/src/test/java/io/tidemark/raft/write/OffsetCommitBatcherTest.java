@@ -40,7 +40,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void commitsShareAnEntryWhenTheFirstBurstEndsThoughNothingIsInFlight() throws InterruptedException {
+    void commitsShareAnEntryUntilTheFirstBurstEnds() throws InterruptedException {
         leadership.lead(1);
         commit("nothing else is to wake it up", "a", 1);
         next(ownLog).applied(1, 1);
@@ -63,7 +63,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void whoBringsAFewCommitsWhileTheBatcherSleepsProposesThem() throws InterruptedException {
+    void submitterProposesSmallBatchesInlineWhileTheBatcherIsIdle() throws InterruptedException {
         leadership.lead(1);
         long revision = 0;
         for (int i = 0; i < 1_000 && !proposers.contains(Thread.currentThread()); i++) {
@@ -90,7 +90,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
 
     /** A leader that refuses a batch because of a position that this node's table knows nothing of does not say which. */
     @Test
-    void ofABatchThatIsRejectedInPartAllButTheGuiltyAreCommitted() throws InterruptedException {
+    void partlyRejectedBatchCommitsItsValidCommits() throws InterruptedException {
         assertThat(batcher.pause(Duration.ofSeconds(10))).isTrue();
         List<RecordingCommit> commits = Stream.of("a", "b", "guilty", "d")
                 .map(topic -> commit(topic, topic, 1))
@@ -120,7 +120,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void equalPositionsKeepTheLastAndAllWhoWaitGetAResult() throws InterruptedException {
+    void lastDuplicatePositionWinsAndAllWaitersComplete() throws InterruptedException {
         leadership.lead(1);
         commit("fills the window", "a", 1);
         ProposedBatch one = next(ownLog);
@@ -135,7 +135,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void ofEachBatchItIsToldOnceForHowLongItsFirstCommitWaited() throws InterruptedException {
+    void eachBatchReportsItsQueueAndLogTimeOnce() throws InterruptedException {
         leadership.lead(1);
         commit("fills the window", "a", 1);
         ProposedBatch one = next(ownLog);
@@ -155,7 +155,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void commitThatTheLogDoesNotCompleteIsToldSoAfterItsTime() throws InterruptedException {
+    void commitTimesOutIfTheLogDoesNotRespond() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit stuck = commit("stuck", "a", 1);
         next(ownLog);
@@ -182,7 +182,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void newPositionBeyondTheTablesBoundIsRejectedAndAKnownOneIsNot() throws InterruptedException {
+    void positionLimitRejectsOnlyNewPositions() throws InterruptedException {
         requireRoomForOnePosition(1);
     }
 
@@ -203,13 +203,13 @@ class OffsetCommitBatcherTest extends BatcherFixture {
 
     /** All nodes would run out of memory at the same entry, and again at each start. */
     @Test
-    void newPositionBeyondTheMemoryIsRejectedAndAKnownOneIsNot() throws InterruptedException {
+    void heapLimitRejectsOnlyNewPositions() throws InterruptedException {
         heapBytesMax = 1;
         requireRoomForOnePosition(1000);
     }
 
     @Test
-    void whatComesWhileItDrainsIsRejectedForCertainAndWhatCameBeforeGetsAResponse() throws Exception {
+    void drainRejectsNewCommitsAndCompletesEarlierOnes() throws Exception {
         leadership.lead(1);
         RecordingCommit inFlight = commit("under way", "a", 1);
         ProposedBatch one = next(ownLog);
@@ -235,7 +235,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void closeRejectsWhatWaitsAndTellsWhatIsInFlightThatItsOutcomeIsUnknown() throws InterruptedException {
+    void closeRejectsQueuedCommitsAndFailsInFlightOnesAsUnknown() throws InterruptedException {
         leadership.lead(1);
         RecordingCommit inFlight = commit("under way", "a", 1);
         next(ownLog);
@@ -245,7 +245,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void closeCompletesWhatWasReturnedWhileOthersWereInFlight() throws InterruptedException {
+    void closeRejectsAReturnedBatchWhileAnotherIsInFlight() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
         RecordingCommit first = commit("first", "a", 1);
@@ -257,7 +257,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     }
 
     @Test
-    void oneThatCannotBeToldDoesNotKeepTheResponseFromTheOthers() throws InterruptedException {
+    void throwingListenerDoesNotBlockOtherResults() throws InterruptedException {
         leadership.lead(1);
         commit("fills the window", "z", 1);
         ProposedBatch one = next(ownLog);

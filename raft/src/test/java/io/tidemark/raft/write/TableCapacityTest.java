@@ -10,7 +10,7 @@ class TableCapacityTest {
     private final OffsetTable table = new OffsetTable();
 
     @Test
-    void itIsAsFullAsTheBoundThatIsNearerAndOneWhenCommitsCreateNoPosition() {
+    void fillRatioFollowsTheNearerLimit() {
         table.apply(1, 1, 0, editor -> {
             for (int queueId = 0; queueId < 5; queueId++) {
                 editor.put("orders@billing", queueId, 1);
@@ -27,7 +27,7 @@ class TableCapacityTest {
     }
 
     @Test
-    void itIsNearlyFullAsLongAsCommitsMayFillItsMemory() {
+    void isNearlyFullWhileCommitsCouldExhaustTheHeap() {
         assertThat(new TableCapacity(table, 100, 1 << 20).isNearlyFull(50)).isFalse();
         assertThat(new TableCapacity(table, 100, 1 << 10).isNearlyFull(50)).isTrue();
         assertThat(new TableCapacity(table, 100, 0).isNearlyFull(50))

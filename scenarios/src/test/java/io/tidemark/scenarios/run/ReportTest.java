@@ -24,7 +24,7 @@ class ReportTest {
         "2000, 1, 0,  false, true",
         "0,    0, 0,  false, true"
     })
-    void aSkipAlwaysFailsAndARatioOnlyIfTimingIsJudged(
+    void skipAlwaysFailsAndRatioOnlyIfTimingIsEnforced(
             int consumed, int skipped, int duplicates, boolean judgeTiming, boolean fails) {
         Report report = new Report("restart", judgeTiming, new PrintWriter(output));
 

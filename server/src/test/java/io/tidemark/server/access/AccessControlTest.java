@@ -41,7 +41,7 @@ class AccessControlTest {
     }
 
     @Test
-    void whoSignedIsKnownAndMayDoWhatTheFileSays() throws Exception {
+    void signedRequestGetsItsAccountsPermissions() throws Exception {
         Caller caller = access.identify(signed("billing", SECRET), SOMEBODY);
 
         assertThat(caller).isEqualTo(new Caller("billing", "10.0.0.7", ""));
@@ -54,7 +54,7 @@ class AccessControlTest {
     }
 
     @Test
-    void whoDidNotIsRejectedAndNotToldWhetherThereIsSuchAnAccount() {
+    void badSignatureIsRejectedWithoutRevealingWhetherTheAccountExists() {
         assertThatThrownBy(() ->
                         access.identify(RemotingCommand.request(RequestCode.NODE_STATUS, 1, ExtFields.EMPTY), SOMEBODY))
                 .hasMessageStartingWith("the request is not signed");
@@ -65,7 +65,7 @@ class AccessControlTest {
     }
 
     @Test
-    void requestsWithoutASignatureMayDoWhatAnonymousMay() throws Exception {
+    void unsignedRequestGetsTheAnonymousPermissions() throws Exception {
         replace(BILLING + "anonymous.*@open=COMMIT");
         access.refresh();
         RemotingCommand request = RemotingCommand.request(RequestCode.NODE_STATUS, 1, ExtFields.EMPTY);
@@ -91,7 +91,7 @@ class AccessControlTest {
     }
 
     @Test
-    void whoIsRejectedForADenyIsToldSo() throws Exception {
+    void rejectionMentionsAMatchingDenyEntry() throws Exception {
         replace(BILLING + "billing.*@*=GET\nbilling.*@payroll=DENY");
         access.refresh();
 
@@ -103,7 +103,7 @@ class AccessControlTest {
     }
 
     @Test
-    void aChangedFileCountsAndABrokenOneDoesNot() throws Exception {
+    void changedFileIsReloadedAndABrokenOneIgnored() throws Exception {
         replace("audit.secretKey=" + SECRET);
         access.refresh();
         assertThat(access.identify(signed("audit", SECRET), SOMEBODY).account()).isEqualTo("audit");
@@ -130,7 +130,7 @@ class AccessControlTest {
     }
 
     @Test
-    void aFileThatEverybodyCanReadIsATrouble() throws Exception {
+    void worldReadableFileRaisesAWarning() throws Exception {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
         access.refresh();
         assertThat(troubles.lines()).singleElement().asString().contains("IS WORLD-READABLE", "chmod 600");
@@ -141,7 +141,7 @@ class AccessControlTest {
     }
 
     @Test
-    void withoutAFileEverybodyMayDoEverything() throws Exception {
+    void everythingIsAllowedWithoutAnAccountsFile() throws Exception {
         AccessControl open = AccessControl.open();
         Caller caller = open.identify(signed("billing", "whatever it is"), SOMEBODY);
 

@@ -69,7 +69,7 @@ class AccountsClientTest {
     }
 
     @Test
-    void anAccountDoesWhatItMayAndHearsWhatItLacks() throws Exception {
+    void accountIsLimitedToItsPermissionsAndErrorsNameTheMissingOne() throws Exception {
         Path secret = Files.writeString(directory.resolve("secret"), SECRET + "\n");
         try (TidemarkClient billing =
                 client().credentials(Credentials.read("billing", secret)).build()) {
@@ -90,7 +90,7 @@ class AccountsClientTest {
     }
 
     @Test
-    void whoDoesNotSignOrWronglyIsToldSoAtOnce() throws Exception {
+    void missingOrWrongSignatureFailsAtOnce() throws Exception {
         try (TidemarkClient anonymous = client().build();
                 TidemarkClient forger = client().credentials(new Credentials("billing", "forged by a thief"))
                         .build()) {
@@ -110,7 +110,7 @@ class AccountsClientTest {
     }
 
     @Test
-    void anAccountWithTooManyConnectionsHearsItAndKeepsThoseItHas() throws Exception {
+    void connectionLimitRejectsNewConnectionsAndKeepsExistingOnes() throws Exception {
         LimitSettings limits = new LimitSettings(0, 1, 0, 0, 0, Long.MAX_VALUE, 0);
         Path accounts = directory.resolve("accounts.conf");
         try (ServedStore limited = new ServedStore(
@@ -130,7 +130,7 @@ class AccountsClientTest {
     }
 
     @Test
-    void anAccountAtItsLimitMakesNoPositionsAndMovesThoseThatThereAre() throws Exception {
+    void accountAtItsLimitCanOnlyMoveExistingPositions() throws Exception {
         AtomicInteger queueId = new AtomicInteger();
         try (TidemarkConnection billing = TidemarkConnection.open(
                 address, LONG, Optional.empty(), Optional.of(new Credentials("billing", SECRET)))) {

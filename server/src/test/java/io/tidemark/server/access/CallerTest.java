@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class CallerTest {
 
     @Test
-    void isWhoeverSitsAtAnAddressWhateverThePort() throws UnknownHostException {
+    void callerIsIdentifiedByAddressWithoutPort() throws UnknownHostException {
         Caller caller = Caller.at(new InetSocketAddress(InetAddress.getByAddress("host", new byte[] {10, 0, 0, 7}), 1));
 
         assertThat(caller.address()).isEqualTo("10.0.0.7");
@@ -19,7 +19,7 @@ class CallerTest {
     }
 
     @Test
-    void ofAConnectionThatEndedAtOnceIsNotTheNodeItself() {
+    void callerWithoutAnAddressIsNotTheNodeItself() {
         assertThat(Caller.at(null)).isNotEqualTo(Caller.NODE);
     }
 }

@@ -64,7 +64,7 @@ class RocketMqAccountsTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void aConsumerCommitsAndReadsWhatItsAccountMay(SerializeType type) throws Exception {
+    void consumerCommitsAndReadsWithinItsPermissions(SerializeType type) throws Exception {
         int queueId = type.getCode();
         assertThat(CLIENT.invokeSync(address, commit(type, "billing", queueId, 17), TIMEOUT_MILLIS)
                         .getCode())
@@ -81,7 +81,7 @@ class RocketMqAccountsTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void whatItsAccountMayNotIsRejectedWithTheReason(SerializeType type) throws Exception {
+    void forbiddenRequestIsRejectedWithTheReason(SerializeType type) throws Exception {
         RemotingCommand response = CLIENT.invokeSync(address, commit(type, "payroll", 0, 1), TIMEOUT_MILLIS);
 
         assertThat(response.getCode()).isEqualTo(16);
@@ -89,7 +89,7 @@ class RocketMqAccountsTest {
     }
 
     @Test
-    void toolsSignLikewise() throws Exception {
+    void adminToolsSignTheirRequests() throws Exception {
         MessageQueue queue = new MessageQueue("orders", ServedStore.BROKER, 7);
         DefaultMQAdminExt tool =
                 new DefaultMQAdminExt(new AclClientRPCHook(new SessionCredentials("ops", SECRET)), TIMEOUT_MILLIS);

@@ -31,7 +31,7 @@ class AuditLogTest {
     }
 
     @Test
-    void manyDifferentRejectionsShareALineSoThatNobodyFillsTheFiles() {
+    void floodOfDistinctRejectionsIsSummarized() {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO)) {
             try (FakeOffsetStore store = new FakeOffsetStore();
                     AuditLog log = new AuditLog(store)) {
@@ -48,7 +48,7 @@ class AuditLogTest {
     }
 
     @Test
-    void aStepThatIsAskedForUntilItIsDoneHasOneLineAndTheNextStepItsOwn() {
+    void repeatedRequestsForOneStepShareALine() {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO)) {
             try (FakeOffsetStore store = new FakeOffsetStore();
                     AuditLog log = new AuditLog(store)) {
@@ -77,7 +77,7 @@ class AuditLogTest {
     }
 
     @Test
-    void aStrangerWithManyNamesHidesNobodyElsesRejection() {
+    void floodOfAccessKeysDoesNotHideOtherRejections() {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO)) {
             try (FakeOffsetStore store = new FakeOffsetStore();
                     AuditLog log = new AuditLog(store)) {
@@ -101,7 +101,7 @@ class AuditLogTest {
     }
 
     @Test
-    void whatComesFasterThanItCanBeWrittenIsCountedAndTakesNoMemory() throws InterruptedException {
+    void eventsBeyondTheQueueAreCountedAndDropped() throws InterruptedException {
         CountDownLatch writing = new CountDownLatch(1);
         CountDownLatch diskIsSlow = new CountDownLatch(1);
         AppenderBase<ILoggingEvent> slow = new AppenderBase<>() {
@@ -141,7 +141,7 @@ class AuditLogTest {
     }
 
     @Test
-    void whoBootstrappedAClusterWhileTheNodeWasStoppedIsWrittenBeforeTheNodeMayForgetIt() {
+    void offlineBootstrapIsLoggedSynchronously() {
         try (CapturedLog written = new CapturedLog(AuditLog.LOGGER, Level.INFO);
                 FakeOffsetStore store = new FakeOffsetStore();
                 AuditLog log = new AuditLog(store)) {
@@ -157,7 +157,7 @@ class AuditLogTest {
     }
 
     @Test
-    void theDistributionsSettingsOfTheLogKeepItInFilesOfItsOwn(@TempDir Path logs) throws Exception {
+    void shippedLogConfigurationWritesSeparateAuditFiles(@TempDir Path logs) throws Exception {
         LoggerContext context = new LoggerContext();
         context.setMDCAdapter(new LogbackMDCAdapter());
         context.putProperty("logging.path", logs.toString());

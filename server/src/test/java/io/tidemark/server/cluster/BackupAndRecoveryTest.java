@@ -58,7 +58,7 @@ class BackupAndRecoveryTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void aClusterIsBackedUpWhileItServesAndComesBackFromOneNodeAndFromAFile() throws Exception {
+    void liveClusterIsBackedUpAndRestoredFromANodeAndFromAFile() throws Exception {
         LocalCluster cluster = clusters.create(directory.resolve("cluster"), 3);
         // An election that a busy machine brings about would take the leader's part away from the one that is killed.
         cluster.set("electionTimeoutMillis", "2000");

@@ -74,7 +74,7 @@ class ClientProtocolTest {
     }
 
     @Test
-    void theLoadOfTheFaultsPipelinesReadsAndTheyPassTheCheckersAcrossAFailover() {
+    void pipelinedReadsPassTheCheckersAcrossAFailover() {
         LocalCluster cluster = clusters.formed(directory);
         Observations observations = new Observations(1_000_000);
         try (ClientLoad load = ClientLoad.start(cluster, "orders", LoadShape.LIGHT, observations, new Random(1))) {

@@ -145,7 +145,7 @@ class ClusterIdentityTest {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void aFirstStartInWhichOneNodeComesAMinuteLateWorks() throws Exception {
+    void bootstrapSucceedsWithOneNodeAMinuteLate() throws Exception {
         await("a minute has passed")
                 .atMost(LATE.multipliedBy(2))
                 .until(() -> System.nanoTime() - waitingSinceNanos >= LATE.toNanos());

@@ -43,7 +43,7 @@ class FullLogDiskTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void aNodeWhoseLogCannotBeWrittenEndsAndARestartHealsItWhenThereIsSpace() throws Exception {
+    void nodeExitsOnAFullLogDiskAndRecoversOnceThereIsSpace() throws Exception {
         LocalCluster cluster = clusters.create(directory, 3);
         ClusterNode full = cluster.node("n2");
         Path disk = disks.mount(log(full), DISK_MEGABYTES);

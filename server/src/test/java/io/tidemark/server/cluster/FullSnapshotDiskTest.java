@@ -47,7 +47,7 @@ class FullSnapshotDiskTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void theLastGoodFilesStayAndTheNodeServesAndVotesUntilItCanSaveAgain() throws Exception {
+    void nodeKeepsItsLastFilesAndServesUntilItCanSaveAgain() throws Exception {
         LocalCluster cluster = clusters.create(directory, 3);
         ClusterNode full = cluster.node("n2");
         Path disk = disks.mount(full.data(), 4);

@@ -43,7 +43,7 @@ class HungDiskTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void aLeaderHandsOverOnlyOnceTheOthersCanDoWithoutItsDisk() throws Exception {
+    void leaderWithAHungDiskTransfersOnlyOnceTheOthersFormAQuorum() throws Exception {
         assumeTrue(Requirement.STRACE.isMet(), "needs " + Requirement.STRACE.what());
         LocalCluster cluster = clusters.create(directory, 3);
         cluster.set("electionTimeoutMillis", "1500");
@@ -69,7 +69,7 @@ class HungDiskTest {
     }
 
     @Test
-    void aLeaderHandsOverThoughItsQueueOfWritesIsFull() throws Exception {
+    void leaderTransfersLeadershipDespiteAFullWriteQueue() throws Exception {
         assumeTrue(Requirement.STRACE.isMet(), "needs " + Requirement.STRACE.what());
         LocalCluster cluster = clusters.create(directory, 3);
         cluster.set("electionTimeoutMillis", "3000"); // three of them to fill it

@@ -46,7 +46,7 @@ class IncidentPageTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void stalledGroupComesFirstAndItsResetShowsWhoWhyAndTheUndoCommand() throws Exception {
+    void stalledGroupComesFirstAndItsResetShowsAuthorReasonAndUndo() throws Exception {
         assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
         LocalCluster cluster = clusters.create(directory, 3);
         ClusterNode leader = cluster.form();

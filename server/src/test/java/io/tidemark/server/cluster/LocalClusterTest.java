@@ -26,7 +26,7 @@ class LocalClusterTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void whatOneNodeTookEveryNodeReturnsAlsoAfterAnOrderedRestart() throws Exception {
+    void commitIsReadableOnEveryNodeEvenAfterAGracefulRestart() throws Exception {
         LocalCluster cluster = clusters.formed(directory);
         PositionKey key = PositionKey.of("", "orders", "billing", 0);
         try (TidemarkConnection connection = cluster.node("n1").connect()) {

@@ -67,7 +67,7 @@ class MonitoredClusterTest {
     }
 
     @Test
-    void aKilledNodeIsMissedAndWhoIsLeftAloneIsLiveAndNotReady() throws Exception {
+    void killedNodeIsReportedAndTheLastNodeIsLiveButNotReady() throws Exception {
         LocalCluster cluster = clusters.create(directory, 3);
         ClusterNode first = cluster.node("n1");
         first.startForming();

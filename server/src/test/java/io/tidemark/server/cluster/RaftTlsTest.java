@@ -33,7 +33,7 @@ class RaftTlsTest {
     final LocalClusters clusters = new LocalClusters();
 
     @Test
-    void nodesWithCertificatesFailOverAndNobodyElseIsTakenForOne() throws Exception {
+    void certifiedNodesFailOverAndRejectUntrustedPeers() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         CertificateAuthority stranger = CertificateAuthority.create(directory.resolve("stranger"));
         LocalCluster cluster = clusters.create(directory, 3);
@@ -69,7 +69,7 @@ class RaftTlsTest {
     }
 
     @Test
-    void whoWasRemovedIsRejectedAndWhoWasAwayLetsTheNewLeaderIn() throws Exception {
+    void removedNodeIsRejectedAndAReturningNodeAdmitsTheNewLeader() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
         LocalCluster cluster = clusters.create(directory, List.of("127.0.0.1", "127.0.0.2", "127.0.0.3"));
         for (ClusterNode node : cluster.nodes()) {

@@ -38,7 +38,7 @@ class RejectedBeforeTheLogTest {
     private final WireRequests requests = new WireRequests();
 
     @Test
-    void whatIsBeyondTheBoundsIsRejectedByNameAndTheLogDoesNotGrow() throws Exception {
+    void requestBeyondTheLimitsIsRejectedAndTheLogDoesNotGrow() throws Exception {
         LocalCluster cluster = clusters.formed(directory);
         await("a commit")
                 .atMost(ClusterNode.PATIENCE)

@@ -48,7 +48,7 @@ class RocketMqClusterTest {
     /** A client names the broker of its queue in each request; one cluster may hold the offsets of several. */
     @Test
     @Tag("slow")
-    void aBrokerThatIsTheClustersOwnMakesRocketMqsTableAndAnotherStandsBesideIt() throws Exception {
+    void rocketMqTableHasOnlyTheDefaultBrokersPositions() throws Exception {
         LocalCluster cluster = clusters.create(directory, 3);
         cluster.set("brokerName", "broker-a");
         cluster.form();
@@ -75,7 +75,7 @@ class RocketMqClusterTest {
     /** Its consumers would be told that they have no offset, and start from the end of their queues. */
     @Test
     @Tag("slow")
-    void aNodeRejectsTheNameOfABrokerThatItHasPositionsOfAlready() throws Exception {
+    void nodeRejectsABrokerNameThatAlreadyHasPositions() throws Exception {
         LocalCluster cluster = clusters.create(directory, 1);
         cluster.form();
         ClusterNode node = cluster.awaitLeader();
@@ -89,7 +89,7 @@ class RocketMqClusterTest {
     }
 
     @Test
-    void everyNodeTakesSyncAndOnewayCommitsInBothHeaderModesAndEveryNodeReturnsThem() throws Exception {
+    void everyNodeServesSyncAndOnewayCommitsInBothHeaderModes() throws Exception {
         LocalCluster cluster = clusters.formed(directory);
         for (ClusterNode node : cluster.nodes()) {
             for (SerializeType type : SerializeType.values()) {

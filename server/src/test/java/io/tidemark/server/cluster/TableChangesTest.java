@@ -56,7 +56,7 @@ class TableChangesTest {
     }
 
     @Test
-    void aGroupDeletedThroughAFollowerStaysDeletedAfterAFailoverAndAFullRestart() throws Exception {
+    void deletedGroupStaysDeletedAfterAFailoverAndAFullRestart() throws Exception {
         LocalCluster cluster = clusters.formed(directory);
         ClusterNode leader = cluster.awaitAllFollow();
         ClusterNode follower = cluster.others(leader).get(0);

@@ -94,7 +94,7 @@ class ApiResourcesTest {
     }
 
     @Test
-    void pagesOfASearchPutTogetherAreAllGroupsThatContainIt() throws Exception {
+    void searchPagesTogetherListAllMatchingGroups() throws Exception {
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
         for (int i = 10; i < 30; i++) {
             batch.add("", "orders", (i % 2 == 0 ? "Billing-" : "stock-") + i, 0, 1);
@@ -146,7 +146,7 @@ class ApiResourcesTest {
     }
 
     @Test
-    void whatIsWrongIsSaidWithAFittingStatus() throws Exception {
+    void errorsHaveAMessageAndAFittingStatus() throws Exception {
         assertThat(client.get("/api/v1/groups/nobody").statusCode()).isEqualTo(404);
         assertThat(client.get("/api/v1/groups/a@b").statusCode()).isEqualTo(400);
         assertThat(client.get("/api/v1/groups?max=0").body()).isEqualTo("{\"error\":\"max=0, expected 1 to 10000\"}");
@@ -189,7 +189,7 @@ class ApiResourcesTest {
     }
 
     @Test
-    void placesForLargeResponsesAreGivenBack() throws Exception {
+    void permitsForLargeResponsesAreReleased() throws Exception {
         commit(CommitOffsetsBody.builder().add("", "orders", "billing", 0, 1));
 
         for (int i = 0; i < 10; i++) {

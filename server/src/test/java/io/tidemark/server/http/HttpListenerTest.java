@@ -72,7 +72,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void headIsServedAsGetIsButWithoutTheBody() throws Exception {
+    void headIsLikeGetWithoutABody() throws Exception {
         HttpResponse<String> get = client.get("/echo");
         HttpResponse<String> head = client.send("HEAD", "/echo");
 
@@ -91,7 +91,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void whatIsNotThereAndWhatIsWrongIsSaid() throws Exception {
+    void unknownPathsAndInvalidRequestsAreReported() throws Exception {
         assertThat(client.get("/nothing").statusCode()).isEqualTo(404);
         assertThat(client.get("/").body()).isEqualTo("root");
         assertThat(client.get("/strict?mox=1").statusCode()).isEqualTo(400);
@@ -103,7 +103,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void requestsThatComeAtOnceGetResponsesInTheirOrder() throws Exception {
+    void pipelinedRequestsGetResponsesInOrder() throws Exception {
         String first = "GET /echo/1 HTTP/1.1\r\nHost: localhost\r\n\r\n";
         String second = "GET /echo/2 HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
 
@@ -112,7 +112,7 @@ class HttpListenerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"hello\r\n\r\n", "GET /%zz HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n"})
-    void whatIsNoRequestIsSaidToBeNone(String nonsense) throws Exception {
+    void malformedRequestIsRejected(String nonsense) throws Exception {
         assertThat(exchange(nonsense))
                 .startsWith("HTTP/1.1 400 Bad Request\r\n")
                 .contains("\"error\":");
@@ -121,7 +121,7 @@ class HttpListenerTest {
     /** All places, or all of the client's own address: each may have half of them. */
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.2 127.0.0.3", "127.0.0.1"})
-    void whoSaysNothingKeepsNobodyOut(String addresses) throws Exception {
+    void silentConnectionsDoNotLockOutOtherClients(String addresses) throws Exception {
         List<Socket> silent = new ArrayList<>();
         try {
             for (String address : addresses.split(" ", -1)) {
@@ -166,7 +166,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void clientsThatDoNotFinishTheirRequestsHoldUpNobodyElse() throws Exception {
+    void unfinishedRequestsDoNotBlockOtherClients() throws Exception {
         List<Socket> slow = new ArrayList<>();
         try {
             for (int i = 0; i < 20; i++) {
@@ -184,7 +184,7 @@ class HttpListenerTest {
     }
 
     @Test
-    void whoDoesNotFinishARequestIsCutOff() {
+    void clientWithAnUnfinishedRequestIsDisconnected() {
         HttpRouter router = new HttpRouter(Map.of(), new ServedHosts(false, ""), HttpAuthentication.OFF);
         EmbeddedChannel slow = new EmbeddedChannel(new HttpServerCodec(), new HttpConnection(router, Runnable::run));
 

@@ -69,7 +69,7 @@ class HttpTlsTest {
     }
 
     @Test
-    void whoHasACertificateIsServedAndNobodyElse() throws Exception {
+    void onlyClientsWithACertificateAreServed() throws Exception {
         TlsFiles prometheus = authority.issue("prometheus");
         TlsFiles stranger =
                 CertificateAuthority.create(directory.resolve("stranger")).issue("prometheus");

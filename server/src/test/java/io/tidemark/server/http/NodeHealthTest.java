@@ -48,7 +48,7 @@ class NodeHealthTest {
     }
 
     @Test
-    void aNodeIsReadyOnceALinearizableReadWasLetThrough() throws Exception {
+    void nodeIsReadyAfterALinearizableRead() throws Exception {
         assertThat(client.get("/health/ready").statusCode()).isEqualTo(503);
         assertThat(client.get("/health/ready").body())
                 .isEqualTo("{\"ready\":false,\"why\":\"no linearizable read has completed yet\","
@@ -70,7 +70,7 @@ class NodeHealthTest {
     }
 
     @Test
-    void aNodeWhoseReadsAreRejectedIsNotReadyAfterThreeSecondsAndSaysWhy() {
+    void nodeIsNotReadyAfterThreeSecondsOfRejectedReadsAndReportsWhy() {
         becomeReady();
         store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 

@@ -29,14 +29,14 @@ class OffsetRatesTest {
     }
 
     @Test
-    void whatMovedSinceTenSecondsIsToldByTheSecond() {
+    void ratePerSecondIsReportedAfterTenSeconds() {
         assertThat(look(0, 1, 100, 100)).containsExactly(null, null);
         assertThat(look(9, 2, 200, 90)).containsExactly(null, null);
         assertThat(look(1, 3, 225, 80, 7)).containsExactly(12.5, -2.0, null);
     }
 
     @Test
-    void theTimeThatCountsIsTenToTwentySeconds() {
+    void windowIsTenToTwentySeconds() {
         look(0, 1, 0);
         look(10, 2, 1_000);
         assertThat(look(9, 3, 1_000)).containsExactly(52.6);
@@ -45,7 +45,7 @@ class OffsetRatesTest {
     }
 
     @Test
-    void whoComesBackAfterAMinuteBeginsAnew() {
+    void windowRestartsAfterAMinuteWithoutRequests() {
         look(0, 1, 0);
         look(10, 2, 10);
         assertThat(look(60, 3, 1_000)).containsExactly((Double) null);
@@ -53,13 +53,13 @@ class OffsetRatesTest {
     }
 
     @Test
-    void aTableThatIsOlderThanTheOneBeforeIsNotComparedWithIt() {
+    void olderTableIsNotComparedWithANewerOne() {
         look(0, 7, 100);
         assertThat(look(10, 6, 90)).containsExactly((Double) null);
     }
 
     @Test
-    void groupsThatAreNotLookedAtAnyMoreMakeRoom() {
+    void groupsNoLongerViewedAreEvicted() {
         long[] many = new long[60_000];
         rates.look(PAGE, 1, page(1));
         for (int i = 0; i < 5; i++) {

@@ -37,7 +37,7 @@ class PageHistoryTest extends PageInBrowser {
     }
 
     @Test
-    void searchAndGroupViewSayWhenAndByWhomAGroupWasDeleted() throws Exception {
+    void searchAndGroupViewShowTimeAndAuthorOfADeletion() throws Exception {
         ObjectNode deletion =
                 history(new Event(9, NOW, "DELETE", "ops", "10.0.0.7", "retired", 0, 0, 1, changes("billing", -1)));
         page.respond(Map.of("/api/v1/history", deletion, "/api/v1/history/", deletion));

@@ -96,7 +96,7 @@ class PageLayoutTest extends PageInBrowser {
 
     @ParameterizedTest
     @CsvSource({"#group=g, #positions", "#view=cluster, #brokers"})
-    void longTableSaysHowManyRowsAreFolded(String view, String section) throws Exception {
+    void longTableShowsHowManyRowsAreFolded(String view, String section) throws Exception {
         show(view);
 
         browser.awaitText(section, "Show 20 more");

@@ -55,7 +55,7 @@ class PageResourcesTest {
     }
 
     @Test
-    void everyFileThatIsNamedIsThereWithTheTypeThatABrowserWants() throws Exception {
+    void everyReferencedFileIsServedWithItsContentType() throws Exception {
         Deque<String> open = new ArrayDeque<>(named(client.get("/").body()));
         Set<String> seen = new HashSet<>(open);
         while (!open.isEmpty()) {

@@ -134,7 +134,7 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void noticesOfTheLastDayAreShownAsTextAndThoseOfTheLastHourNeedAttention() throws Exception {
+    void showsADaysNoticesAsTextAndFlagsThoseOfTheLastHour() throws Exception {
         page.respond(Map.of(
                 "/api/v1/brokers",
                 new BrokerListBody(
@@ -173,13 +173,13 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void anEmptyTableIsSaid() throws Exception {
+    void emptyTableShowsAMessage() throws Exception {
         show("");
         browser.awaitText("#groups", "No group has committed an offset yet.");
     }
 
     @Test
-    void whatALinkNamesIsShownAsTextAndNeverAsHtml() throws Exception {
+    void linkParametersAreShownAsTextAndNeverAsHtml() throws Exception {
         show("#search=%3Cb%3Ebilling");
         browser.awaitText("#groups", "No group has “<b>billing” in its name.");
         show("#group=%3Cb%3Ebilling");
@@ -198,7 +198,7 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void anElectionIsSaid() throws Exception {
+    void electionIsShown() throws Exception {
         show("");
         JsonNode verdict = browser.evaluate("""
                 const {judge} = await import("/page/verdict.js");
@@ -236,7 +236,7 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void aFaultOfOneLookEndsNoLoop() throws Exception {
+    void pollingContinuesAfterAnError() throws Exception {
         show("");
         JsonNode looks = browser.evaluate("""
                 const {repeat} = await import("/page/repeat.js");
@@ -255,7 +255,7 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void thePercentileIsOfTheCommitsBetweenTwoLooks() throws Exception {
+    void percentileCoversTheCommitsBetweenTwoPolls() throws Exception {
         show("");
         JsonNode seconds = browser.evaluate("""
                 const {commitSeconds} = await import("/page/activity.js");

@@ -78,7 +78,7 @@ class AccountPositionsTest {
     }
 
     @Test
-    void anAccountHasAllThatItMayCommitToWhoeverMadeIt() {
+    void countsEveryPositionThatTheAccountMayCommit() {
         assertThat(positions.of("billing")).isZero();
 
         lookUntil("billing", 3);
@@ -88,7 +88,7 @@ class AccountPositionsTest {
     }
 
     @Test
-    void theTableIsReadAgainWhenItHoldsMoreOrLessAndNotTooOften() {
+    void recountsAfterASizeChangeAtMostEveryTenSeconds() {
         lookUntil("billing", 3);
         nanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
         positions.look();
@@ -107,7 +107,7 @@ class AccountPositionsTest {
     }
 
     @Test
-    void whatOneLostAndAnotherGotIsFoundAfterAMinute() {
+    void recountsAfterAMinuteIfTheSizeIsUnchanged() {
         lookUntil("billing", 3);
         store.deleteAndWait(new RowSelection("orders", "billing", ""));
         commit("orders", "shipping", 0);
@@ -121,7 +121,7 @@ class AccountPositionsTest {
     }
 
     @Test
-    void withoutALimitNothingIsReadAndANewOneIsFound() throws Exception {
+    void countsOnlyOnceAnAccountHasALimit() throws Exception {
         write(ACCOUNTS + "billing.positionsMax=0\n");
         access.refresh();
         positions.look();

@@ -88,7 +88,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void anAccountHasSoManyConnectionsAndOneMoreIsClosedAfterAResponse() {
+    void connectionBeyondTheAccountsLimitIsRejectedAndClosed() {
         ClientLimits limits = limits(new LimitSettings(0, 1, 0, 0, 0, 1, 0));
         EmbeddedChannel first = new EmbeddedChannel();
         EmbeddedChannel second = new EmbeddedChannel();
@@ -119,7 +119,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void whoNoLongerIsConnectedIsNotCountedByWhatItSentBefore() {
+    void closedConnectionDoesNotCountAgainstItsAccount() {
         ClientLimits limits = limits(new LimitSettings(0, 1, 0, 0, 0, 1, 0));
         EmbeddedChannel gone = new EmbeddedChannel();
         ClientLimits.Quota quota = connect(limits, gone);
@@ -131,7 +131,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void anAccountThatCommitsTooFastCostsOthersAtItsAddressNothing() {
+    void accountOverItsRateDoesNotAffectOthersAtItsAddress() {
         ClientLimits limits = limits(new LimitSettings(0, 0, 3, 1, 0, 1, 0));
         ClientLimits.Quota first = connect(limits, new EmbeddedChannel());
         ClientLimits.Quota second = connect(limits, new EmbeddedChannel());
@@ -146,7 +146,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void whatFindsNoRoomTakesNothingOfTheRate() {
+    void commitRejectedForCapacityDoesNotCountAgainstTheRate() {
         ClientLimits limits = limits(new LimitSettings(0, 0, 1, 0, 0, 5, 5));
         ClientLimits.Quota greedy = connect(limits, new EmbeddedChannel());
         ClientLimits.Quota other = connect(limits, new EmbeddedChannel());
@@ -158,7 +158,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void anAddressCreatesPositionsAgainAfterAnHourAndNotByConnectingAnew() {
+    void newPositionQuotaRefillsAfterAnHourAndNotOnReconnect() {
         ClientLimits limits = limits(new LimitSettings(0, 0, 0, 0, 3, 100, 0));
         EmbeddedChannel first = new EmbeddedChannel();
         assertThat(commits(connect(limits, first), ANYBODY)).isEqualTo(3);
@@ -174,7 +174,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void whatIsRejectedForAnotherReasonHasCreatedNothing() {
+    void rateLimitedCommitDoesNotUseTheNewPositionQuota() {
         ClientLimits.Quota quota = connect(limits(new LimitSettings(0, 0, 1, 0, 15, 100, 0)), new EmbeddedChannel());
         assertThat(commits(quota, ANYBODY)).isEqualTo(10);
         assertThat(limited).containsOnly(ClientLimit.ADDRESS_COMMITS);
@@ -208,7 +208,7 @@ class ClientQuotaTest {
     }
 
     @Test
-    void anAccountMakesNoMorePositionsThanItMayAndMovesThoseThatThereAre(@TempDir Path directory) throws Exception {
+    void accountAtItsLimitCanOnlyMoveExistingPositions(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("accounts.conf"), """
                 billing.secretKey=%1$s
                 billing.*@billing=COMMIT

@@ -29,7 +29,7 @@ class ClientSharesTest {
     }
 
     @Test
-    void whoCommittedTooMuchIsRememberedUntilThatIsMadeGood() {
+    void clientOverItsRateIsRememberedUntilItsDebtIsRepaid() {
         Share greedy = connect("a");
         greedy.commits().take(60, 1, now);
         shares.disconnect(greedy);

@@ -33,7 +33,7 @@ class CommitRateTest {
     }
 
     @Test
-    void putsByWhatTenSecondsBringAndNoMore() {
+    void accumulatesAtMostTenSecondsOfTokens() {
         assertThat(takeAll()).isEqualTo(10 * PER_SECOND);
 
         now += SECOND / 2;
@@ -46,7 +46,7 @@ class CommitRateTest {
     }
 
     @Test
-    void takesABatchOfAnySizeAndIsEmptyForTheLonger() {
+    void acceptsAnOversizedBatchAndRepaysItOverTime() {
         assertThat(take(10 * PER_SECOND - 1)).isTrue();
         assertThat(take(60 * PER_SECOND)).isTrue();
 
@@ -58,7 +58,7 @@ class CommitRateTest {
     }
 
     @Test
-    void rejectsNothingFromAConsumerThatCommitsItsQueuesAtOnceEveryFiveSeconds() {
+    void allowsAConsumersBurstEveryFiveSeconds() {
         for (int i = 0; i < 100; i++) {
             for (int queue = 0; queue < 5 * PER_SECOND; queue++) {
                 assertThat(take(1)).as("round %d, queue %d", i, queue).isTrue();
@@ -68,7 +68,7 @@ class CommitRateTest {
     }
 
     @Test
-    void givesBackWhatWasTakenForNothing() {
+    void unusedTokensCanBeReturned() {
         takeAll();
         rate.giveBack(7, PER_SECOND);
 
@@ -76,7 +76,7 @@ class CommitRateTest {
     }
 
     @Test
-    void givesManyThreadsTogetherWhatItGivesOne() throws Exception {
+    void concurrentThreadsShareOneBudget() throws Exception {
         int threads = 8;
         CyclicBarrier start = new CyclicBarrier(threads);
         ExecutorService loops = Executors.newFixedThreadPool(threads);

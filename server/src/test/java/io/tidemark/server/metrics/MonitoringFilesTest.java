@@ -69,7 +69,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void everyMetricHasALineInItsDocumentAndTheOtherWayRound() throws IOException {
+    void metricsMatchTheirDocumentation() throws IOException {
         Set<String> exported;
         try (FakeOffsetStore store = new FakeOffsetStore();
                 NodeMetrics metrics = new NodeMetrics(Duration.ZERO)) {
@@ -91,7 +91,7 @@ class MonitoringFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"alerts.yml", "grafana-dashboard.json"})
-    void alertsAndBoardNameOnlyMetricsThatThereAre(String file) throws IOException {
+    void alertsAndDashboardUseOnlyExistingMetrics(String file) throws IOException {
         Set<String> documented = documented();
 
         assertThat(found(USED, Files.readString(MONITORING.resolve(file))))
@@ -100,14 +100,14 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void everyAlertHasASectionThatTellsWhatToDoAndTheOtherWayRound() throws IOException {
+    void alertsMatchTheirRunbookSections() throws IOException {
         Set<String> alerts = found(ALERT, Files.readString(MONITORING.resolve("alerts.yml")));
 
         assertThat(alerts).isNotEmpty().isEqualTo(found(ALERT_SECTION, Files.readString(RUNBOOKS)));
     }
 
     @Test
-    void everyPanelOfTheBoardHasATitleADescriptionAndAQuestion() throws IOException {
+    void everyPanelHasATitleADescriptionAndAQuery() throws IOException {
         assertThat(dashboard().get("panels")).isNotEmpty().allSatisfy(panel -> {
             assertThat(panel.get("title").asText()).isNotEmpty();
             assertThat(panel.get("description").asText()).isNotEmpty();
@@ -173,7 +173,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    void prometheusTakesTheAlertsAndTheExample() throws Exception {
+    void prometheusAcceptsTheAlertsAndTheExample() throws Exception {
         assumePromtool();
 
         assertThat(Promtool.run(MONITORING, List.of("check", "config", "prometheus.yml")))

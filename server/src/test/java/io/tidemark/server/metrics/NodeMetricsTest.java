@@ -40,7 +40,7 @@ class NodeMetricsTest {
     }
 
     @Test
-    void whatTheStoreDoesIsCountedAndTimed() {
+    void storeOperationsAreCountedAndTimed() {
         metrics.store().completed(true, 5, 3, millis(1), millis(30));
         metrics.store().completed(true, 1, 1, millis(1), millis(3));
         metrics.store().completed(true, 0, 2, millis(1), millis(2)); // sent by a follower
@@ -68,7 +68,7 @@ class NodeMetricsTest {
     }
 
     @Test
-    void activityIsThereWithoutAPrometheus() throws Exception {
+    void activityIsServedWithoutPrometheus() throws Exception {
         metrics.store().completed(true, 5, 3, millis(1), millis(30));
         metrics.requests().completed(4, millis(1));
         metrics.requests().failed(ErrorKind.BUSY);
@@ -87,7 +87,7 @@ class NodeMetricsTest {
     }
 
     @Test
-    void responsesToClientsAreCountedWithTheReasonsOfErrors() {
+    void responsesAreCountedWithTheirErrorReasons() {
         metrics.requests().completed(4, millis(1));
         metrics.requests().failed(ErrorKind.BUSY);
         metrics.requests().limited(ClientLimit.ADDRESS_COMMITS);
@@ -102,7 +102,7 @@ class NodeMetricsTest {
     }
 
     @Test
-    void gaugesShowTheMomentAtWhichTheyAreRead() {
+    void gaugesShowCurrentValues() {
         store.statusIs(status(StoreStatus.Role.LEADER));
         store.figuresAre(new StoreFigures(
                 900,

@@ -11,7 +11,7 @@ class SlowCommitLogTest {
     private static final long MILLI = 1_000_000;
 
     @Test
-    void tellsHowManyWereSlowAndTheTimeOfTheSlowestInEachStage() {
+    void logsSlowCommitCountAndStageTimesOfTheSlowest() {
         try (CapturedLog captured = new CapturedLog(SlowCommitLog.class)) {
             SlowCommitLog log = new SlowCommitLog(Duration.ofMillis(100));
             log.committed(9, 49 * MILLI, 50 * MILLI);
@@ -33,7 +33,7 @@ class SlowCommitLogTest {
     }
 
     @Test
-    void zeroTellsOfNone() {
+    void zeroThresholdDisablesTheLog() {
         try (CapturedLog captured = new CapturedLog(SlowCommitLog.class)) {
             SlowCommitLog log = new SlowCommitLog(Duration.ZERO);
             log.committed(1, 0, Long.MAX_VALUE / 2);

@@ -26,7 +26,7 @@ class AfterReadExecutorTest {
     }
 
     @Test
-    void whatAWorkerPutsOffRunsOnceWhenItHasReadAndOnTheSameThread() {
+    void deferredTaskRunsOnceAfterTheReadOnTheSameWorker() {
         Runnable after = () -> events.add("after, by " + Thread.currentThread().getName());
         loops.workers().submit(() -> read(after)).awaitUninterruptibly();
         loops.workers().submit(() -> read(after)).awaitUninterruptibly();
@@ -39,7 +39,7 @@ class AfterReadExecutorTest {
     }
 
     @Test
-    void onAnyOtherThreadItRunsAtOnce() {
+    void taskRunsAtOnceOnOtherThreads() {
         afterReading.execute(() -> events.add("by " + Thread.currentThread().getName()));
 
         assertThat(events).containsExactly("by " + Thread.currentThread().getName());

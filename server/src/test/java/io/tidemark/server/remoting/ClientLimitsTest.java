@@ -40,7 +40,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void oneAddressDoesNotGetTheConnectionsOfAll() throws Exception {
+    void oneAddressCannotUseAllConnections() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
                 ServedStore served = served(new LimitSettings(3, 0, 0, 0, 0, 100, 0))) {
             List<RawClient> greedy = new ArrayList<>();
@@ -70,7 +70,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void whoCommitsTooFastIsRejectedAndNobodyElseIs() throws Exception {
+    void commitRateLimitRejectsOnlyTheOffendingClient() throws Exception {
         // Ten at once, and then one a second: the test would have to take minutes for all to be let through.
         int commits = 1_000;
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
@@ -110,7 +110,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void aBatchIsTakenWholeAndMadeGoodAfterwards() throws Exception {
+    void oversizedBatchIsAcceptedAndChargedToLaterCommits() throws Exception {
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
         for (int i = 0; i < 1_000; i++) {
             batch.add("", "topic", "group", i, 1);
@@ -127,7 +127,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void aResetCountsLikeTheCommitsInWhosePlaceItCouldBeSent() throws Exception {
+    void resetCountsAgainstTheCommitRate() throws Exception {
         CommitOffsetsBody.Builder positions = CommitOffsetsBody.builder();
         for (int i = 0; i < 1_000; i++) {
             positions.add("", "topic", "group", i, 1);
@@ -170,7 +170,7 @@ class ClientLimitsTest {
     }
 
     @Test
-    void anAddressCreatesNoMorePositionsThanItMayAndMovesThoseThatExist() throws Exception {
+    void addressAtItsLimitCanOnlyMoveExistingPositions() throws Exception {
         try (ServedStore served = served(new LimitSettings(0, 0, 0, 0, 2, 100, 0))) {
             RawClient client = served.connect();
             for (int queue : List.of(0, 0, 0, 1)) {

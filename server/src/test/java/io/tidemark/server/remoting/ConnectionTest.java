@@ -58,7 +58,7 @@ class ConnectionTest {
     }
 
     @Test
-    void aSuccessThatFitsNoFrameIsNotToldAsAnErrorThatDidNothing() throws Exception {
+    void oversizedSuccessResponseBecomesAnUnknownOutcome() throws Exception {
         ask(2);
         asked.get(0).succeed(ExtFields.EMPTY, new byte[RemotingFrameCodec.FRAME_BYTES_MAX]);
         asked.get(1).fail(ErrorKind.BUSY, "x".repeat(RemotingFrameCodec.HEADER_BYTES_MAX));
@@ -77,7 +77,7 @@ class ConnectionTest {
     }
 
     @Test
-    void whoseResponsesFindNoMemoryIsClosedAndWhatWaitedForItIsToldSo() {
+    void outOfMemoryClosesTheConnectionAndRunsWriteCallbacks() {
         channel.config().setAllocator(memory);
         List<String> over = new ArrayList<>();
         ask(3);
@@ -100,7 +100,7 @@ class ConnectionTest {
     }
 
     @Test
-    void whoDoesNotTakeAResponseThatKeepsAPlaceIsClosedAndThePlaceComesBack() {
+    void unreadResponseClosesTheConnectionAndReleasesItsPermit() {
         List<String> free = new ArrayList<>();
         channel.freezeTime();
         ask(2);

@@ -120,7 +120,7 @@ class ConnectionsTest {
     }
 
     @Test
-    void aFrameThatTakesLongerThanAConnectionMayIdleIsCutOff() throws Exception {
+    void frameSlowerThanTheIdleTimeoutClosesItsConnection() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
                 ServedStore served = new ServedStore(ServedStore.settings(10, Duration.ofSeconds(1)))) {
             RawClient trickler = served.connect();

@@ -38,7 +38,7 @@ class MalformedFramesTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void everyByteOfAFrameChangedInEveryWayThatMattersHurtsNobodyElse(SerializeType type) throws Exception {
+    void mutatedFramesDoNotAffectOtherConnections(SerializeType type) throws Exception {
         byte[] frame = RemotingFrameCodec.encode(served.commit(3, 7).withSerializeType(type));
         for (int at = 0; at < frame.length; at++) {
             for (int change : new int[] {0x01, 0x80, 0xFF}) {
@@ -97,7 +97,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void requestsBeforeTheBadBytesAreTakenAndThoseAfterThemAreNot() throws Exception {
+    void onlyRequestsBeforeTheBadBytesAreProcessed() throws Exception {
         RawClient client = served.connect();
         byte[] good = RemotingFrameCodec.encode(served.commit(1, 1));
         byte[] bad = ByteBuffer.allocate(8).putInt(0).putInt(0).array();
@@ -113,7 +113,7 @@ class MalformedFramesTest {
     }
 
     @Test
-    void aFloodOfBadFramesIsNotAFloodOfLines() throws Exception {
+    void floodOfBadFramesDoesNotFloodTheLog() throws Exception {
         int connections = 200;
         for (int i = 0; i < connections; i++) {
             RawClient client = served.connect();

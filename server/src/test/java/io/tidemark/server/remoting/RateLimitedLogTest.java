@@ -10,7 +10,7 @@ class RateLimitedLogTest {
     private final RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(RateLimitedLogTest.class));
 
     @Test
-    void writesOneLineForAllSinceTheLastAndOnlyWhenItIsTold() {
+    void writeEmitsOneLineForAllWarningsSinceTheLastWrite() {
         try (CapturedLog captured = new CapturedLog(RateLimitedLogTest.class)) {
             log.write();
             log.warn("a");

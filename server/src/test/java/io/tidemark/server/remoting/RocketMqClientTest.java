@@ -85,7 +85,7 @@ class RocketMqClientTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void hearsWhatDoesNotExistAndWhatIsWrong(SerializeType type) throws Exception {
+    void receivesNotFoundAndValidationErrors(SerializeType type) throws Exception {
         RemotingCommand unknown = CLIENT.invokeSync(address, query(type, 9), TIMEOUT_MILLIS);
         RemotingCommand bad = CLIENT.invokeSync(address, commit(type, 65_536, 1), TIMEOUT_MILLIS);
         RemotingCommand unsupported = RemotingCommand.createRequestCommand(RequestCode.SEND_MESSAGE, null);

@@ -63,7 +63,7 @@ class RocketMqTlsTest {
     }
 
     @Test
-    void aListenerWithoutTlsTakesPlainClientsAlone() throws Exception {
+    void listenerWithoutTlsAcceptsOnlyPlainClients() throws Exception {
         try (ServedStore served = ServedStore.withDefaults()) {
             assertServes(served, plain);
             assertCloses(served, encrypted, "the client uses TLS, but tls.server.mode=disabled");
@@ -71,7 +71,7 @@ class RocketMqTlsTest {
     }
 
     @Test
-    void aPermissiveListenerTakesBoth() throws Exception {
+    void permissiveListenerAcceptsPlainAndTlsClients() throws Exception {
         try (ServedStore served = serve(false, ClientAuth.NONE)) {
             assertServes(served, plain);
             assertServes(served, encrypted);
@@ -80,7 +80,7 @@ class RocketMqTlsTest {
     }
 
     @Test
-    void anEnforcingListenerTakesNoPlainClient() throws Exception {
+    void enforcingListenerRejectsPlainClients() throws Exception {
         try (ServedStore served = serve(true, ClientAuth.NONE)) {
             assertServes(served, encrypted);
             assertCloses(served, plain, "the client does not use TLS, but tls.server.mode=enforcing");
@@ -88,7 +88,7 @@ class RocketMqTlsTest {
     }
 
     @Test
-    void aListenerThatRequiresCertificatesTakesNoClientWithout() throws Exception {
+    void mutualTlsListenerRejectsClientsWithoutACertificate() throws Exception {
         try (ServedStore served = serve(true, ClientAuth.REQUIRE)) {
             assertCloses(served, encrypted, "TLS handshake failed");
             assertServes(served, certified);
@@ -96,7 +96,7 @@ class RocketMqTlsTest {
     }
 
     @Test
-    void aCertificateOfAnotherAuthorityIsNotTaken() throws Exception {
+    void certificateOfAnotherCaIsRejected() throws Exception {
         try (ServedStore served = serve(true, ClientAuth.REQUIRE)) {
             assertCloses(served, forged, "TLS handshake failed");
             assertServes(served, certified);

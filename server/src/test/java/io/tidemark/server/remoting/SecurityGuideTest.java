@@ -38,7 +38,7 @@ class SecurityGuideTest {
     Path directory;
 
     @Test
-    void itsCommandsMakeFilesWithWhichItsSettingsServeAClient() throws Exception {
+    void documentedCommandsAndSettingsServeATlsClient() throws Exception {
         assertThat(TLS_GUIDE.runCommands(directory)).contains("n1.crt: OK", "billing.crt: OK");
         // Otherwise an application could impersonate a node to RocketMQ clients, which do not verify host names.
         assertThat(PemFile.read(directory.resolve("billing.crt"))
@@ -68,7 +68,7 @@ class SecurityGuideTest {
     }
 
     @Test
-    void itsAccountsAndThoseOfTheDistributionCanBeUsed() throws Exception {
+    void documentedAndShippedAccountsAreValid() throws Exception {
         assertThat(accounts(ACCOUNTS_GUIDE.blocks(ACCOUNTS)))
                 .containsExactly("billing", "audit", "monitor", "eu", "ops");
 

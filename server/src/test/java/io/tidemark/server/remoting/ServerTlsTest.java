@@ -78,7 +78,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aCertificateThatHasExpiredIsToldAtTheStartAndIsATroubleUntilItIsRenewed() throws Exception {
+    void expiredCertificateRaisesAWarningFromStartUntilRenewed() throws Exception {
         files = authority.issueExpired("node", "IP:127.0.0.1");
         try (CapturedLog log = new CapturedLog(ServerTls.class);
                 ServedStore served = serve(ServedStore.defaults())) {
@@ -94,7 +94,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aCertificateForAnotherHostThanTheAdvertisedOneIsTold() throws Exception {
+    void warnsOfACertificateNotForTheAdvertisedHost() throws Exception {
         files = authority.issue("elsewhere", "DNS:elsewhere.example");
         try (CapturedLog log = new CapturedLog(ServerTls.class)) {
             load();
@@ -103,7 +103,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void whoDoesNotBeginAHandshakeIsCutOffAsWell() throws Exception {
+    void clientThatStartsNoHandshakeIsDisconnected() throws Exception {
         RateLimitedLog log = new RateLimitedLog(LoggerFactory.getLogger(ServerTlsTest.class));
         EmbeddedChannel silent = new EmbeddedChannel(new TlsGate(load(), log));
 
@@ -126,7 +126,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void aHandshakeThatTakesLongerThanAConnectionMayIdleIsCutOff() throws Exception {
+    void handshakeSlowerThanTheIdleTimeoutIsClosed() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
                 ServedStore served = serve(ServedStore.settings(10, Duration.ofSeconds(1)))) {
             RawClient trickler = served.connect();
@@ -147,7 +147,7 @@ class ServerTlsTest {
     }
 
     @Test
-    void whatOnlyBeginsLikeAHandshakeIsClosedWithoutFillingTheLog() throws Exception {
+    void bogusHandshakeIsClosedWithoutFloodingTheLog() throws Exception {
         byte[] garbled = new byte[50_000];
         garbled[0] = 0x16;
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
@@ -166,7 +166,7 @@ class ServerTlsTest {
 
     /** With TLS 1.3 a client sends before its certificate is judged; a reset would take the reason from it. */
     @Test
-    void aClientThatIsRejectedReadsWhyThoughItSendsOnAndOn() throws Exception {
+    void rejectedClientReceivesTheReasonWhileStillSending() throws Exception {
         TlsSettings settings = new TlsSettings(true, files, ClientAuth.REQUIRE);
         try (ServedStore served = new ServedStore(ServedStore.withTls(ServedStore.defaults(), settings));
                 Socket wire = new Socket(

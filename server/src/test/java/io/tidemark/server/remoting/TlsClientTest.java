@@ -56,7 +56,7 @@ class TlsClientTest {
     }
 
     @Test
-    void aClientThatTrustsTheAuthorityCommitsAndReads() throws Exception {
+    void clientThatTrustsTheCaCommitsAndReads() throws Exception {
         try (ServedStore served = serve(node, ClientAuth.NONE);
                 TidemarkClient trusting = TidemarkClient.builder()
                         .servers(address(served))
@@ -70,7 +70,7 @@ class TlsClientTest {
     }
 
     @Test
-    void aNodeOfAnotherAuthorityIsNotSpokenTo() throws Exception {
+    void nodeWithAnUntrustedCaIsRejected() throws Exception {
         try (ServedStore served = serve(stranger.issue("node", "IP:127.0.0.1"), ClientAuth.NONE)) {
             assertThatThrownBy(() -> commit(served, TlsOptions.trusting(authority.certificate())))
                     .isInstanceOf(UnavailableException.class)
@@ -82,7 +82,7 @@ class TlsClientTest {
     }
 
     @Test
-    void aCertificateForAnotherHostIsTakenOnlyWhenHostNamesAreNotVerified() throws Exception {
+    void certificateForAnotherHostIsAcceptedOnlyWithoutHostVerification() throws Exception {
         TlsOptions trusting = TlsOptions.trusting(authority.certificate());
         try (ServedStore served = serve(authority.issue("elsewhere", "DNS:elsewhere.example"), ClientAuth.NONE)) {
             assertThatThrownBy(() -> commit(served, trusting))
@@ -95,7 +95,7 @@ class TlsClientTest {
 
     /** Several times, since it depends on which comes first, the commit or the refusal. */
     @RepeatedTest(10)
-    void aNodeThatAsksForACertificateTakesNothingFromOthers() throws Exception {
+    void mutualTlsRejectsMissingAndUntrustedCertificates() throws Exception {
         TlsOptions trusting = TlsOptions.trusting(authority.certificate());
         IdentityFiles forged = stranger.issue("billing").own();
         try (ServedStore served = serve(node, ClientAuth.REQUIRE)) {
@@ -112,7 +112,7 @@ class TlsClientTest {
     }
 
     @Test
-    void aNodeWithoutTlsIsNamedAsThat() throws Exception {
+    void nodeWithoutTlsIsReportedAsSuch() throws Exception {
         try (ServedStore served = ServedStore.withDefaults()) {
             assertThatThrownBy(() -> commit(served, TlsOptions.trusting(authority.certificate())))
                     .isInstanceOf(UnavailableException.class)
@@ -121,7 +121,7 @@ class TlsClientTest {
     }
 
     @Test
-    void theCommandLineSpeaksTlsAsItsOptionsAndTheEnvironmentSayAndIsKnownByItsCertificate() throws Exception {
+    void cliTakesTlsFromOptionsAndEnvironmentAndPresentsItsCertificate() throws Exception {
         try (CapturedLog audit = new CapturedLog(AuditLog.LOGGER, Level.INFO);
                 ServedStore served = serve(node, ClientAuth.REQUIRE)) {
             List<String> words = new ArrayList<>(List.of(

@@ -61,7 +61,7 @@ class RequestAuditTest {
     }
 
     @Test
-    void aResetIsToldWithWhoAndWhatAndItsRevision() throws Exception {
+    void resetIsAuditedWithAccountOffsetsAndRevision() throws Exception {
         call("ops", RequestCode.UPDATE_CONSUMER_OFFSET, "topic=orders consumerGroup=billing queueId=0 commitOffset=9");
         byte[] positions = CommitOffsetsBody.builder()
                 .add("", "orders", "billing", 0, 3)
@@ -80,7 +80,7 @@ class RequestAuditTest {
     }
 
     @Test
-    void whatIsToldOfOtherRequestsAreTheirFieldsAndNoSecrets() throws Exception {
+    void otherRequestsAreAuditedWithFieldsButNoSecrets() throws Exception {
         call("ops", RequestCode.DELETE_OFFSETS, "consumerGroup=billing SecurityToken=token");
         call("ops", RequestCode.ADD_MEMBER, "node=n4 raft=10.0.0.4:10912");
 
@@ -95,7 +95,7 @@ class RequestAuditTest {
     }
 
     @Test
-    void commitsAreToldWhenAPersonMadeThem() throws Exception {
+    void onlyOperatorCommitsAreAudited() throws Exception {
         byte[] positions = CommitOffsetsBody.builder()
                 .add("", "orders", "billing", 0, 3)
                 .build()
@@ -112,7 +112,7 @@ class RequestAuditTest {
     }
 
     @Test
-    void whoIsRejectedAgainAndAgainIsToldOnceAndThenHowOften() throws Exception {
+    void repeatedRejectionIsAuditedOnceAndThenCounted() throws Exception {
         for (int i = 0; i < 3; i++) {
             RemotingCommand response = call(
                     "billing",

@@ -91,7 +91,7 @@ class RequestsTest {
     }
 
     @Test
-    void aMistakeOfOursGetsAResponseAndTheConnectionStaysUsable() throws Exception {
+    void internalErrorGetsAResponseAndTheConnectionStaysUsable() throws Exception {
         served.store.throwing(new IllegalStateException("broken"));
         RemotingCommand response = client.call(served.commit(0, 1));
         served.store.throwing(null);
@@ -137,7 +137,7 @@ class RequestsTest {
     }
 
     @Test
-    void aResponseNobodyAskedForIsIgnored() throws Exception {
+    void unsolicitedResponseIsIgnored() throws Exception {
         RemotingCommand request = served.commit(0, 1);
         client.send(RemotingCommand.response(request, 0, null, request.extFields()));
 

@@ -45,7 +45,7 @@ class ServedRequestTest {
     }
 
     @Test
-    void aHandlerWithoutOneIsNotServed() {
+    void handlerWithoutAPermissionIsRejected() {
         assertThatThrownBy(() -> new RequestRouter(
                         Map.of(77, (request, exchange) -> {}),
                         AccessControl.open(),
@@ -84,7 +84,7 @@ class ServedRequestTest {
                 "FORMAT_LEVELS | - | ''",
                 "NODE_STATUS | - | ''"
             })
-    void whatItTakesIsInItsFields(ServedRequest served, String fields, String needs) {
+    void requiredPermissionsFollowFromTheFields(ServedRequest served, String fields, String needs) {
         ExtFields.Builder sent = ExtFields.builder();
         if (fields != null) {
             for (String field : fields.split(" ", -1)) {
@@ -97,7 +97,7 @@ class ServedRequestTest {
     }
 
     @Test
-    void ofABatchEveryTopicAndGroupCounts() {
+    void batchNeedsPermissionForEveryTopicAndGroup() {
         byte[] commits = CommitOffsetsBody.builder()
                 .add("", "t", "g", 0, 5)
                 .add("", "t", "g", 1, 5)
@@ -126,7 +126,7 @@ class ServedRequestTest {
     /** Checks the table "Requests" in docs/reference/permissions.md. */
     @ParameterizedTest
     @EnumSource
-    void operatorsCanReadWhatItTakes(ServedRequest served) throws Exception {
+    void everyRequestsPermissionIsDocumented(ServedRequest served) throws Exception {
         String permission = served.permission() == null
                 ? "any account"
                 : served.permission().name();

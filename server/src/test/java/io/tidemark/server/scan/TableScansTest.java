@@ -51,7 +51,7 @@ class TableScansTest {
     }
 
     @Test
-    void thoseThatWaitWhileTheTableIsReadShareTheNextReading() throws Exception {
+    void queuedRequestsShareTheNextScan() throws Exception {
         Runnable release = served.store.hold();
         for (int i = 0; i < 10; i++) {
             client.send(route());
@@ -69,7 +69,7 @@ class TableScansTest {
 
     /** What is committed before a request comes is seen by its scan, also when another reading is under way then. */
     @Test
-    void aScanSeesWhatWasCommittedBeforeItsRequestCame() throws Exception {
+    void scanSeesCommitsMadeBeforeItsRequest() throws Exception {
         Runnable release = served.store.hold();
         client.send(topics());
         client.send(served.commit(0, 1));
@@ -86,7 +86,7 @@ class TableScansTest {
     }
 
     @Test
-    void onlySoManyWaitAndTheirPlacesComeBack() throws Exception {
+    void queuedScansAreLimitedAndPermitsReleased() throws Exception {
         for (int round = 0; round < 2; round++) {
             Runnable release = served.store.hold();
             for (int i = 0; i < SCANS_MAX; i++) {
@@ -101,7 +101,7 @@ class TableScansTest {
     }
 
     @Test
-    void largeResponsesAreFewerAndLeavePlacesToTheSmall() throws Exception {
+    void largeResponsesHaveALowerLimitThanSmallOnes() throws Exception {
         Runnable release = served.store.hold();
         for (int i = 0; i < LARGE_MAX; i++) {
             client.send(topics());
@@ -119,7 +119,7 @@ class TableScansTest {
 
     /** What several collect at once would not fit the memory that is set aside for them. */
     @Test
-    void eachLargeResponseHasAReadingOfItsOwn() throws Exception {
+    void eachLargeResponseGetsItsOwnScan() throws Exception {
         Runnable release = served.store.hold();
         for (int i = 0; i < LARGE_MAX; i++) {
             client.send(topics());
@@ -135,7 +135,7 @@ class TableScansTest {
     }
 
     @Test
-    void whoWaitsBehindAReadingThatFoundNoLeaderDoesNotWaitForOneAsLongAgain() throws Exception {
+    void queuedRequestsFailTogetherWithAScanThatFoundNoLeader() throws Exception {
         Runnable release = served.store.hold();
         client.send(route());
         client.send(route());

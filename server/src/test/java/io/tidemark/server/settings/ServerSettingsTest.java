@@ -94,7 +94,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void overridesGoBeforeTheFile() throws Exception {
+    void overridesTakePrecedenceOverTheFile() throws Exception {
         Files.writeString(file, LEAST + "listenPort=7001\n");
 
         ServerSettings settings = ServerSettings.load(
@@ -107,7 +107,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void everySettingIsShownAsTextButForSecrets() throws Exception {
+    void everySettingIsShownExceptSecrets() throws Exception {
         List<ShownSetting> shown = load(LEAST).shown();
 
         assertThat(shown)
@@ -138,7 +138,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void everyProblemIsToldAtOnceInTheFilesOrderWithItsPlaceAndWhatWasExpected() throws IOException {
+    void reportsAllProblemsInFileOrderWithLineAndExpectedValue() throws IOException {
         Files.writeString(file, """
                 # settings
                 listenprot=10911
@@ -175,7 +175,7 @@ class ServerSettingsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"0.0.0.0", "::", "0", "0:0:0:0:0:0:0:0"})
-    void aNodeThatListensEverywhereSaysWhereItIsReached(String everywhere) throws Exception {
+    void wildcardListenAddressNeedsAnAdvertisedAddress(String everywhere) throws Exception {
         assertThat(problems(LEAST + "listenAddress=" + everywhere + "\n"))
                 .singleElement()
                 .asString()
@@ -254,7 +254,7 @@ class ServerSettingsTest {
     }
 
     @Test
-    void aKeyMayStandOnlyOnce() {
+    void duplicateKeyIsRejected() {
         assertThat(problems(LEAST + "nodeId=n1\n"))
                 .containsExactly(
                         file + ":4: nodeId=n1, expected the key only once, but it is also set at " + file + ":1");

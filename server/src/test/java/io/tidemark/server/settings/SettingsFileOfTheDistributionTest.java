@@ -20,7 +20,7 @@ class SettingsFileOfTheDistributionTest {
     private static final Pattern KEY = Pattern.compile("(#?)([A-Za-z.]+)=(.*)");
 
     @Test
-    void everyKeyIsInTheFileInTheCodesWordsWithItsDefault() throws IOException {
+    void fileListsEveryKeyWithItsDefault() throws IOException {
         Map<String, String> defaults = new LinkedHashMap<>();
         for (String line : Files.readAllLines(FILE)) {
             Matcher key = KEY.matcher(line);

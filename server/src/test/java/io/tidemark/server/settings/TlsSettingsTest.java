@@ -47,7 +47,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void theKeysAreRocketMqs() throws Exception {
+    void keysMatchRocketMqs() throws Exception {
         Path authority = node.trusted().orElseThrow();
 
         TlsSettings tls = load("""
@@ -66,12 +66,12 @@ class TlsSettingsTest {
     }
 
     @Test
-    void filesOfAPortWithoutTlsAreNotLookedAt() throws Exception {
+    void filesOfAPortWithoutTlsAreIgnored() throws Exception {
         assertThat(load("tls.server.certPath=/nowhere\n")).isEmpty();
     }
 
     @Test
-    void whatIsMissingIsToldAtOnce() {
+    void allMissingSettingsAreReportedTogether() {
         assertThat(problems("""
                 tls.server.mode=permissive
                 tls.server.need.client.auth=optional
@@ -95,7 +95,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void everyBadFileIsToldWithItsLineAndWhatIsWrong() throws IOException {
+    void everyBadFileIsReportedWithItsLineAndCause() throws IOException {
         Path text = Files.writeString(directory.resolve("text"), "no certificate");
         assertThat(problems("""
                 tls.server.mode=enforcing
@@ -127,7 +127,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void aNodesCertificateHasToBeForItsHostAmongTheMembers() {
+    void nodeCertificateMustMatchItsMemberHost() {
         assertThat(problems("""
                 tls.raft.enable=true
                 tls.raft.certPath=%s
@@ -144,7 +144,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void httpAsksForCertificatesWhenItIsToldWhoseToTrust() throws Exception {
+    void httpRequiresClientCertificatesIfATrustFileIsSet() throws Exception {
         String enabled = """
                 tls.http.enable=true
                 tls.http.certPath=%s
@@ -166,7 +166,7 @@ class TlsSettingsTest {
     }
 
     @Test
-    void noProblemTellsAPassword() {
+    void errorsNeverRevealAPassword() {
         assertThat(problems("""
                 tls.server.keyPassword=sesame
                 tls.server.keyPasword=sesame

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EndedProgramTest {
 
     @Test
-    void tellsItsCodeAndAllThatItWrote() {
+    void returnsExitCodeAndAllOutput() {
         EndedProgram program = EndedProgram.of(List.of("sh", "-c", "echo first; echo second >&2; exit 3"));
 
         assertThat(program).isEqualTo(new EndedProgram(3, "first\nsecond"));
@@ -22,13 +22,13 @@ class EndedProgramTest {
     }
 
     @Test
-    void readsWhatItIsGivenAndNoMore() {
+    void passesInputAndClosesIt() {
         assertThat(EndedProgram.of(new ProcessBuilder("cat"), "some\nlines\n"))
                 .isEqualTo(new EndedProgram(0, "some\nlines"));
     }
 
     @Test
-    void aProgramThatIsNotThereIsNoResult() {
+    void missingProgramThrows() {
         assertThatThrownBy(() -> EndedProgram.of(List.of("no-such-program")))
                 .isInstanceOf(UncheckedIOException.class)
                 .hasMessageContaining("no-such-program");

@@ -20,7 +20,7 @@ class ForgedOffsetsTest {
     Path directory;
 
     @Test
-    void aForgedFileIsWholeAndOfTheSameNodeAndNamesWhatNobodyHasCommitted() throws Exception {
+    void forgedFileIsValidButHasAnUncommittedPosition() throws Exception {
         Path file = directory.resolve("consumerOffset.json");
         OffsetTable table = new OffsetTable();
         table.apply(7, 3, 1_000, editor -> editor.put("orders@billing", 0, 4711));

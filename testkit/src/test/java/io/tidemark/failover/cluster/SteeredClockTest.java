@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class SteeredClockTest {
 
     @Test
-    void takesTheTimeOfTheLastLineThatHasOne() {
+    void usesTheLastTimestampedLine() {
         String log = """
                 server: logs are written to /n1/logs
                 2026-11-25T17:24:39.605Z INFO  [main] a.B - first
@@ -20,7 +20,7 @@ class SteeredClockTest {
     }
 
     @Test
-    void takesNoneWhereNoLineHasOne() {
+    void hasNoTimeWithoutATimestampedLine() {
         assertThat(SteeredClock.lastTime("server: logs are written to /n1/logs\n\n"))
                 .isEmpty();
     }

@@ -26,7 +26,7 @@ class FileDamageTest {
 
     @ParameterizedTest
     @EnumSource(FileDamage.class)
-    void noFileIsAsItWas(FileDamage corruption) throws IOException {
+    void everyCorruptionChangesTheFile(FileDamage corruption) throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             Path file = Files.write(directory.resolve(corruption + "-" + seed), CONTENT);
             Set<PosixFilePermission> before = Files.getPosixFilePermissions(file);
@@ -42,7 +42,7 @@ class FileDamageTest {
     }
 
     @Test
-    void oneDigitChangedIsOneByteThatIsADigitStill() throws IOException {
+    void oneDigitChangedReplacesOneByteWithADigit() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             Path file = Files.write(directory.resolve("digit-" + seed), CONTENT);
 

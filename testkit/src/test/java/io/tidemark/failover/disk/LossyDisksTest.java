@@ -34,7 +34,7 @@ class LossyDisksTest {
     Path directory;
 
     @Test
-    void whatWasConfirmedIsThereAndNobodySeesThePowerGo() throws Exception {
+    void powerCutKeepsConfirmedWritesAndIsInvisibleToProcesses() throws Exception {
         assumeTrue(Requirement.LOOP_DEVICE.isMet(), Requirement.LOOP_DEVICE.what());
         try (LossyDisks disks = new LossyDisks(directory);
                 LocalCluster cluster = new LocalCluster(

@@ -17,13 +17,13 @@ class SystemCallInjectionTest {
             "12080 +++ killed by SIGKILL +++");
 
     @Test
-    void aCallIsNamedWhereItBegins() {
+    void callNameComesFromItsFirstLine() {
         assertThat(LINES.stream().map(SystemCallInjection::call))
                 .containsExactly("openat", "fsync", "fdatasync", "", "fsync", "", "");
     }
 
     @Test
-    void aCallIsCountedForItsFileAlsoWhenItsLineIsBroken() {
+    void callSplitOverTwoLinesCountsForItsFile() {
         List<String> lines = List.of(
                 "7 fsync(45</n1/data/raft/log/000004.log> <unfinished ...>",
                 "8 fsync(46</n1/data/config/consumerOffset.json.tmp>) = -1 EIO (Input/output error) (INJECTED)",
@@ -35,7 +35,7 @@ class SystemCallInjectionTest {
     }
 
     @Test
-    void aCallThatWasChangedIsCountedWhereItEnds() {
+    void injectedCallIsCountedOnItsLastLine() {
         assertThat(LINES.stream().filter(SystemCallInjection::isMet))
                 .containsExactly(LINES.get(1), LINES.get(3), LINES.get(4));
     }

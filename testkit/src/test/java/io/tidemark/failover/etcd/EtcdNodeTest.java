@@ -54,14 +54,14 @@ class EtcdNodeTest {
     }
 
     @Test
-    void doesNeitherWithoutLeader() {
+    void hasNoRoleWithoutALeader() {
         respond("/v3/maintenance/status", 200, "{\"header\":{\"member_id\":\"17\"}}");
 
         assertThat(node.leads()).isEmpty();
     }
 
     @Test
-    void doesNeitherWhenItIsNotThere() {
+    void hasNoRoleWhenUnreachable() {
         server.stop(0);
 
         assertThat(node.leads()).isEmpty();
@@ -77,7 +77,7 @@ class EtcdNodeTest {
     }
 
     @Test
-    void tellsWhatEtcdRejected() {
+    void reportsEtcdsRejection() {
         respond("/v3/kv/put", 503, "{\"error\":\"etcdserver: no leader\"}");
 
         assertThatThrownBy(() -> node.put("writer-1/7", 42))

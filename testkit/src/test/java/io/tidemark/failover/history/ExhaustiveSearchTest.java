@@ -18,7 +18,7 @@ class ExhaustiveSearchTest {
     private int violations;
 
     @Test
-    void zonesAreLinearizabilityOfEachPosition() {
+    void zoneCheckerAgreesWithPerPositionLinearizationSearch() {
         forEachHistory(operations -> {
             boolean linearizable = operations.stream()
                     .flatMap(operation -> operation.positions().stream())
@@ -30,13 +30,13 @@ class ExhaustiveSearchTest {
     }
 
     @Test
-    void revisionsAreAnOrderExactlyWhenOneIsFound() {
+    void revisionOrderCheckerAgreesWithRevisionSearch() {
         forEachHistory(operations ->
                 requireVerdict(new RevisionOrderChecker(0), operations, RevisionSearch.hasOrder(operations)));
     }
 
     @Test
-    void anOrderByRevisionsIsALinearizationOfAllPositions() {
+    void validRevisionOrderImpliesLinearizability() {
         forEachHistory(operations -> {
             if (isValid(new RevisionOrderChecker(0), operations)) {
                 valid++;

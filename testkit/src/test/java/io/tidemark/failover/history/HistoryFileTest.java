@@ -45,7 +45,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void aHistoryOfNothingIsReadBack() throws IOException {
+    void emptyHistoryIsReadBack() throws IOException {
         requireReadBack(HistoryScript.of());
     }
 
@@ -56,33 +56,33 @@ class HistoryFileTest {
     }
 
     @Test
-    void whatWasDroppedIsReadBack() throws IOException {
+    void droppedCountIsReadBack() throws IOException {
         History history = HistoryScript.of("0..1  commit a=1  ok 1");
         history.drop(7);
         assertThat(saved(history).dropped()).isEqualTo(7);
     }
 
     @Test
-    void aFileThatIsThereIsReplaced() throws IOException {
+    void existingFileIsReplaced() throws IOException {
         saved(HistoryScript.of("0..1  commit a=1  ok 1", "2..3  commit a=2  ok 2"));
         assertThat(saved(HistoryScript.of("0..1  commit a=1  ok 1")).size()).isEqualTo(1);
     }
 
     @Test
-    void linesByHandAreRead() throws IOException {
+    void handwrittenLinesAreRead() throws IOException {
         assertThat(read(HEADER, COMMIT, END).operations())
                 .isEqualTo(HistoryScript.of("w@n1  0..1  commit a=1  ok 3").operations());
     }
 
     @Test
-    void aFileThatIsNotThereIsNamed() {
+    void missingFileIsNamed() {
         assertThatThrownBy(() -> HistoryFile.read(directory.resolve("none")))
                 .isInstanceOf(NoSuchFileException.class)
                 .hasMessageContaining("none");
     }
 
     @Test
-    void aFileThatIsCutShortAnywhereIsNoHistory() throws IOException {
+    void truncatedFileIsRejected() throws IOException {
         long seed = TestSeed.next(HistoryFileTest.class);
         Path file = directory.resolve("history");
         HistoryFile.write(SimulatedStore.play(new SimulatedStore.Load(3, 3, 60, false), new Random(seed)), file);
@@ -97,7 +97,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void aChangedByteIsNoticedUnlessItMeansNothing() throws IOException {
+    void everySignificantByteChangeIsDetected() throws IOException {
         long seed = TestSeed.next(HistoryFileTest.class);
         Random random = new Random(seed);
         Path file = directory.resolve("history");
@@ -121,7 +121,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void whatIsNotGzipIsNoHistory() throws IOException {
+    void nonGzipFileIsRejected() throws IOException {
         Path file = Files.writeString(directory.resolve("history"), HEADER + "\n" + END);
         assertThatThrownBy(() -> HistoryFile.read(file))
                 .isInstanceOf(IOException.class)
@@ -156,7 +156,7 @@ class HistoryFileTest {
                 "{\"client\":\"w\",\"client\":\"w\"}",
                 "[1]",
             })
-    void garbageIsTold(String line) {
+    void garbageIsReported(String line) {
         requireRejected("line 3: ", HEADER, COMMIT, line, END);
     }
 
@@ -178,7 +178,7 @@ class HistoryFileTest {
                 "0\",1=0\",null",
                 "0\",1=0\"",
             })
-    void aLineWithAWrongValueIsTold(String change) {
+    void lineWithAnInvalidValueIsReported(String change) {
         String[] sides = change.split("=", 2);
         assertThat(COMMIT).contains(sides[0]);
         requireRejected("line 2: ", HEADER, COMMIT.replace(sides[0], sides[1]), END);

@@ -27,7 +27,7 @@ class HistoryRecorderTest {
     private final HistoryRecorder recorder = new HistoryRecorder(100, clock::getAndIncrement);
 
     @Test
-    void whatClientsDoIsWrittenDown() {
+    void recordsClientOperations() {
         int commit = recorder.commitBegins("w", "n1", List.of(new Position(A, 5), new Position(B, 6)));
         int query = recorder.queryBegins("r", "n2", OperationKind.QUERY, List.of(A, B));
         recorder.committed(commit, 7);
@@ -53,7 +53,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void aResponseAfterTheClientGaveUpIsNotTaken() {
+    void responseAfterTheClientGaveUpIsIgnored() {
         int commit = recorder.commitBegins("w", "n1", List.of(new Position(A, 5)));
         recorder.outcomeUnknown(commit);
         recorder.committed(commit, 7);
@@ -65,7 +65,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void whatIsToldAfterTheRunIsNotTaken() {
+    void eventsAfterTheRunAreIgnored() {
         int commit = recorder.commitBegins("w", "n1", List.of(new Position(A, 5)));
         History history = recorder.finish();
 
@@ -79,7 +79,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void whatFindsNoRoomIsCountedAndLeavesNoVerdict() {
+    void overflowIsCountedAndMakesTheVerdictUnknown() {
         HistoryRecorder small = new HistoryRecorder(1);
         int commit = small.commitBegins("w", "n1", List.of(new Position(A, 5)));
         int query = small.queryBegins("r", "n1", OperationKind.QUERY, List.of(A));
@@ -97,7 +97,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void aResponseOfMinusOneIsNotTheResponseThatThereIsNone() {
+    void offsetMinusOneDiffersFromNotFound() {
         int query = recorder.queryBegins("r", "n1", OperationKind.QUERY, List.of(A));
         recorder.completed(query, List.of(Optional.of(-1L)), 7);
 
@@ -106,7 +106,7 @@ class HistoryRecorderTest {
     }
 
     @Test
-    void whatMakesNoSenseIsRejected() {
+    void invalidCallsAreRejected() {
         int query = recorder.queryBegins("r", "n1", OperationKind.QUERY, List.of(A, B));
         requireRejected(() -> recorder.completed(query, List.of(Optional.of(5L)), 7), "1 offsets");
         requireRejected(() -> recorder.committed(query, 7), "0 offsets");

@@ -16,7 +16,7 @@ class MillionOperationsTest {
     private static final int OPERATIONS = 1_000_000;
 
     @Test
-    void aMillionOperationsAreJudgedByAllAndATenthIsSaved(@TempDir Path directory) throws IOException {
+    void checksAMillionOperationsAndSavesATenth(@TempDir Path directory) throws IOException {
         Random random = new Random(TestSeed.next(MillionOperationsTest.class));
         History history = SimulatedStore.play(new SimulatedStore.Load(16, 64, OPERATIONS, true), random);
 

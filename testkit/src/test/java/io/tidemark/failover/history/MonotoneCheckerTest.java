@@ -38,7 +38,7 @@ class MonotoneCheckerTest {
     }
 
     @Test
-    void lessThanWhatWasAcknowledgedIsWrong() {
+    void readBelowTheAcknowledgedOffsetIsAViolation() {
         requireViolation(
                 Rule.BELOW_ACKNOWLEDGED,
                 new int[] {1, 2},
@@ -58,7 +58,7 @@ class MonotoneCheckerTest {
     }
 
     @Test
-    void moreThanWasTriedIsWrong() {
+    void readAboveTheAttemptedOffsetIsAViolation() {
         requireViolation(
                 Rule.ABOVE_ATTEMPTED,
                 new int[] {1},
@@ -70,7 +70,7 @@ class MonotoneCheckerTest {
     }
 
     @Test
-    void anUnknownCommitMayComeBehindAGreaterOne() {
+    void unknownCommitMayApplyAfterAHigherOne() {
         requireValid(
                 "w@n1  0..1  commit a=1  ok 1",
                 "w@n1  2..3  commit a=2  unknown",
@@ -104,7 +104,7 @@ class MonotoneCheckerTest {
     }
 
     @Test
-    void aFaultIsSeenWhileTheRunGoesOn() {
+    void violationIsDetectedDuringTheRun() {
         MonotoneChecker checker = new MonotoneChecker();
         Position position = new Position(PositionKey.of("", "orders", "a", 0), 7);
         checker.commitBegins("w", List.of(position));

@@ -39,59 +39,59 @@ class MutatedHistoriesTest {
     private static final Set<Checker> NONE = EnumSet.noneOf(Checker.class);
 
     @Test
-    void aCommitThatIsLost() {
+    void detectsALostCommit() {
         requireSeen(Mutations::loseACommit, ALL, NONE);
     }
 
     @Test
-    void aReadThatGoesBack() {
+    void detectsAReadThatGoesBack() {
         requireSeen(Mutations::letOneReadGoBack, ALL, NONE);
     }
 
     @Test
-    void aReadFromTheFuture() {
+    void detectsAReadFromTheFuture() {
         requireSeen(Mutations::readFromTheFuture, ALL, NONE);
     }
 
     @Test
-    void aReadFromNowhere() {
+    void detectsAReadOfAnUncommittedOffset() {
         requireSeen(Mutations::readFromNowhere, ALL, NONE);
     }
 
     @Test
-    void aStaleReadThatIsTakenForLinearizable() {
+    void detectsAStaleReadLabelledLinearizable() {
         requireSeen(Mutations::takeAStaleReadForLinearizable, ALL, NONE);
     }
 
     @Test
-    void aStaleReadThatIsTakenForNew() {
+    void detectsAStaleReadLabelledAsNew() {
         requireSeen(Mutations::takeAStaleReadForNew, ALL, NONE);
     }
 
     @Test
-    void twoReadsThatAreSwapped() {
+    void detectsSwappedReads() {
         requireSeen(Mutations::swapTwoReads, NOT_MONOTONE, NONE);
     }
 
     @Test
-    void aRejectedCommitThatIsApplied() {
+    void detectsAnAppliedRejectedCommit() {
         requireSeen(Mutations::applyARejectedCommit, NOT_MONOTONE, NONE);
     }
 
     @Test
-    void anUnknownCommitThatIsUndone() {
+    void detectsAnUndoneUnknownCommit() {
         requireSeen(Mutations::undo, NOT_MONOTONE, NONE);
     }
 
     /** The watch takes what is unknown from a read at any time. */
     @Test
-    void anUnknownCommitThatIsAppliedTwice() {
+    void detectsAnUnknownCommitAppliedTwice() {
         requireSeen(Mutations::applyTwice, NOT_MONOTONE, EnumSet.of(Checker.MONOTONE));
     }
 
     /** Each position by itself may well be in order. */
     @Test
-    void aBatchThatIsTorn() {
+    void detectsATornBatch() {
         requireSeen(Mutations::tearABatch, REVISIONS, NONE);
     }
 
@@ -101,22 +101,22 @@ class MutatedHistoriesTest {
         private static final Set<Checker> NOT_REVISIONS = EnumSet.of(Checker.ZONES, Checker.MONOTONE);
 
         @Test
-        void ofAReadThatIsLowered() {
+        void detectsALoweredReadRevision() {
             requireSeen(Mutations::lowerTheRevisionOfARead, REVISIONS, NOT_REVISIONS);
         }
 
         @Test
-        void ofACommitThatIsRaised() {
+        void detectsARaisedCommitRevision() {
             requireSeen(Mutations::raiseTheRevisionOfACommit, REVISIONS, NOT_REVISIONS);
         }
 
         @Test
-        void ofTwoCommitsThatAreSwapped() {
+        void detectsSwappedCommitRevisions() {
             requireSeen(Mutations::swapTwoRevisions, REVISIONS, NOT_REVISIONS);
         }
 
         @Test
-        void atWhichTwoReadsDisagree() {
+        void detectsReadsThatDisagreeAtOneRevision() {
             requireSeen(Mutations::disagreeAtOneRevision, REVISIONS, NONE);
         }
     }
@@ -126,7 +126,7 @@ class MutatedHistoriesTest {
     class NobodyCanSee {
 
         @Test
-        void aLostCommitThatNobodyReadBeforeTheNextOne() {
+        void missesALostCommitOverwrittenBeforeAnyRead() {
             requireUnseen(
                     "w@n1  0..1  commit a=1  ok 1",
                     "w@n1  2..3  commit a=2  ok 2",
@@ -135,24 +135,24 @@ class MutatedHistoriesTest {
         }
 
         @Test
-        void aRejectedCommitThatWasAppliedAndThatNobodyRead() {
+        void missesAnAppliedRejectedCommitThatIsNeverRead() {
             requireUnseen(
                     "w@n1  0..1  commit a=1  refused", "w@n1  2..3  commit a=2  ok 2", "r@n2  4..5  query a=2   ok 2");
         }
 
         @Test
-        void anUnknownCommitThatWasAppliedTwiceWhereNobodyRead() {
+        void missesAnUnknownCommitAppliedTwiceBeforeAnyRead() {
             requireUnseen(
                     "w@n1  0..1  commit a=1  unknown", "w@n1  2..3  commit a=2  ok 2", "r@n2  4..5  query a=1   ok 3");
         }
 
         @Test
-        void howOldAStaleReadIsAllowedToBe() {
+        void doesNotLimitTheAgeOfAStaleRead() {
             requireUnseen("w@n1  0..1  commit a=1  ok 1", "r@n2  1000000000..1000000001  stale a=nothing  ok 0");
         }
 
         @Test
-        void aWrongRevisionBetweenTwoRightOnes() {
+        void missesAWrongRevisionBetweenTwoRightOnes() {
             requireUnseen(
                     "w@n1  0..1  commit a=1  ok 10",
                     "w@n1  2..3  commit a=2  ok 17",

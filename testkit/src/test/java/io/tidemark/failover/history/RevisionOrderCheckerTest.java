@@ -23,7 +23,7 @@ class RevisionOrderCheckerTest {
     class Legal {
 
         @Test
-        void whatWasCommittedIsRead() {
+        void readOfACommittedOffsetIsValid() {
             requireValid(
                     "0..1  query a=nothing  ok 0",
                     "2..3  commit a=1       ok 4",
@@ -33,7 +33,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aReadThatRunsBesideACommitSeesItOrNot() {
+        void concurrentReadMayOrMayNotSeeACommit() {
             requireValid(
                     "0..1    commit a=1  ok 1",
                     "10..20  commit a=2  ok 2",
@@ -42,17 +42,17 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void whatTouchesInOneNanosecondIsConcurrent() {
+        void operationsThatShareANanosecondAreConcurrent() {
             requireValid("0..10  commit a=1  ok 2", "10..20  commit b=1  ok 1", "20..30  query b=1  ok 2");
         }
 
         @Test
-        void aReadMayHaveTheRevisionOfAnotherOneBefore() {
+        void readMayRepeatAnEarlierRevision() {
             requireValid("0..1  commit a=1  ok 3", "2..3  query a=1  ok 3", "4..5  query a=1  ok 3");
         }
 
         @Test
-        void ofOneEntryTheLastCommitCounts() {
+        void lastCommitOfAnEntryWins() {
             requireValid(
                     "0..9    commit a=1      ok 3",
                     "0..9    commit a=2      ok 3",
@@ -116,7 +116,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aStaleReadIsBehindWhatWasReturned() {
+        void staleReadMayLagBehindAcknowledgedCommits() {
             requireValid(
                     "0..1  commit a=1      ok 1",
                     "2..3  commit a=2 b=2  ok 2",
@@ -126,7 +126,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aQueryWithoutAResponseSaysNothing() {
+        void queryWithoutAResponseIsIgnored() {
             requireValid("0..1  commit a=1  ok 1", "2..3  query a=nothing  refused", "2..3  query a=nothing  unknown");
         }
     }
@@ -135,7 +135,7 @@ class RevisionOrderCheckerTest {
     class Illegal {
 
         @Test
-        void anOffsetThatNobodyCommitted() {
+        void readOfAnUncommittedOffsetIsAViolation() {
             requireViolation(
                     Rule.FROM_NOWHERE,
                     lines(1),
@@ -145,33 +145,33 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anOffsetThatStandsForNoneElsewhere() {
+        void readOfMinusOneIsAViolation() {
             requireViolation(Rule.FROM_NOWHERE, lines(0), "0..1  query a=-1  ok 1", "2..3  commit a=1  ok 2");
         }
 
         @Test
-        void anotherPositionsOffset() {
+        void readOfAnotherPositionsOffsetIsAViolation() {
             requireViolation(Rule.FROM_NOWHERE, lines(1), "0..1  commit a=1  ok 1", "2..3  query b=1  ok 1");
         }
 
         @Test
-        void aRejectedCommitThatIsRead() {
+        void readOfARejectedCommitIsAViolation() {
             requireViolation(
                     Rule.REFUSED_APPLIED, lines(0, 1), "0..1  commit a=1 b=1  refused", "2..3  query b=1  ok 4");
         }
 
         @Test
-        void aRejectedCommitThatAStaleReadSawBeforeTheRejection() {
+        void staleReadOfACommitRejectedLaterIsAViolation() {
             requireViolation(Rule.REFUSED_APPLIED, lines(0, 1), "0..9  commit a=1  refused", "2..3  stale a=1  ok 4");
         }
 
         @Test
-        void aCommitWithTheRevisionOfAnEntryThatWasAcknowledged() {
+        void commitAtAnAlreadyAcknowledgedRevisionIsAViolation() {
             requireViolation(Rule.REAL_TIME, lines(0, 1), "0..1  commit a=1  ok 3", "2..3  commit b=1  ok 3");
         }
 
         @Test
-        void aCommitBehindAReadOfItsRevision() {
+        void commitAfterAReadOfItsRevisionIsAViolation() {
             requireViolation(
                     Rule.REAL_TIME,
                     lines(1, 2),
@@ -181,12 +181,12 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aCommitBehindAStaleReadOfItsRevision() {
+        void commitAfterAStaleReadOfItsRevisionIsAViolation() {
             requireViolation(Rule.REAL_TIME, lines(0, 1), "0..1  stale a=nothing  ok 3", "2..3  commit a=1  ok 3");
         }
 
         @Test
-        void aReadAtARevisionBeforeOneThatWasReturned() {
+        void readBelowAnAcknowledgedRevisionIsAViolation() {
             requireViolation(
                     Rule.REAL_TIME,
                     lines(1, 2),
@@ -196,7 +196,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anAcknowledgedCommitThatIsLost() {
+        void lostAcknowledgedCommitIsAViolation() {
             requireViolation(
                     Rule.NEWEST_WRITE,
                     lines(0, 1, 2),
@@ -206,12 +206,12 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anAcknowledgedFirstCommitThatIsNotFound() {
+        void lostFirstCommitIsAViolation() {
             requireViolation(Rule.NEWEST_WRITE, lines(0, 1), "0..1  commit a=1  ok 3", "2..3  query a=nothing  ok 3");
         }
 
         @Test
-        void aStaleReadThatIsOlderThanItsRevision() {
+        void staleReadOlderThanItsRevisionIsAViolation() {
             requireViolation(
                     Rule.NEWEST_WRITE,
                     lines(0, 1, 2),
@@ -221,7 +221,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aReadThatSawMoreThanItsRevision() {
+        void readAheadOfItsRevisionIsAViolation() {
             requireViolation(
                     Rule.BEYOND_REVISION,
                     lines(1, 2),
@@ -231,7 +231,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aStaleReadThatSawMoreThanItsRevision() {
+        void staleReadAheadOfItsRevisionIsAViolation() {
             requireViolation(
                     Rule.BEYOND_REVISION,
                     lines(0, 1),
@@ -240,7 +240,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void twoReadsAtOneRevisionThatDiffer() {
+        void differentReadsAtOneRevisionAreAViolation() {
             requireViolation(
                     Rule.READS_DISAGREE,
                     lines(2, 3),
@@ -251,7 +251,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void twoReadsAfterOneEntryThatTakeDifferentOnesForTheLast() {
+        void readsThatDisagreeOnAnEntrysLastCommitAreAViolation() {
             requireViolation(
                     Rule.READS_DISAGREE,
                     lines(0, 1, 2, 3),
@@ -262,7 +262,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anAcknowledgedBatchOfWhichHalfIsRead() {
+        void tornAcknowledgedBatchIsAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1, 2),
@@ -272,7 +272,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownBatchOfWhichHalfIsRead() {
+        void tornUnknownBatchIsAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1, 2),
@@ -282,7 +282,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownFirstBatchOfWhichHalfIsFound() {
+        void tornUnknownFirstBatchIsAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1),
@@ -297,7 +297,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownBatchOfWhichHalfComesLater() {
+        void unknownBatchAppliedInTwoStepsIsAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1, 2, 3),
@@ -309,7 +309,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void twoBatchesOfOneEntryThatEachWinOnce() {
+        void interleavedBatchesOfOneEntryAreAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1, 2),
@@ -319,7 +319,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void threeBatchesInACircle() {
+        void cycleOfThreeBatchesIsAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1, 2, 3),
@@ -330,7 +330,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownBatchAndAnAcknowledgedOneThatEachWinOnce() {
+        void interleavedUnknownAndAcknowledgedBatchesAreAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1, 2),
@@ -340,7 +340,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void twoUnknownBatchesThatEachWinOnce() {
+        void interleavedUnknownBatchesAreAViolation() {
             requireViolation(
                     Rule.TORN_BATCH,
                     lines(0, 1, 2),
@@ -350,7 +350,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownCommitThatIsThereAndGone() {
+        void vanishingUnknownCommitIsAViolation() {
             requireViolation(
                     Rule.UNKNOWN_VANISHED,
                     lines(0, 1, 2, 3),
@@ -361,7 +361,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownFirstCommitThatIsThereAndGone() {
+        void vanishingUnknownFirstCommitIsAViolation() {
             requireViolation(
                     Rule.UNKNOWN_VANISHED,
                     lines(0, 1, 2),
@@ -371,7 +371,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownCommitThatIsAppliedAgain() {
+        void unknownCommitAppliedTwiceIsAViolation() {
             requireViolation(
                     Rule.UNKNOWN_REAPPEARED,
                     lines(0, 1, 2, 3),
@@ -382,7 +382,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void twoUnknownCommitsThatAreReadInTurns() {
+        void alternatingReadsOfTwoUnknownCommitsAreAViolation() {
             requireViolation(
                     Rule.UNKNOWN_REAPPEARED,
                     lines(0, 1, 2, 3, 4),
@@ -394,12 +394,12 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void anUnknownCommitThatIsReadBeforeItBegins() {
+        void unknownCommitReadBeforeItBeginsIsAViolation() {
             requireViolation(Rule.SEEN_BEFORE_BEGUN, lines(0, 1), "0..1  query a=1  ok 4", "2..  commit a=1  unknown");
         }
 
         @Test
-        void anUnknownCommitInAnEntryThatWasAcknowledgedBeforeItBegan() {
+        void unknownCommitInAnAlreadyAcknowledgedEntryIsAViolation() {
             requireViolation(
                     Rule.REAL_TIME,
                     lines(0, 1, 2),
@@ -413,7 +413,7 @@ class RevisionOrderCheckerTest {
     class Undecided {
 
         @Test
-        void anOffsetThatWasCommittedTwice() {
+        void offsetCommittedTwiceIsUndecided() {
             Verdicts.requireUnknown(
                     new RevisionOrderChecker(0)
                             .check(HistoryScript.of("0..1  commit a=1  ok 1", "2..3  commit a=1  refused")),
@@ -421,14 +421,14 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aPositionTwiceInOneBatch() {
+        void duplicatePositionInABatchIsUndecided() {
             Verdicts.requireUnknown(
                     new RevisionOrderChecker(0).check(HistoryScript.of("0..1  commit a=1 b=1 a=2  ok 1")),
                     "#0 commits a position twice");
         }
 
         @Test
-        void tooFewResponses() {
+        void tooFewResponsesAreUndecided() {
             Verdicts.requireUnknown(
                     new RevisionOrderChecker(2)
                             .check(HistoryScript.of(
@@ -437,7 +437,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void aViolationIsOneHoweverFewResponsesThereWere() {
+        void violationIsReportedDespiteTooFewResponses() {
             Verdicts.requireViolation(
                     new RevisionOrderChecker(1_000).check(HistoryScript.of("4..5  query a=2  ok 2")),
                     Rule.FROM_NOWHERE,
@@ -445,7 +445,7 @@ class RevisionOrderCheckerTest {
         }
 
         @Test
-        void operationsThatWereNotRecorded() {
+        void unrecordedOperationsAreUndecided() {
             History history = HistoryScript.of("0..1  commit a=1  ok 1");
             history.drop(3);
             Verdicts.requireUnknown(new RevisionOrderChecker(0).check(history), "3 operations were not recorded");

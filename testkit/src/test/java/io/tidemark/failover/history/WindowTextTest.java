@@ -30,7 +30,7 @@ class WindowTextTest {
     }
 
     @Test
-    void aViolationSaysWhoFoundWhatAndShowsIt() {
+    void violationNamesCheckerRuleAndOperations() {
         Verdict verdict = new RevisionOrderChecker(0)
                 .check(HistoryScript.of("w@n1  0..1  commit a=1  ok 3", "r@n2  2..3  query a=nothing  ok 4"));
 

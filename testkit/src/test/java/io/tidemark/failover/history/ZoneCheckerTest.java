@@ -23,7 +23,7 @@ class ZoneCheckerTest {
     class Legal {
 
         @Test
-        void whatWasCommittedIsRead() {
+        void readOfACommittedOffsetIsValid() {
             requireValid(
                     "0..1  query a=nothing  ok 1",
                     "2..3  commit a=1       ok 1",
@@ -33,7 +33,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void aCommitThatRunsForLongTakesPlaceAtSomeMoment() {
+        void longCommitMayTakeEffectAtAnyPoint() {
             requireValid(
                     "0..1    commit a=1  ok 1",
                     "0..90   commit a=2  ok 1",
@@ -43,7 +43,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void commitsThatNobodyReadFitAnywhereBetween() {
+        void unreadCommitsMayTakeEffectAnywhere() {
             requireValid(
                     "0..90   commit a=1  ok 1",
                     "0..90   commit a=2  ok 1",
@@ -52,7 +52,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void whatTouchesInOneNanosecondDoesNotOverlap() {
+        void operationsThatShareANanosecondAreValidInEitherOrder() {
             requireValid(
                     "0..10   commit a=1  ok 1",
                     "0..20   commit a=2  ok 1",
@@ -89,23 +89,23 @@ class ZoneCheckerTest {
     class Illegal {
 
         @Test
-        void anOffsetThatNobodyCommitted() {
+        void readOfAnUncommittedOffsetIsAViolation() {
             requireViolation(Rule.FROM_NOWHERE, lines(1), "0..1  commit a=1  ok 1", "2..3  query a=7  ok 1");
         }
 
         @Test
-        void aRejectedCommitThatIsRead() {
+        void readOfARejectedCommitIsAViolation() {
             requireViolation(Rule.REFUSED_APPLIED, lines(0, 1), "0..1  commit a=1  refused", "2..3  query a=1  ok 1");
         }
 
         @Test
-        void aCommitThatIsReadBeforeItBegins() {
+        void commitReadBeforeItBeginsIsAViolation() {
             requireViolation(Rule.SEEN_BEFORE_BEGUN, lines(0, 1), "0..1  query a=1  ok 1", "2..3  commit a=1  ok 1");
             requireViolation(Rule.SEEN_BEFORE_BEGUN, lines(0, 1), "0..1  stale a=1  ok 1", "2..  commit a=1  unknown");
         }
 
         @Test
-        void anAcknowledgedCommitThatIsLost() {
+        void lostAcknowledgedCommitIsAViolation() {
             requireViolation(
                     Rule.BACKWARD_ZONE_INSIDE_FORWARD,
                     lines(0, 1, 2),
@@ -115,7 +115,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void anAcknowledgedFirstCommitThatIsNotFound() {
+        void lostFirstCommitIsAViolation() {
             requireViolation(
                     Rule.BACKWARD_ZONE_INSIDE_FORWARD,
                     lines(0, 1),
@@ -124,7 +124,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void valuesThatAreReadInTurns() {
+        void alternatingReadsAreAViolation() {
             requireViolation(
                     Rule.FORWARD_ZONES_OVERLAP,
                     lines(0, 1, 3, 4),
@@ -136,7 +136,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void anUnknownCommitThatIsThereAndGone() {
+        void vanishingUnknownCommitIsAViolation() {
             requireViolation(
                     Rule.BACKWARD_ZONE_INSIDE_FORWARD,
                     lines(0, 1, 2, 3),
@@ -147,7 +147,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void anUnknownCommitThatAStaleReadSawAndThatIsGone() {
+        void unknownCommitVanishingAfterAStaleReadIsAViolation() {
             requireViolation(
                     Rule.BACKWARD_ZONE_INSIDE_FORWARD,
                     lines(0, 1, 2, 3),
@@ -158,7 +158,7 @@ class ZoneCheckerTest {
         }
 
         @Test
-        void anUnknownCommitThatIsAppliedAgain() {
+        void unknownCommitAppliedTwiceIsAViolation() {
             requireViolation(
                     Rule.BACKWARD_ZONE_INSIDE_FORWARD,
                     lines(0, 1, 2, 3),

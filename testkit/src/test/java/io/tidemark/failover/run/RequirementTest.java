@@ -11,7 +11,7 @@ class RequirementTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MOUNT", "LOOP_DEVICE"})
-    void nothingIsLeftMountedOfATrial(Requirement requirement) throws Exception {
+    void probingARequirementLeavesNoMount(Requirement requirement) throws Exception {
         boolean met = requirement.isMet();
 
         assertThat(Files.readString(Path.of("/proc/self/mounts"))).doesNotContain("trial-mount");

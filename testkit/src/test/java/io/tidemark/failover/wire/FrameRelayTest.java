@@ -44,7 +44,7 @@ class FrameRelayTest {
     }
 
     @Test
-    void handsOnEveryRequestOnceWithoutMischief() throws Exception {
+    void forwardsEveryRequestOnceWithoutFaults() throws Exception {
         try (TidemarkConnection client = connect()) {
             for (long offset = 1; offset <= COMMITS; offset++) {
                 assertThat(client.commit(position(offset))).isEqualTo(offset);
@@ -54,7 +54,7 @@ class FrameRelayTest {
     }
 
     @Test
-    void respondsWhenAllCopiesHaveArrivedAndLosesSomeResponses() throws Exception {
+    void respondsAfterAllCopiesAndDropsSomeResponses() throws Exception {
         mischief.begin(1);
         int lost = 0;
         TidemarkConnection client = connect();

@@ -20,7 +20,7 @@ class MalformedFrameTest {
 
     @ParameterizedTest
     @EnumSource(SerializeType.class)
-    void everyByteIsChangedOnceAndNoOtherWithIt(SerializeType type) {
+    void eachByteIsMutatedOnceAndAlone(SerializeType type) {
         RemotingCommand command = new WireRequests()
                 .commit(new Position(PositionKey.of("", "topic", "group", 3), 7))
                 .withSerializeType(type);
@@ -38,7 +38,7 @@ class MalformedFrameTest {
     }
 
     @Test
-    void noneOfThemIsAFrame() {
+    void everyMalformedFrameFailsToDecode() {
         for (MalformedFrame malformed : MalformedFrame.all()) {
             ByteBuffer bytes = ByteBuffer.wrap(malformed.bytes());
             assertThatThrownBy(() -> read(bytes)).as(malformed.what()).isInstanceOf(MalformedFrameException.class);

@@ -17,27 +17,27 @@ class RepeatedResponsesTest {
             RemotingCommand.request(RequestCode.UPDATE_CONSUMER_OFFSET, 7, ExtFields.EMPTY);
 
     @Test
-    void theFirstOfSeveralCommitsIsTheOneThatCounted() {
+    void choosesTheCopyWithTheLowestRevision() {
         Frame first = committed(11);
         assertThat(RepeatedResponses.choose(List.of(committed(12), first, committed(14))))
                 .isSameAs(first);
     }
 
     @Test
-    void aRejectedCopyDidNothingWhenAnotherOneWasCarriedOut() {
+    void appliedCopyWinsOverARejectedOne() {
         Frame carriedOut = committed(12);
         assertThat(RepeatedResponses.choose(List.of(rejected(), carriedOut))).isSameAs(carriedOut);
     }
 
     @Test
-    void nobodyKnowsTheWholeWhenOneOutcomeIsUnknown() {
+    void oneUnknownCopyMakesTheOutcomeUnknown() {
         Frame unknown = response(ResponseCode.OUTCOME_UNKNOWN, AnswerHeader.error(ErrorKind.OUTCOME_UNKNOWN));
         assertThat(RepeatedResponses.choose(List.of(rejected(), committed(12), unknown)))
                 .isSameAs(unknown);
     }
 
     @Test
-    void nothingWasDoneWhenAllCopiesWereRejected() {
+    void outcomeIsARejectionIfAllCopiesAreRejected() {
         Frame rejected = rejected();
         assertThat(RepeatedResponses.choose(List.of(rejected, rejected()))).isSameAs(rejected);
     }

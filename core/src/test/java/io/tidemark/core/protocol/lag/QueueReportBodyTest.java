@@ -67,7 +67,7 @@ class QueueReportBodyTest {
     }
 
     @Test
-    void skipsWhatALaterVersionAppendsToTheDetails() {
+    void skipsDetailsAppendedByALaterVersion() {
         assertThat(QueueReportBody.decode(bytes("0100 02 08 4000 00000000 ffff 00 0174 00 00"))
                         .topics())
                 .containsOnlyKeys("t");
@@ -96,7 +96,7 @@ class QueueReportBodyTest {
         "0100 02 0174 00 0140 00 00, marks the details",
         "0100 ffffffff07, topics="
     })
-    void namesWhatIsMalformed(String hex, String problem) {
+    void namesTheMalformedField(String hex, String problem) {
         assertThatThrownBy(() -> QueueReportBody.decode(bytes(hex)))
                 .isInstanceOf(InvalidFieldException.class)
                 .hasMessageContaining(problem);

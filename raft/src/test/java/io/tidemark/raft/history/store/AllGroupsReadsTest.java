@@ -158,7 +158,7 @@ class AllGroupsReadsTest extends HistoryFixture {
     }
 
     @Test
-    void aPageEndsAfterManyRowsThatItSkipsAndItsCursorNamesNoHiddenGroup() {
+    void pageEndsAfterManySkippedRowsAndItsCursorNamesNoHiddenGroup() {
         reset(0, "rare@a", "rare@z");
         Map<PositionKey, Long> hidden = new HashMap<>();
         for (int i = 0; i < 25_000; i++) {

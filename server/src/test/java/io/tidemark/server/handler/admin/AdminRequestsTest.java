@@ -41,7 +41,7 @@ class AdminRequestsTest {
     }
 
     @Test
-    void statusTellsWhatTheNodeKnows() throws Exception {
+    void statusReportsTheNodesState() throws Exception {
         client.call(served.commit(3, 7));
 
         NodeStatusBody status = NodeStatusBody.decode(
@@ -85,7 +85,7 @@ class AdminRequestsTest {
     }
 
     @Test
-    void aNameThatNoNodeCanHaveIsRejectedBeforeItReachesTheStore() throws Exception {
+    void invalidNodeNameIsRejectedBeforeItReachesTheStore() throws Exception {
         for (int code : new int[] {REPLACE_MEMBER, TRANSFER_LEADERSHIP, ADD_MEMBER, PROMOTE_MEMBER, REMOVE_MEMBER}) {
             RemotingCommand rejected = client.call(served.request(code, ExtFields.of("node", "n".repeat(100_000))));
 
@@ -97,7 +97,7 @@ class AdminRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"tm_4", "fe80::1%eth0"})
-    void aMemberMayBeAtAnyHostThatTheSettingsTake(String host) throws Exception {
+    void memberMayUseAnyHostThatTheSettingsAccept(String host) throws Exception {
         RemotingCommand added =
                 client.call(served.request(ADD_MEMBER, new AddMemberRequestHeader("n4", host, 10_912).toFields()));
 
@@ -108,7 +108,7 @@ class AdminRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "h", "h:", ":1", "h:0", "h:65536", "h:1,x:2", "a b:1", "::1:7", "[h]:7"})
-    void anAddressThatNoNodeCanHaveIsRejectedBeforeItReachesTheStore(String raft) throws Exception {
+    void invalidAddressIsRejectedBeforeItReachesTheStore(String raft) throws Exception {
         RemotingCommand rejected = client.call(served.request(
                 ADD_MEMBER,
                 ExtFields.builder().add("node", "n4").add("raft", raft).build()));

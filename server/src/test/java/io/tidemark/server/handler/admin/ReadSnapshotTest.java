@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ReadSnapshotTest {
 
     @Test
-    void theFileIsHandedOutPartByPart() throws Exception {
+    void fileIsServedInParts() throws Exception {
         try (ServedStore served = ServedStore.withDefaults()) {
             served.store.snapshotIs("offsets".getBytes(US_ASCII), 4);
             RawClient client = served.connect();
@@ -39,7 +39,7 @@ class ReadSnapshotTest {
     }
 
     @Test
-    void onlyAFewPartsAreHandedOutAtOnceAndTheirPlacesComeBack() throws Exception {
+    void concurrentPartsAreLimitedAndPermitsReleased() throws Exception {
         try (ServedStore served = ServedStore.withDefaults()) {
             served.store.snapshotIs("offsets".getBytes(US_ASCII), 7);
             RawClient client = served.connect();

@@ -80,7 +80,7 @@ class BrokerRequestsTest {
     }
 
     @Test
-    void aFollowerSaysSoInItsResponsesToAWriteAndToAReadOfTheClaim() throws Exception {
+    void followerMarksItsResponsesToWritesAndClaimReads() throws Exception {
         served.store.statusIs(new StoreStatus(
                 "n2", "cluster", StoreStatus.Role.FOLLOWER, "n1", "", 1, TableSummary.EMPTY, List.of(), List.of()));
 

@@ -76,7 +76,7 @@ class GroupPagesTest {
     }
 
     @Test
-    void groupsAreListedByNameWithWhatTheyHaveAtAllBrokers() throws Exception {
+    void groupsAreListedByNameWithTotalsOverAllBrokers() throws Exception {
         commit(CommitOffsetsBody.builder()
                 .add("", "orders", "g2", 0, 1)
                 .add("", "orders", "g1", 0, 1)
@@ -95,7 +95,7 @@ class GroupPagesTest {
     }
 
     @Test
-    void pagesOfGroupsPutTogetherAreAllGroups() throws Exception {
+    void pagesTogetherListAllGroups() throws Exception {
         Random random = new Random(SEED);
         TreeSet<String> expected = new TreeSet<>();
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
@@ -123,7 +123,7 @@ class GroupPagesTest {
     }
 
     @Test
-    void anEmptyTableHasNoGroupsAndBehindTheLastThereAreNone() throws Exception {
+    void pageIsEmptyForAnEmptyTableAndAfterTheLastGroup() throws Exception {
         RemotingCommand empty = list("", 10, Consistency.STALE);
         assertThat(GroupListBody.decode(empty.body()).groups()).isEmpty();
         assertThat(PageResponseHeader.from(empty.extFields())).isEqualTo(new PageResponseHeader(0, true, false));
@@ -180,7 +180,7 @@ class GroupPagesTest {
     }
 
     @Test
-    void behindTheLastRowAPageIsEmptyAndTheGroupIsStillThere() throws Exception {
+    void pageAfterTheLastRowIsEmptyRatherThanNotFound() throws Exception {
         client.call(served.commit(0, 1));
 
         RemotingCommand response = describe("group", "topic@group", Consistency.LINEARIZABLE);
@@ -246,7 +246,7 @@ class GroupPagesTest {
     }
 
     @Test
-    void withoutALeaderNoPageIsServed() throws Exception {
+    void listingFailsWithoutALeader() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
         assertThat(list("", 10, Consistency.LINEARIZABLE).code()).isEqualTo(14);

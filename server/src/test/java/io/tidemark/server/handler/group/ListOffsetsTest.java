@@ -40,7 +40,7 @@ class ListOffsetsTest {
     }
 
     @Test
-    void allGroupsOfAllBrokersAreListedWithWhatIsHeld() throws Exception {
+    void listsAllGroupsAndBrokersAndMarksHeldPositions() throws Exception {
         commit(CommitOffsetsBody.builder()
                 .add("", "orders", "billing", 0, 5)
                 .add("broker-b", "orders", "billing", 3, 6)
@@ -60,7 +60,7 @@ class ListOffsetsTest {
     }
 
     @Test
-    void pagesPutTogetherAreTheWholeTableAndHaveWholeRowsOnly() throws Exception {
+    void pagesCoverTheWholeTableAndNeverSplitARow() throws Exception {
         List<String> expected = new ArrayList<>();
         for (int group = 0; group < 9; group++) {
             CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
@@ -99,7 +99,7 @@ class ListOffsetsTest {
     }
 
     @Test
-    void withoutALeaderNoPageIsServed() throws Exception {
+    void listingFailsWithoutALeader() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
         assertThat(list("", Consistency.LINEARIZABLE).code()).isEqualTo(14);

@@ -80,7 +80,7 @@ class TableChangeRequestsTest {
                 "11012 | srcGroup=group,destGroup=other",
                 "314 | srcGroup=group,destGroup=other,bname=broker-a"
             })
-    void ourRequestsAndThoseThatNameItCoverTheDefaultBrokerAlone(int code, String fields) throws Exception {
+    void defaultBrokerIsTheOnlyTargetOfTidemarkRequestsOrWhenNamed(int code, String fields) throws Exception {
         assertThat(ask(code, fields).extFields().get("changed")).isEqualTo("3");
     }
 
@@ -97,13 +97,13 @@ class TableChangeRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"groupName=group", "groupName=group,cleanOffset=false"})
-    void aGroupWhoseOffsetsAreToStayKeepsThem(String fields) throws Exception {
+    void deletingAGroupCanKeepItsOffsets(String fields) throws Exception {
         assertThat(ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, fields).code()).isZero();
         assertThat(offset("", 0)).isEqualTo("100");
     }
 
     @Test
-    void aTopicIsDeletedOfTheBrokerThatIsNamed() throws Exception {
+    void topicIsDeletedFromTheNamedBroker() throws Exception {
         assertThat(ask(RequestCode.DELETE_TOPIC_IN_BROKER, "topic=topic,bname=broker-b")
                         .extFields()
                         .get("changed"))
@@ -114,7 +114,7 @@ class TableChangeRequestsTest {
 
     /** As its broker does, which keeps them for itself. */
     @Test
-    void aTopicOfRocketMqsOwnIsDeletedByOurRequestAlone() throws Exception {
+    void systemTopicIsDeletedOnlyByDeleteOffsets() throws Exception {
         Set<String> topics = new TreeSet<>(TopicValidator.getSystemTopicSet());
         topics.add(TopicValidator.SYSTEM_TOPIC_PREFIX + "wheel_timer");
         for (String topic : topics) {
@@ -126,7 +126,7 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void ourDeleteIsOfAllBrokersWhenItSaysSo() throws Exception {
+    void deleteOffsetsCoversAllBrokersOnRequest() throws Exception {
         assertThat(ask(RequestCode.DELETE_OFFSETS, "consumerGroup=group,topic=topic,allBrokers=true")
                         .extFields()
                         .get("changed"))
@@ -151,7 +151,7 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void aResetByQueueAndOffsetGetsAResponseAsRocketMqReadsIt() throws Exception {
+    void resetByQueueAndOffsetRespondsInRocketMqsFormat() throws Exception {
         RemotingCommand response = ask(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=topic,group=group,queueId=1,offset=5,timestamp=0,isForce=false");
@@ -165,7 +165,7 @@ class TableChangeRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"-1, -5, 95 96 97", "-1, -101, 0 0 1", "2, 9223372036854775807, 100 101 9223372036854775807"})
-    void aResetByAShiftIsOfOneQueueOrOfAll(int queueId, long shift, String expected) throws Exception {
+    void shiftAppliesToOneQueueOrAll(int queueId, long shift, String expected) throws Exception {
         RemotingCommand response = ask(
                 RequestCode.INVOKE_BROKER_TO_RESET_OFFSET,
                 "topic=topic,group=group,queueId=%d,shift=%d".formatted(queueId, shift));
@@ -192,7 +192,7 @@ class TableChangeRequestsTest {
 
     /** The answer names each queue; that it cannot has to be found before the reset. */
     @Test
-    void aShiftWhoseResponseFitsNoFrameIsRejectedAndNothingIsReset() throws Exception {
+    void shiftWithAnOversizedResponseIsRejectedAndResetsNothing() throws Exception {
         String topic = "t".repeat(127);
         CommitOffsetsBody.Builder queues = CommitOffsetsBody.builder();
         for (int queueId = 0; queueId <= PositionKey.QUEUE_ID_MAX; queueId++) {
@@ -209,14 +209,14 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void aShiftOfWhatIsNotThereIsRejected() throws Exception {
+    void shiftOfAMissingPositionIsRejected() throws Exception {
         assertThat(ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=nobody,shift=1")
                         .remark())
                 .isEqualTo("No queues to reset.");
     }
 
     @Test
-    void whatIsHeldTakesNoCommitUntilAConsumerReadsIt() throws Exception {
+    void heldPositionRejectsCommitsUntilAConsumerReadsIt() throws Exception {
         ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=group,queueId=0,offset=5");
 
         RemotingCommand single = client.call(served.commit(0, 101));
@@ -235,7 +235,7 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void whoOnlyLooksTakesNothingOver() throws Exception {
+    void readWithoutTakeOverKeepsTheHold() throws Exception {
         ask(RequestCode.INVOKE_BROKER_TO_RESET_OFFSET, "topic=topic,group=group,queueId=0,offset=5");
 
         ask(RequestCode.QUERY_CONSUMER_OFFSET, "topic=topic,consumerGroup=group,queueId=0,takeOver=false");
@@ -249,7 +249,7 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void ourResetIsOneEntryOfAllItsPositions() throws Exception {
+    void resetOffsetsWritesAllPositionsInOneEntry() throws Exception {
         byte[] body = CommitOffsetsBody.builder()
                 .add("", "topic", "group", 0, 1)
                 .add("broker-b", "topic", "group", 0, 2)
@@ -315,7 +315,7 @@ class TableChangeRequestsTest {
     }
 
     @Test
-    void whatTheStoreRejectsIsToldByKind() throws Exception {
+    void storeRejectionIsReportedByKind() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.OUTCOME_UNKNOWN, "nobody knows"));
 
         RemotingCommand response = ask(RequestCode.DELETE_SUBSCRIPTIONGROUP, "groupName=group,cleanOffset=true");

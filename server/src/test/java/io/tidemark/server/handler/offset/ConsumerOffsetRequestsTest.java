@@ -86,7 +86,7 @@ class ConsumerOffsetRequestsTest {
     }
 
     @Test
-    void aStaleReadSaysSo() throws Exception {
+    void staleReadIsLabelled() throws Exception {
         client.call(served.commit(3, 7));
 
         RemotingCommand read = client.call(served.query("", 3, Consistency.STALE));
@@ -96,7 +96,7 @@ class ConsumerOffsetRequestsTest {
     }
 
     @Test
-    void noBrokerABlankOneAndTheConfiguredOneAreTheDefaultTable() throws Exception {
+    void missingBlankAndConfiguredBrokerMeanTheDefaultTable() throws Exception {
         client.call(served.commit("", 0, 1));
         assertThat(offset(served.query(ServedStore.BROKER, 0, Consistency.LINEARIZABLE)))
                 .isEqualTo("1");
@@ -109,7 +109,7 @@ class ConsumerOffsetRequestsTest {
     }
 
     @Test
-    void theWholeTableOfTheDefaultBrokerIsReturned() throws Exception {
+    void returnsTheDefaultBrokersWholeTable() throws Exception {
         client.call(served.commit(3, 7));
         client.call(served.commit("broker-b", 0, 9));
 
@@ -143,7 +143,7 @@ class ConsumerOffsetRequestsTest {
     }
 
     @Test
-    void anEmptyTableIsRejectedInRocketMqsWords() throws Exception {
+    void emptyTableIsRejectedWithRocketMqsRemark() throws Exception {
         client.call(served.commit("broker-b", 0, 9));
 
         RemotingCommand all = client.call(served.request(GET_ALL_CONSUMER_OFFSET, ExtFields.EMPTY));

@@ -101,7 +101,7 @@ class NameServerTest {
     }
 
     @Test
-    void aRouteNamesTheLeaderAsMasterAndTheOtherVotersThatHaveToldWhereTheyAre() throws Exception {
+    void routeHasTheLeaderAsMasterAndKnownVotersAsSlaves() throws Exception {
         TopicRouteData route = route("orders");
 
         assertThat(route.getBrokerDatas()).singleElement().satisfies(broker -> {
@@ -125,7 +125,7 @@ class NameServerTest {
     }
 
     @Test
-    void aBrokerWithoutAnyAddressIsNeverTold() throws Exception {
+    void routeAndClusterInfoFailWithoutAnyAddress() throws Exception {
         served.store.statusIs(status("", ""));
 
         assertThat(ask(GET_ROUTEINFO_BY_TOPIC, "topic", "orders").code()).isEqualTo(14);
@@ -133,7 +133,7 @@ class NameServerTest {
     }
 
     @Test
-    void aTopicHasAsManyQueuesAsAnyGroupsGreatestQueueIdTells() throws Exception {
+    void queueCountIsHighestQueueIdPlusOne() throws Exception {
         commit(CommitOffsetsBody.builder()
                 .add("", "orders", "g1", 3, 1)
                 .add("", "orders", "g2", 16, 1)
@@ -197,7 +197,7 @@ class NameServerTest {
     }
 
     @Test
-    void thatATopicIsMissingIsNotConcludedFromAStaleRead() throws Exception {
+    void staleReadNeverReportsATopicAsMissing() throws Exception {
         RemotingCommand response = ask(GET_ROUTEINFO_BY_TOPIC, "topic", "%RETRY%g1", "consistency", "stale");
 
         assertThat(response.code()).isEqualTo(4002);
@@ -206,7 +206,7 @@ class NameServerTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a@b", "top+ic", "to pic"})
-    void thereIsNoTopicOfANameThatBreaksTheRules(String topic) throws Exception {
+    void topicWithAnInvalidNameDoesNotExist(String topic) throws Exception {
         for (int code : new int[] {GET_ROUTEINFO_BY_TOPIC, GET_TOPIC_CONFIG}) {
             assertThat(ask(code, "topic", topic).code()).isEqualTo(17);
         }
@@ -222,7 +222,7 @@ class NameServerTest {
     }
 
     @Test
-    void withoutALeaderNothingIsToldOfTopics() throws Exception {
+    void topicRequestsFailWithoutALeader() throws Exception {
         served.store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "no leader"));
 
         for (RemotingCommand response : List.of(
@@ -267,7 +267,7 @@ class NameServerTest {
     }
 
     @Test
-    void whatClientsTellOfThemselvesIsAcceptedAndNobodyIsConnected() throws Exception {
+    void heartbeatsAreAcceptedButNoConsumerIsListed() throws Exception {
         for (int code : new int[] {HEART_BEAT, UNREGISTER_CLIENT, CHECK_CLIENT_CONFIG, DELETE_TOPIC_IN_NAMESRV}) {
             assertThat(ask(code).code()).as("code %d", code).isZero();
         }
@@ -283,7 +283,7 @@ class NameServerTest {
     }
 
     @Test
-    void aBrokerThatNobodyNamedHasANameThatMeansTheDefaultTable() {
+    void unnamedDefaultBrokerIsCalledTidemark() {
         BrokerNames unnamed = new BrokerNames("");
         BrokerNames named = new BrokerNames("broker-a");
 

@@ -81,7 +81,7 @@ class ToolQueriesTest {
     }
 
     @Test
-    void theGroupsOfATopicAreThoseWithPositionsOfIt() throws Exception {
+    void listsTheGroupsWithPositionsInATopic() throws Exception {
         assertThat(groups("topic", "orders")).isEqualTo(Set.of("g1", "g2", "g3"));
         assertThat(groups("topic", "orders", "bname", ServedStore.BROKER)).isEqualTo(Set.of("g1", "g2"));
         assertThat(groups("topic", "orders", "bname", "broker-b")).isEqualTo(Set.of("g3"));
@@ -93,7 +93,7 @@ class ToolQueriesTest {
     }
 
     @Test
-    void theTopicsOfAGroupAreThoseThatItHasPositionsOf() throws Exception {
+    void listsTheTopicsInWhichAGroupHasPositions() throws Exception {
         assertThat(topics("group", "g1")).isEqualTo(Set.of("orders", "bills"));
         assertThat(topics("group", "g3")).isEqualTo(Set.of("orders"));
         assertThat(topics("group", "g3", "bname", ServedStore.BROKER)).isEmpty();
@@ -107,14 +107,14 @@ class ToolQueriesTest {
     }
 
     @Test
-    void aCorrectionIsTheLeastOffsetOfTheGroupsThatCount() throws Exception {
+    void correctionIsTheLowestOffsetOfTheUnfilteredGroups() throws Exception {
         assertThat(corrections("g1", "")).isEqualTo(Map.of(0, 10L, 1, 5L, 4, 9L));
         assertThat(corrections("g1", "g2,nobody")).isEqualTo(Map.of(0, 10L, 1, 11L));
         assertThat(corrections("nobody", "g1")).isEqualTo(Map.of(0, 20L, 1, 5L, 4, 9L));
     }
 
     @Test
-    void whereTheComparedGroupIsBehindAllThatCountThereIsNoCorrection() throws Exception {
+    void noCorrectionWhereTheComparedGroupIsFurthestBehind() throws Exception {
         assertThat(corrections("g1", "g1")).isEqualTo(Map.of(0, Long.MAX_VALUE, 1, 5L, 4, 9L));
         assertThat(corrections("g2", "g2")).isEqualTo(Map.of(0, 10L, 1, Long.MAX_VALUE, 4, Long.MAX_VALUE));
     }
@@ -164,7 +164,7 @@ class ToolQueriesTest {
         "nothing, '', 0",
         "' ', ' ', 3",
     })
-    void theStatsOfAGroupCanBeThoseOfSomeTopics(String topic, String topics, int queues) throws Exception {
+    void groupStatsCanBeFilteredByTopic(String topic, String topics, int queues) throws Exception {
         assertThat(stats("consumerGroup", "g1", "topic", topic, "topicList", topics)
                         .getOffsetTable())
                 .hasSize(queues);
@@ -194,7 +194,7 @@ class ToolQueriesTest {
     }
 
     @Test
-    void theStatsOfABrokerAreThoseOfAllItsGroupsByTopic() throws Exception {
+    void brokerStatsListAllGroupsByTopic() throws Exception {
         ConsumeStatsList list = read(ConsumeStatsList.class, GET_BROKER_CONSUME_STATS, "isOrder", "false");
 
         assertThat(list.getBrokerAddr()).isEqualTo("127.0.0.1:10911");
@@ -217,7 +217,7 @@ class ToolQueriesTest {
         "308, compareGroup, a.b",
         "208, consumerGroup, ''",
     })
-    void aNameThatBreaksTheRulesOrIsMissingIsNamed(int code, String field, String value) throws Exception {
+    void invalidOrMissingNameIsReported(int code, String field, String value) throws Exception {
         for (boolean missing : new boolean[] {true, false}) {
             ExtFields.Builder fields = ExtFields.builder();
             for (String name : List.of("topic", "group", "compareGroup", "consumerGroup")) {
@@ -236,7 +236,7 @@ class ToolQueriesTest {
 
     @ParameterizedTest
     @CsvSource({"300", "343", "308", "208", "317"})
-    void aStaleReadIsLabelledAndAFailureIsToldAsItIs(int code) throws Exception {
+    void staleReadIsLabelledAndAFailureIsPassedOn(int code) throws Exception {
         String[] fields = {
             "topic", "orders", "group", "g1", "compareGroup", "g1", "consumerGroup", "g1", "consistency", "stale"
         };
@@ -286,7 +286,7 @@ class ToolQueriesTest {
 
     /** The text that a RocketMQ broker writes, and no JSON: the map's keys are objects. */
     @Test
-    void aMapOfQueuesHasObjectsForNames() throws Exception {
+    void queueMapUsesJsonObjectsAsKeys() throws Exception {
         RemotingCommand response = ask(GET_CONSUME_STATS, "consumerGroup", "g3", "bname", "broker-b");
 
         assertThat(new String(response.body(), UTF_8))

@@ -52,7 +52,7 @@ class WholeTableTest {
     }
 
     @Test
-    void onlyAFewAreWrittenAtOnceAndTheirPlacesComeBack() throws Exception {
+    void concurrentResponsesAreLimitedAndPermitsReleased() throws Exception {
         try (ServedStore served = ServedStore.withDefaults()) {
             RawClient client = served.connect();
             client.call(served.commit(0, 1));
