@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestExchange {
 
     private static final AtomicIntegerFieldUpdater<RequestExchange> RESPONDED =
-            AtomicIntegerFieldUpdater.newUpdater(RequestExchange.class, "completed");
+            AtomicIntegerFieldUpdater.newUpdater(RequestExchange.class, "responded");
 
     private final ResponseSink sink;
     private final @Nullable RequestQuota quota;
