@@ -13,6 +13,11 @@
     <name>Tidemark client</name>
     <description>The Java client of Tidemark, a replicated store of RocketMQ consumer offsets.</description>
 
+    <properties>
+        <!-- These tests mostly wait for deadlines. -->
+        <forkCount>4</forkCount>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.tidemark</groupId>

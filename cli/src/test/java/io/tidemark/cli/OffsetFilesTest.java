@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -224,6 +225,7 @@ class OffsetFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void aLargeImportInAnyOrderIsCommittedWholeInGrowingBatches() throws IOException {
         String[] lines = IntStream.range(0, 40_000)
                 .map(i -> i * 7_919 % 40_000)

@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A long run is judged and saved like a short one, in the heap that tests have. */
+/** A long run is checked and saved like a short one, in the heap that tests have. */
+@Tag("slow")
 class MillionOperationsTest {
 
     private static final int OPERATIONS = 1_000_000;
