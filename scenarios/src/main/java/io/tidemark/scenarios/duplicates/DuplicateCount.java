@@ -5,8 +5,10 @@ import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.traffic.Producer;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +21,9 @@ import java.util.List;
  * all have been killed, because a starting broker would take CPU time from the others just before their kill.
  */
 public record DuplicateCount(Failure failure, DuplicatesTable table) implements Scenario {
+
+    private static final Duration RATE_PERIOD = Duration.ofSeconds(2);
+    private static final Duration WARM_UP_MAX = Duration.ofSeconds(40);
 
     @Override
     public String name() {
@@ -43,12 +48,14 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
         for (int kill = 0; kill < kills; kill++) {
             Broker master = deployment.repair();
             traffic.start();
+            warmUp(traffic);
             side.meet();
             Duration phase = deployment.cycle().multipliedBy(2L * kill + 1).dividedBy(2L * kills);
             Instant due = deployment.awaitSave().plus(phase);
             Thread.sleep(Math.max(0, Duration.between(Instant.now(), due).toMillis()));
             traffic.killWith(master);
             traffic.producer().stop();
+            long rate = rate(traffic, due, phase.compareTo(RATE_PERIOD) > 0 ? phase : RATE_PERIOD);
             Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
             side.meet();
 
@@ -58,8 +65,8 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
             traffic.consumer().kill();
             int repeated = after.since(before).duplicates();
             duplicates.add(repeated);
-            String result = "%s, kill %d: %d messages consumed twice, %d skipped"
-                    .formatted(side.kind().title(), kill + 1, repeated, after.skipped());
+            String result = "%s, kill %d at %d messages/s: %d messages consumed twice, %d skipped"
+                    .formatted(side.kind().title(), kill + 1, rate, repeated, after.skipped());
             if (side.hasPlugin()) {
                 side.stage().report().require(result, after.skipped() == 0);
             } else {
@@ -67,5 +74,23 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
             }
         }
         return duplicates;
+    }
+
+    /** Waits until the cold JVMs of broker and consumer keep up with the producer. On a slow machine, they never do. */
+    private static void warmUp(Traffic traffic) throws IOException, InterruptedException {
+        Instant deadline = Instant.now().plus(WARM_UP_MAX);
+        do {
+            Thread.sleep(RATE_PERIOD.toMillis());
+        } while (rate(traffic, Instant.now(), RATE_PERIOD) < 0.95 * Producer.MESSAGES_PER_SECOND
+                && Instant.now().isBefore(deadline));
+    }
+
+    /** Returns the consumer's deliveries per second in the period before {@code end}. */
+    private static long rate(Traffic traffic, Instant end, Duration period) throws IOException {
+        long fromMillis = end.minus(period).toEpochMilli();
+        long deliveries = traffic.consumer().journal().deliveries().stream()
+                .filter(delivery -> delivery.epochMillis() >= fromMillis && delivery.epochMillis() < end.toEpochMilli())
+                .count();
+        return deliveries * 1_000 / period.toMillis();
     }
 }
