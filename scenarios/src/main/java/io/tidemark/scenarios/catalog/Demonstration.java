@@ -30,13 +30,13 @@ public final class Demonstration implements Scenario {
         Report report = stage.report();
         report.note("Fetching RocketMQ " + Distribution.V5_3.version()
                 + "; starting its name server, its controller and three Tidemark nodes.");
-        report.note("Three pairs of master and slave follow:");
+        report.note("Three pairs of master and slave run in turn:");
         report.note("  stock        RocketMQ's defaults");
         report.note("  tuned stock  flushConsumerOffsetInterval=" + BrokerKind.TUNED_INTERVAL.toMillis());
         report.note("  Tidemark     the jar in lib/, and tidemarkServers in broker.conf");
         report.note("Each pair gets " + Producer.MESSAGES_PER_SECOND + " messages/s for an unmodified consumer.");
         report.note("kill -9 then ends master and consumer, and the controller promotes the slave.");
-        report.note("This takes about two minutes.");
+        report.note("This takes two to three minutes.");
         new DuplicateCount(Failure.CONTROLLER, table).run(stage);
     }
 

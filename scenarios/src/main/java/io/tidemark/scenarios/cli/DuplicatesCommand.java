@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
         name = "duplicates",
         mixinStandardHelpOptions = true,
         description = "Measures the messages consumed twice after a failure of a stock broker, of one that writes its "
-                + "offsets every 100 ms, and of one with the plug-in. Takes about 20 minutes.")
+                + "offsets every 100 ms, and of one with the plug-in. Takes about 45 minutes.")
 final class DuplicatesCommand implements Callable<Integer> {
 
     private final PrintWriter out;

@@ -22,4 +22,7 @@ interface Deployment {
 
     /** Returns the broker that serves the consumer after the master's death, once it does so. */
     Broker recover() throws IOException;
+
+    /** Ends all brokers. */
+    void kill();
 }

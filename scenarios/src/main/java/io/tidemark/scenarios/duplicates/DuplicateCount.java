@@ -12,18 +12,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Kills master and consumer on each kind of broker, and counts the duplicates of each kill.
  *
- * <p>Each side's kills are spread evenly over the cycle in which that side saves its offsets. No side recovers before
- * all have been killed, because a starting broker would take CPU time from the others just before their kill.
+ * <p>The kills are spread evenly over the cycle in which the offsets are saved. The kinds run one after the other,
+ * because six brokers on two cores fall far below the producer's rate.
  */
 public record DuplicateCount(Failure failure, DuplicatesTable table) implements Scenario {
 
     private static final Duration RATE_PERIOD = Duration.ofSeconds(2);
-    private static final Duration WARM_UP_MAX = Duration.ofSeconds(40);
+    private static final Duration WARM_UP_MAX = Duration.ofSeconds(20);
 
     @Override
     public String name() {
@@ -38,7 +40,14 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
     @Override
     public void run(Stage stage) throws Exception {
         Stage.Script<Deployment> deploy = failure.start(stage);
-        table.add(failure, stage.onEach(List.of(BrokerKind.values()), side -> count(side, deploy.run(side))));
+        Map<BrokerKind, List<Integer>> duplicates = new EnumMap<>(BrokerKind.class);
+        for (BrokerKind kind : BrokerKind.values()) {
+            Side side = stage.side(kind);
+            Deployment deployment = deploy.run(side);
+            duplicates.put(kind, count(side, deployment));
+            deployment.kill();
+        }
+        table.add(failure, duplicates);
     }
 
     private static List<Integer> count(Side side, Deployment deployment) throws Exception {
@@ -49,7 +58,6 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
             Broker master = deployment.repair();
             traffic.start();
             warmUp(traffic);
-            side.meet();
             Duration phase = deployment.cycle().multipliedBy(2L * kill + 1).dividedBy(2L * kills);
             Instant due = deployment.awaitSave().plus(phase);
             Thread.sleep(Math.max(0, Duration.between(Instant.now(), due).toMillis()));
@@ -57,7 +65,6 @@ public record DuplicateCount(Failure failure, DuplicatesTable table) implements 
             traffic.producer().stop();
             long rate = rate(traffic, due, phase.compareTo(RATE_PERIOD) > 0 ? phase : RATE_PERIOD);
             Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
-            side.meet();
 
             Broker successor = deployment.recover();
             traffic.consumer().start();

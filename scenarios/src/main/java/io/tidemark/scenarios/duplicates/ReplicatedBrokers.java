@@ -58,6 +58,11 @@ final class ReplicatedBrokers implements Deployment {
         return slave();
     }
 
+    @Override
+    public void kill() {
+        replicas.kill();
+    }
+
     private Broker slave() {
         return replicas.others(master).get(0);
     }

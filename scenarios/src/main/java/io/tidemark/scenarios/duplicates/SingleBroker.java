@@ -53,4 +53,9 @@ final class SingleBroker implements Deployment {
         broker.start();
         return broker;
     }
+
+    @Override
+    public void kill() {
+        broker.kill();
+    }
 }

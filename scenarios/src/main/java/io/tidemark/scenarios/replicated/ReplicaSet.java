@@ -135,7 +135,7 @@ public final class ReplicaSet {
     }
 
     /** Ends all members, so that they take no CPU time from the other side. */
-    void kill() {
+    public void kill() {
         members.forEach(Broker::kill);
     }
 

@@ -96,7 +96,12 @@ public final class Stage implements AutoCloseable {
 
     /** Returns a side for a scenario that runs it in its own thread. */
     public Side side(boolean withPlugin) {
-        return new Side(this, withPlugin ? BrokerKind.PLUGIN : BrokerKind.STOCK, new Phaser(1));
+        return side(withPlugin ? BrokerKind.PLUGIN : BrokerKind.STOCK);
+    }
+
+    /** As {@link #side(boolean)}, for any kind of broker. */
+    public Side side(BrokerKind kind) {
+        return new Side(this, kind, new Phaser(1));
     }
 
     /** Closes a resource with this stage. Thread-safe. */
