@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.core.protocol.ErrorKind;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,6 +20,11 @@ class ClientBatchingTest {
     final ScriptedCluster cluster = new ScriptedCluster();
 
     private final ScriptedMember n1 = cluster.n1;
+
+    @BeforeAll
+    static void loadClasses() throws Exception {
+        ScriptedCluster.loadClasses();
+    }
 
     @Test
     void positionHasOneCommitInFlightAndOnlyItsNewestIsSentNext() throws Exception {

@@ -73,20 +73,10 @@ class ClusterScriptTest {
                 cluster.toString(),
                 "start",
                 "--nodes=1",
-                "--base-port=" + (threeFreePorts() - 10),
+                "--base-port=" + (new FreePorts().nextRange(LOOPBACK, 3) - 10),
                 "--dir=" + directory));
 
         assertThat(start.said()).contains("TIDEMARK_HEAP=64m").doesNotContain("TIDEMARK_NODE_ID", "TIDEMARK_LOGS");
-    }
-
-    /** Returns the first of three consecutive free ports. */
-    private static int threeFreePorts() throws IOException {
-        while (true) {
-            int port = new FreePorts().next(LOOPBACK);
-            if (FreePorts.isFree(LOOPBACK, port + 1) && FreePorts.isFree(LOOPBACK, port + 2)) {
-                return port;
-            }
-        }
     }
 
     /** The script recognizes a node by the path of its settings file in its command line. */

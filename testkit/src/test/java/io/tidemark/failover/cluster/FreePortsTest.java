@@ -1,0 +1,35 @@
+package io.tidemark.failover.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class FreePortsTest {
+
+    private static final int PORTS = 500;
+
+    @Test
+    void twoProcessesNeverGetTheSamePort() throws Exception {
+        URL classes = FreePorts.class.getProtectionDomain().getCodeSource().getLocation();
+        // A second copy of the class shares no memory with the first, like that of another process.
+        try (URLClassLoader other = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
+            Set<Object> ours = take(FreePorts.class);
+            Set<Object> theirs = take(other.loadClass(FreePorts.class.getName()));
+
+            assertThat(ours).hasSize(PORTS).doesNotContainAnyElementsOf(theirs);
+        }
+    }
+
+    private static Set<Object> take(Class<?> type) throws ReflectiveOperationException {
+        Object freePorts = type.getConstructor().newInstance();
+        Set<Object> ports = new HashSet<>();
+        for (int i = 0; i < PORTS; i++) {
+            ports.add(type.getMethod("next", String.class).invoke(freePorts, "127.0.0.1"));
+        }
+        return ports;
+    }
+}
