@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** How commits are put into frames while others are under way. */
+/** How commits are put into frames while others are in flight. */
 @Timeout(60)
 class ClientBatchingTest {
 

@@ -36,7 +36,7 @@ final class PublishedCorruption implements Fault {
             .toList();
 
     /** Whole files that are not the node's newest. */
-    private static final List<String> STRANGERS = List.of("another node's", "another cluster's", "of the future");
+    private static final List<String> FOREIGN_FILES = List.of("another node's", "another cluster's", "of the future");
 
     private static final List<String> LEFT_BEHIND = List.of(".tmp", ".bak.tmp", ".source.tmp");
 
@@ -114,16 +114,16 @@ final class PublishedCorruption implements Fault {
 
     private void corrupt(Round round, ClusterNode node, Path file, ClusterNode other) throws IOException {
         byte[] before = Files.readAllBytes(file);
-        int kind = round.random().nextInt(CORRUPTIONS.size() + STRANGERS.size());
+        int kind = round.random().nextInt(CORRUPTIONS.size() + FOREIGN_FILES.size());
         String what;
         if (kind < CORRUPTIONS.size()) {
             CORRUPTIONS.get(kind).corrupt(file, round.random());
             what = CORRUPTIONS.get(kind).name();
         } else {
-            what = STRANGERS.get(kind - CORRUPTIONS.size());
-            if (what.equals(STRANGERS.get(0))) {
+            what = FOREIGN_FILES.get(kind - CORRUPTIONS.size());
+            if (what.equals(FOREIGN_FILES.get(0))) {
                 Files.copy(other.consumerOffsets(), file, StandardCopyOption.REPLACE_EXISTING);
-            } else if (what.equals(STRANGERS.get(1))) {
+            } else if (what.equals(FOREIGN_FILES.get(1))) {
                 // A node that adopted it would differ from the others.
                 ForgedOffsets.forge(file, ForgedOffsets.index(file) + 1);
                 Files.writeString(file, ofAnotherCluster(Files.readString(file, UTF_8)), UTF_8);

@@ -37,7 +37,7 @@ class PeerTlsTest {
     static Path directory;
 
     static CertificateAuthority authority;
-    static CertificateAuthority stranger;
+    static CertificateAuthority untrusted;
 
     private final ExecutorService executor = Threads.pool("test", 1);
     private final AtomicInteger served = new AtomicInteger();
@@ -45,7 +45,7 @@ class PeerTlsTest {
     @BeforeAll
     static void createAuthorities() throws IOException {
         authority = CertificateAuthority.create(directory.resolve("authority"));
-        stranger = CertificateAuthority.create(directory.resolve("stranger"));
+        untrusted = CertificateAuthority.create(directory.resolve("untrusted"));
     }
 
     @AfterEach
@@ -64,7 +64,7 @@ class PeerTlsTest {
     @Test
     void renewedCertificateAppliesToTheNextConnection() throws Exception {
         TlsFiles renewed = authority.issue("renewed", "IP:127.0.0.1");
-        IdentityFiles forged = issue(stranger, "127.0.0.1").own();
+        IdentityFiles forged = issue(untrusted, "127.0.0.1").own();
         Files.copy(forged.certificate(), renewed.own().certificate(), StandardCopyOption.REPLACE_EXISTING);
         Files.copy(forged.key(), renewed.own().key(), StandardCopyOption.REPLACE_EXISTING);
         try (RaftRpc server = serve(issue(authority, "127.0.0.1"));
@@ -95,7 +95,7 @@ class PeerTlsTest {
 
     @Test
     void nodeWithAnUntrustedCertificateIsNotServed() throws Exception {
-        TlsFiles forged = new TlsFiles(issue(stranger, "127.0.0.1").own(), Optional.of(authority.certificate()));
+        TlsFiles forged = new TlsFiles(issue(untrusted, "127.0.0.1").own(), Optional.of(authority.certificate()));
 
         assertThatThrownBy(() -> ask(issue(authority, "127.0.0.1"), forged)).isInstanceOf(ExecutionException.class);
         assertThat(served).hasValue(0);

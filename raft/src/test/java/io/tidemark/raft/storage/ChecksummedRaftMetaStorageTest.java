@@ -50,9 +50,9 @@ class ChecksummedRaftMetaStorageTest {
         byte[] whole = Files.readAllBytes(file);
         for (int position = 0; position < whole.length; position++) {
             for (int bit = 0; bit < 8; bit++) {
-                byte[] injured = whole.clone();
-                injured[position] ^= (byte) (1 << bit);
-                Files.write(file, injured);
+                byte[] corrupted = whole.clone();
+                corrupted[position] ^= (byte) (1 << bit);
+                Files.write(file, corrupted);
                 assertRejected("position=" + position + " bit=" + bit);
             }
         }
@@ -101,13 +101,13 @@ class ChecksummedRaftMetaStorageTest {
         return meta;
     }
 
-    private void assertRejected(String injury) {
+    private void assertRejected(String corruption) {
         StartFault fault = new StartFault();
         ChecksummedRaftMetaStorage meta = new ChecksummedRaftMetaStorage(directory, fault);
-        assertThat(meta.init(new RaftMetaStorageOptions())).as(injury).isFalse();
-        assertThat(fault.reason()).as(injury).containsInstanceOf(DamagedStorageException.class);
+        assertThat(meta.init(new RaftMetaStorageOptions())).as(corruption).isFalse();
+        assertThat(fault.reason()).as(corruption).containsInstanceOf(DamagedStorageException.class);
         assertThat(fault.reason().orElseThrow())
-                .as(injury)
+                .as(corruption)
                 .hasMessageContaining(directory.raftMetaFile().toString());
     }
 }

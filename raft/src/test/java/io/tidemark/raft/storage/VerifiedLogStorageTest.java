@@ -75,14 +75,14 @@ class VerifiedLogStorageTest {
         long seed = 20_260_101;
         Random random = new Random(seed);
         for (int round = 0; round < 40; round++) {
-            LogFixture injured = fixture.killedCopy(temporary.resolve("round-" + round));
+            LogFixture corrupted = fixture.killedCopy(temporary.resolve("round-" + round));
             int position = random.nextInt(length);
             int bit = random.nextInt(8);
-            flipBit(injured.wal(), position, bit);
-            DamagedStorageException rejection = injured.openRejected();
+            flipBit(corrupted.wal(), position, bit);
+            DamagedStorageException rejection = corrupted.openRejected();
             assertThat(rejection)
                     .as("seed=%d round=%d position=%d bit=%d", seed, round, position, bit)
-                    .hasMessageContaining(injured.directory.log().toString())
+                    .hasMessageContaining(corrupted.directory.log().toString())
                     .hasMessageContaining("member replace");
         }
     }
@@ -97,12 +97,12 @@ class VerifiedLogStorageTest {
         Path table = fixture.newest(".sst");
         int length = (int) Files.size(table);
         for (int part = 0; part < 8; part++) {
-            LogFixture injured = fixture.killedCopy(temporary.resolve("part-" + part));
+            LogFixture corrupted = fixture.killedCopy(temporary.resolve("part-" + part));
             // The data blocks; properties and index lie behind them.
-            flipBit(injured.newest(".sst"), part * length / 16, part);
-            assertThat(injured.openRejected())
+            flipBit(corrupted.newest(".sst"), part * length / 16, part);
+            assertThat(corrupted.openRejected())
                     .as("part=%d", part)
-                    .hasMessageContaining(injured.directory.log().toString());
+                    .hasMessageContaining(corrupted.directory.log().toString());
         }
     }
 

@@ -190,7 +190,7 @@ class BatcherFailoverTest extends BatcherFixture {
     void routeChangesOnlyAfterInFlightBatchesComplete() throws InterruptedException {
         restart(2, 1000, 1000);
         leadership.lead(1);
-        RecordingCommit inFlight = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("in flight", "a", 1);
         ProposedBatch one = next(ownLog);
         leadership.follow(OTHER, 2);
         RecordingCommit later = commit("later", "a", 2);

@@ -168,7 +168,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     void beyondTheBoundACommitIsRejectedAsBusyAtOnce() throws InterruptedException {
         restart(1, 2, 1000);
         leadership.lead(1);
-        RecordingCommit inFlight = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("in flight", "a", 1);
         ProposedBatch one = next(ownLog);
         RecordingCommit second = commit("second", "b", 1);
         RecordingCommit third = commit("third", "c", 1);
@@ -211,7 +211,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     @Test
     void drainRejectsNewCommitsAndCompletesEarlierOnes() throws Exception {
         leadership.lead(1);
-        RecordingCommit inFlight = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("in flight", "a", 1);
         ProposedBatch one = next(ownLog);
         RecordingCommit queued = commit("queued", "b", 2);
         CompletableFuture<Boolean> drained = new CompletableFuture<>();
@@ -237,7 +237,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
     @Test
     void closeRejectsQueuedCommitsAndFailsInFlightOnesAsUnknown() throws InterruptedException {
         leadership.lead(1);
-        RecordingCommit inFlight = commit("under way", "a", 1);
+        RecordingCommit inFlight = commit("in flight", "a", 1);
         next(ownLog);
         RecordingCommit waiting = commit("waiting", "b", 1);
         batcher.close();

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes that speak TLS, those who want to be taken for one, and what strangers are told. */
+/** TLS on the Raft port: members, forged certificates and unauthenticated clients. */
 @Tag("slow")
 class RaftTlsTest {
 
@@ -35,7 +35,7 @@ class RaftTlsTest {
     @Test
     void certifiedNodesFailOverAndRejectUntrustedPeers() throws Exception {
         CertificateAuthority authority = CertificateAuthority.create(directory.resolve("authority"));
-        CertificateAuthority stranger = CertificateAuthority.create(directory.resolve("stranger"));
+        CertificateAuthority untrusted = CertificateAuthority.create(directory.resolve("untrusted"));
         LocalCluster cluster = clusters.create(directory, 3);
         cluster.set("tls.server.mode", "permissive");
         cluster.set("tls.http.enable", "true");
@@ -51,7 +51,7 @@ class RaftTlsTest {
         ClusterNode second = cluster.awaitAllFollow();
         commit(second, 2);
 
-        certify(first, stranger);
+        certify(first, untrusted);
         first.start();
         second.awaitOutput(REJECTED);
         assertThat(first.awaitStatus().leader()).isEmpty();

@@ -43,14 +43,14 @@ class TlsClientTest {
     static Path directory;
 
     static CertificateAuthority authority;
-    static CertificateAuthority stranger;
+    static CertificateAuthority untrusted;
     static TlsFiles node;
     static IdentityFiles client;
 
     @BeforeAll
     static void issueCertificates() throws IOException {
         authority = CertificateAuthority.create(directory.resolve("authority"));
-        stranger = CertificateAuthority.create(directory.resolve("stranger"));
+        untrusted = CertificateAuthority.create(directory.resolve("untrusted"));
         node = authority.issue("node", "IP:127.0.0.1");
         client = authority.issue("billing").own();
     }
@@ -71,7 +71,7 @@ class TlsClientTest {
 
     @Test
     void nodeWithAnUntrustedCaIsRejected() throws Exception {
-        try (ServedStore served = serve(stranger.issue("node", "IP:127.0.0.1"), ClientAuth.NONE)) {
+        try (ServedStore served = serve(untrusted.issue("node", "IP:127.0.0.1"), ClientAuth.NONE)) {
             assertThatThrownBy(() -> commit(served, TlsOptions.trusting(authority.certificate())))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("TLS handshake failed with " + address(served))
@@ -97,7 +97,7 @@ class TlsClientTest {
     @RepeatedTest(10)
     void mutualTlsRejectsMissingAndUntrustedCertificates() throws Exception {
         TlsOptions trusting = TlsOptions.trusting(authority.certificate());
-        IdentityFiles forged = stranger.issue("billing").own();
+        IdentityFiles forged = untrusted.issue("billing").own();
         try (ServedStore served = serve(node, ClientAuth.REQUIRE)) {
             // Not that the outcome is unknown, though the commit may be on its way when the certificate is refused.
             assertThatThrownBy(() -> commit(served, trusting))
