@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Runs faults on clusters with seeded bugs, and tells whether they fail as they should. */
+/** Runs faults on clusters with seeded bugs, and reports whether the faults catch them. */
 public final class BugDrill {
 
     private final Path byteman;
@@ -18,10 +18,10 @@ public final class BugDrill {
     private final ServerLauncher launcher;
 
     /**
-     * A drill with the agent and the rules of this tree.
+     * Creates a drill with the agent and the rules of a tree.
      *
-     * @param root the tree's top folder
-     * @throws IOException when it was built without the agent
+     * @param root the tree's top directory
+     * @throws IOException if it was built without the agent
      */
     public BugDrill(Path root, ServerLauncher launcher) throws IOException {
         Path failover = root.resolve("failover");
@@ -33,7 +33,7 @@ public final class BugDrill {
         }
     }
 
-    /** Runs rounds of a fault with the bug until one fails. The files of the nodes stay then, and go otherwise. */
+    /** Runs rounds of a fault with the bug until one fails. The nodes' files are kept only after a failure. */
     public BugVerdict run(SeededBug bug, Fault fault, RunPlan plan, Path directory) throws Exception {
         BuggyFault buggy = new BuggyFault(fault, bug, byteman, scripts);
         boolean[] tookEffect = new boolean[1];

@@ -1,25 +1,25 @@
 package io.tidemark.failover.bug;
 
 /**
- * What became of a seeded bug.
+ * The result of a drill with one seeded bug.
  *
- * @param rounds how many it took
+ * @param rounds the number of rounds that were run
  * @param words the failure that shows the bug, or why there is none
  */
 public record BugVerdict(SeededBug bug, Kind kind, int rounds, String words) {
 
-    /** Only the first one is what a drill is for. */
+    /** Only the first kind is a success. */
     public enum Kind {
         CAUGHT,
-        /** The fault did not fail, or not by this bug: a hole in the tests. */
+        /** The fault did not fail, or failed for another reason. That is a gap in the tests. */
         MISSED,
-        /** The bug was not in the nodes. */
+        /** The bug was not active in the nodes. */
         NOT_THERE,
-        /** This machine has not what the fault needs. */
+        /** This machine lacks something that the fault needs. */
         SKIPPED
     }
 
-    /** Whether nothing is wrong with the tests, as far as this can tell. */
+    /** Returns whether the drill found no problem in the tests. */
     public boolean isGood() {
         return kind == Kind.CAUGHT || kind == Kind.SKIPPED;
     }

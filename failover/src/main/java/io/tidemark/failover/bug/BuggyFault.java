@@ -10,13 +10,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A fault whose cluster has a seeded bug. It strikes as it always does, and does not know of it. */
+/** Runs an unchanged fault on a cluster that has a seeded bug. */
 final class BuggyFault implements Fault {
 
-    /** What the rules write when the bug has its first effect in a process. */
+    /** Printed by the rules when the bug first takes effect in a process. */
     static final String TOOK_EFFECT = "seeded bug took effect";
 
-    /** What Byteman writes of a rule that it cannot put in. */
+    /** Printed by Byteman for a rule that it cannot inject. */
     private static final String NOT_PUT_IN = "org.jboss.byteman.rule.exception";
 
     private final Fault fault;
@@ -26,7 +26,7 @@ final class BuggyFault implements Fault {
 
     /**
      * @param byteman the agent's jar
-     * @param scripts where the rules lie
+     * @param scripts the directory of the rules
      */
     BuggyFault(Fault fault, SeededBug bug, Path byteman, Path scripts) {
         this.fault = fault;
@@ -67,12 +67,12 @@ final class BuggyFault implements Fault {
         fault.strike(round);
     }
 
-    /** Whether the bug took effect in a process that was started last; to be asked while the nodes' files are there. */
+    /** Returns whether the bug took effect in a node's latest process. Call while the nodes' files exist. */
     boolean tookEffect() {
         return nodes.stream().anyMatch(node -> node.output().contains(TOOK_EFFECT));
     }
 
-    /** What Byteman says of a rule that does not fit the build any more; empty when all do. */
+    /** Returns Byteman's error for a rule that no longer fits the build, or an empty string. */
     String brokenRule() {
         return nodes.stream()
                 .flatMap(node -> node.output().lines())

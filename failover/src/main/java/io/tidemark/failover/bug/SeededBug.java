@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A bug that a careful programmer could have made, the fault that has to catch it, and how. */
+/** A plausible bug, the fault that must catch it, and the failure that shows it. */
 public enum SeededBug {
     ACKNOWLEDGED_BEFORE_QUORUM(
             1, "acknowledged before a quorum has it", "F6", false, "VIOLATION|without a majority.*kind=COMMIT"),
@@ -29,8 +29,8 @@ public enum SeededBug {
 
     /**
      * @param faultId the fault that catches it
-     * @param ofOneNode whether one node alone has it
-     * @param evidence a pattern that is in the failure that shows that the bug was caught, and not something else
+     * @param ofOneNode whether only one node has it
+     * @param evidence a pattern that matches a failure caused by this bug, and no other failure
      */
     SeededBug(int number, String title, String faultId, boolean ofOneNode, String evidence) {
         this.number = number;
@@ -40,7 +40,7 @@ public enum SeededBug {
         this.evidence = evidence;
     }
 
-    /** The bug of this number. */
+    /** Returns the bug with this number. */
     public static Optional<SeededBug> numbered(int number) {
         return Stream.of(values()).filter(bug -> bug.number == number).findFirst();
     }
@@ -66,7 +66,7 @@ public enum SeededBug {
         return name().toLowerCase(Locale.ROOT).replace('_', '-') + ".btm";
     }
 
-    /** Whether this failure of a round shows it. */
+    /** Returns whether this failure of a round shows the bug. */
     boolean isShownBy(String failure) {
         return Pattern.compile(evidence).matcher(failure).find();
     }

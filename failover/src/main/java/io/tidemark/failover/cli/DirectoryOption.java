@@ -3,7 +3,7 @@ package io.tidemark.failover.cli;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
-/** Where a run keeps its results and, while it goes on or when it failed, the files of its nodes. */
+/** The directory for a run's results. It also holds the nodes' files during the run, and after a failure. */
 final class DirectoryOption {
 
     @Option(

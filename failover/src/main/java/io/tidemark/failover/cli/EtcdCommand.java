@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
                 + "for comparison.")
 final class EtcdCommand implements Callable<Integer> {
 
-    /** Etcd wants five heartbeats at least in an election timeout. */
+    /** etcd requires at least five heartbeats per election timeout. */
     private static final int HEARTBEATS = 5;
 
     private static final int ELECTION_MILLIS_MIN = 50;
@@ -106,7 +106,7 @@ final class EtcdCommand implements Callable<Integer> {
 
     private FaultResult run(EtcdInjury injury, long choices) throws Exception {
         Path own = resultsDirectory().resolve("etcd-" + injury);
-        ClusterNode.deleteTree(own); // of an earlier run that failed
+        ClusterNode.deleteTree(own); // left by an earlier run that failed
         return new EtcdRun(
                         injury,
                         rounds,
@@ -129,7 +129,7 @@ final class EtcdCommand implements Callable<Integer> {
                 String.join("; ", round.proofs()));
     }
 
-    /** Beside those of Tidemark, which are not to be replaced. */
+    /** Returns a directory beside Tidemark's results, so that those are not replaced. */
     private Path resultsDirectory() {
         return directory.path().resolve("etcd");
     }

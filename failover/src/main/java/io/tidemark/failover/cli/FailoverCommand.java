@@ -6,7 +6,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParseResult;
 
-/** {@code failover}: the command that holds all others. */
+/** The top-level command {@code failover}. */
 @Command(
         name = "failover",
         description = "Injects faults into a cluster of real nodes under load, and checks the client history.",
@@ -26,7 +26,7 @@ final class FailoverCommand {
                 .setExecutionExceptionHandler(FailoverCommand::tell);
     }
 
-    /** A file that is missing or unreadable is no bug; whatever else escapes is one, and ends with its stack trace. */
+    /** Reports a missing or unreadable file as an error. Any other exception is a bug, and gets a stack trace. */
     private static int tell(Exception failure, CommandLine command, ParseResult parsed) throws Exception {
         if (failure instanceof IOException) {
             command.getErr().println("failover: " + failure);

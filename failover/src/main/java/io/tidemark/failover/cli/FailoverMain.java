@@ -3,12 +3,12 @@ package io.tidemark.failover.cli;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
-/** Where the process of {@code scripts/failover} begins. */
+/** The entry point of {@code scripts/failover}. */
 public final class FailoverMain {
 
     private FailoverMain() {}
 
-    /** Carries out one command and ends the process with its exit code. */
+    /** Runs one command and exits with its code. */
     public static void main(String[] arguments) {
         PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
         System.exit(FailoverCommand.commandLine(out).execute(arguments));

@@ -49,13 +49,13 @@ final class RunCommand implements Callable<Integer> {
 
     private static final String ALL = "all";
 
-    /** Options of JVMs that start fast and never get to their full speed. */
+    /** JVM options that favor a fast start over peak speed. */
     private static final List<String> SHORT_LIVED = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
 
     /** The end of a round waits for every node's consumerOffset.json. */
     private static final Map<String, String> PUBLISHED_SOON = Map.of("flushConsumerOffsetInterval", "1000");
 
-    /** The same, of clusters that share their processors with others: with less patience they elect all the time. */
+    /** The same for clusters that share their CPUs. With shorter timeouts they would hold elections constantly. */
     private static final Map<String, String> PATIENT = Map.of(
             "flushConsumerOffsetInterval", "1000", "electionTimeoutMillis", "1000", "electionJitterMillis", "300");
 
@@ -139,11 +139,11 @@ final class RunCommand implements Callable<Integer> {
         return results.isGood() ? 0 : 1;
     }
 
-    /** Runs all, so many at once as were asked for; returns the results with theirs, in their order. */
+    /** Runs the faults with the requested parallelism, and returns their results in the given order. */
     private RunResults run(List<Fault> faults, RunPlan plan, ScriptLauncher launcher, RunResults before)
             throws IOException, InterruptedException {
         if (jobs > 1) {
-            // Else the end of one fault's thread would be taken for a failure of what another one waits for.
+            // Otherwise an exception in one fault's thread would fail another thread's wait.
             Awaitility.doNotCatchUncaughtExceptionsByDefault();
         }
         SortedMap<Integer, FaultResult> done = new TreeMap<>();

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import picocli.CommandLine.Option;
 
-/** Where all choices of a run come from. */
+/** The seed of all random choices in a run. */
 final class SeedOption {
 
     @Option(names = "--seed", paramLabel = "S", description = "Of all choices (default: another one each time).")
     private Optional<Long> seed = Optional.empty();
 
-    /** The one that was given, or another one each time. */
+    /** Returns the given seed, or else a new one at each call. */
     long value() {
         return seed.orElseGet(() -> ThreadLocalRandom.current().nextLong(1_000_000));
     }

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Three processes of etcd, each in a network of its own. The run's thread owns it; its processes end with this one. */
+/** Three etcd processes, each in its own network. The run's thread owns it. The processes end with this JVM. */
 final class EtcdCluster implements AutoCloseable {
 
     private static final int NODES = 3;
 
-    /** As that of clients of Tidemark's nodes in the same rounds. */
+    /** The timeout that Tidemark's clients have in the same rounds. */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration POLL = Duration.ofMillis(50);
@@ -30,7 +30,7 @@ final class EtcdCluster implements AutoCloseable {
     private final List<String> options;
     private final Thread endWithThisProcess = new Thread(this::endAll, "end-etcd");
 
-    /** @param options of each node, as its command line takes them */
+    /** @param options each node's command-line options */
     EtcdCluster(Path directory, List<String> options) throws IOException {
         this.options = List.copyOf(options);
         HttpClient http = HttpClient.newBuilder()
@@ -73,12 +73,12 @@ final class EtcdCluster implements AutoCloseable {
         nodes.forEach(EtcdNode::awaitFollows);
     }
 
-    /** Starts one of them, for the first time or again; returns at once. */
+    /** Starts or restarts one node without waiting for it. */
     void start(EtcdNode node) throws IOException {
         node.start(nodes.stream().map(EtcdNode::member).collect(joining(",")), options);
     }
 
-    /** Waits until one of the nodes leads that are not this one, as they say. */
+    /** Waits until a node other than {@code lost} reports being leader. */
     EtcdNode awaitLeaderBeside(EtcdNode lost) {
         return awaitLeaderAmong(nodes.stream().filter(node -> node != lost).toList());
     }

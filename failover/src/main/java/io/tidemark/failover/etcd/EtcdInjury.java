@@ -4,7 +4,7 @@ import io.tidemark.failover.cluster.Cut;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** What is done to the leader: as the fault of the same number does to Tidemark's. */
+/** A fault of etcd's leader, equal to Tidemark's fault with the same id. */
 public enum EtcdInjury {
     /** kill -9, and its restart. */
     F2("kill -9 of the leader") {
@@ -46,21 +46,21 @@ public enum EtcdInjury {
         this.title = title;
     }
 
-    /** What goes on while the leader is lost. */
+    /** Runs while the leader is unavailable. */
     @FunctionalInterface
     interface Meanwhile {
         void run() throws Exception;
     }
 
-    /** Takes the leader away, and gives it back. */
+    /** Makes the leader unavailable, and then restores it. */
     abstract void strike(EtcdCluster cluster, EtcdNode leader, Meanwhile meanwhile) throws Exception;
 
-    /** What it is, for people. */
+    /** Returns a description for reports. */
     public String title() {
         return title;
     }
 
-    /** The injury of this number, such as F2. */
+    /** Returns the fault with this id, such as F2. */
     public static Optional<EtcdInjury> named(String id) {
         return Arrays.stream(values())
                 .filter(injury -> injury.name().equalsIgnoreCase(id))

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 
 /**
- * Writers and readers of etcd, a thread each, that do as Tidemark's do in the same rounds: one operation at a time
- * through one node, and through another one after an error.
+ * Writers and readers of etcd, each with its own thread. Like Tidemark's clients in the same rounds, they send one operation
+ * at a time through one node, and change the node after an error.
  */
 final class EtcdLoad implements AutoCloseable {
 
@@ -41,7 +41,7 @@ final class EtcdLoad implements AutoCloseable {
         void take(EtcdNode node) throws IOException;
     }
 
-    /** Begins; the first writer's puts go to the first node, the second's to the second, and so on. */
+    /** Starts the load. The first writer uses the first node, the second the second, and so on. */
     static EtcdLoad start(List<EtcdNode> nodes, LoadShape shape, Random random) {
         EtcdLoad load = new EtcdLoad(nodes, shape);
         for (int i = 0; i < shape.writers(); i++) {
@@ -58,7 +58,7 @@ final class EtcdLoad implements AutoCloseable {
         return System.nanoTime() - begunNanos;
     }
 
-    /** Waits until so many more puts were acknowledged. */
+    /** Waits until this many further puts are acknowledged. */
     void awaitAcknowledged(int more) {
         int enough = acknowledged.size() + more;
         Awaitility.await(more + " more acknowledged puts")
@@ -68,12 +68,12 @@ final class EtcdLoad implements AutoCloseable {
                 .until(() -> acknowledged.size() >= enough);
     }
 
-    /** When puts were acknowledged, in nanoseconds since it began, ascending. To be called when it has ended. */
+    /** Returns when puts were acknowledged, in ascending nanoseconds since the start. Call after the load has ended. */
     long[] acknowledged() {
         return acknowledged.stream().mapToLong(Long::longValue).sorted().toArray();
     }
 
-    /** How many puts and reads were answered. */
+    /** Returns the number of successful puts and reads. */
     long operations() {
         return operations.get();
     }
@@ -111,7 +111,7 @@ final class EtcdLoad implements AutoCloseable {
                     operations.incrementAndGet();
                     LockSupport.parkNanos(shape.pause().toNanos());
                 } catch (IOException e) {
-                    node = nodes.get(random.nextInt(nodes.size())); // as a client that was refused, or not answered
+                    node = nodes.get(random.nextInt(nodes.size())); // pause, as any client does after a rejection or a timeout
                     LockSupport.parkNanos(AFTER_ERROR_NANOS);
                 }
             }

@@ -15,9 +15,8 @@ import java.util.Random;
 import java.util.function.Consumer;
 
 /**
- * Rounds of one injury on a cluster of etcd, for the gaps that clients see. They go as {@link
- * io.tidemark.failover.run.FaultRun}'s do, with the same clients, but nothing is checked: etcd is measured here, not
- * tested.
+ * Runs rounds of one fault on an etcd cluster, to measure the gaps that clients see. Rounds and clients are those of
+ * {@link io.tidemark.failover.run.FaultRun}, but nothing is checked: etcd is measured here, not tested.
  */
 public final class EtcdRun {
 
@@ -34,12 +33,12 @@ public final class EtcdRun {
     private final Consumer<RoundResult> onRound;
 
     /**
-     * A run that has not begun.
+     * Creates a run without starting it.
      *
-     * @param length of a round at least
-     * @param directory of this run alone; made, and removed at the end
-     * @param options of each node, as etcd's command line takes them; none for its default settings
-     * @param onRound told of each round when it has ended
+     * @param length the minimum length of a round
+     * @param directory used by this run alone; created, and deleted at the end
+     * @param options each node's command-line options; empty for etcd's defaults
+     * @param onRound called after each round
      */
     public EtcdRun(
             EtcdInjury injury,
@@ -59,9 +58,9 @@ public final class EtcdRun {
     }
 
     /**
-     * Runs it, unless this machine can't.
+     * Runs the rounds, or skips them if this machine lacks a requirement.
      *
-     * @throws Exception when etcd did not do what is asked of it; its files are left in the directory
+     * @throws Exception if etcd fails; its files then stay in the directory
      */
     public FaultResult run() throws Exception {
         String id = "etcd-" + injury.name();

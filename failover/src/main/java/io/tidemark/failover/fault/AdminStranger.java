@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * F34: a stranger that knows the group's name, which every node tells, asks each node's raft port for JRaft's
- * administration. All of it is refused, and neither the members nor the leader change.
+ * F34: an unauthenticated client that knows the group's name, which every node reveals, sends JRaft's admin requests to each
+ * Raft port. All are rejected, and neither the members nor the leader change.
  */
 final class AdminStranger implements Fault {
 
-    /** How JRaft says that its administration is switched off. */
+    /** JRaft's error while its admin service is disabled. */
     private static final String REJECTION = "Cli service is not allowed";
 
     @Override

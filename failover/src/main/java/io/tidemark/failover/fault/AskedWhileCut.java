@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
-/** What the clients of one node asked of it in a time in which it was cut off, and what they were told. */
+/** The requests that one node's clients sent while it was partitioned, and their results. */
 final class AskedWhileCut {
 
     private final Round round;
@@ -16,9 +16,9 @@ final class AskedWhileCut {
     private final long toNanos;
 
     /**
-     * All of it; to be made when the clients have ended.
+     * Collects the requests. Call after the clients have ended.
      *
-     * @param fromNanos when nothing came through any more, and {@code toNanos} the last moment of that
+     * @param fromNanos when the partition took effect; {@code toNanos} is its last moment
      */
     AskedWhileCut(Round round, LoyalClients clients, long fromNanos, long toNanos) {
         this.round = round;
@@ -27,7 +27,7 @@ final class AskedWhileCut {
         this.toNanos = toNanos;
     }
 
-    /** Nothing may have been acknowledged or read: each answer takes a majority that was asked since. */
+    /** Requires that no commit or read succeeded, because each needs a majority after it was sent. */
     void requireNothingServed() {
         List<Told> served = toldInTime().stream().filter(Told::served).toList();
         round.require(!toldInTime().isEmpty(), clients.node() + " told its clients nothing while it was cut off");
@@ -38,12 +38,12 @@ final class AskedWhileCut {
                                 clients.node(), served.size(), served.stream().findFirst()));
     }
 
-    /** Every answer must have come as soon as is promised, that of an error too. */
+    /** Requires that every response, including an error, arrived within the documented time. */
     void requireResponsesInTime() {
         round.requireResponseInTime(slowest(), "the slowest answer of " + clients.node());
     }
 
-    /** For people: how many were answered before the cut was healed, how many of them as was asked, and the slowest. */
+    /** Describes how many responses arrived before the partition healed, how many were successes, and the slowest. */
     @Override
     public String toString() {
         return "%s answered %d operations meanwhile, %d of them with success, the slowest in %d ms"

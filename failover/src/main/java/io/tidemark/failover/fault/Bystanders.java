@@ -5,7 +5,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.run.Round;
 import java.util.Optional;
 
-/** The round's clients while others misbehave: they must not notice. */
+/** The round's ordinary clients, which must be unaffected while other clients misbehave. */
 final class Bystanders {
 
     private final Round round;
@@ -13,7 +13,7 @@ final class Bystanders {
     private final long term;
     private final long acknowledgedBefore;
 
-    /** Looks at them before others misbehave; waits until there is a leader. */
+    /** Records their state before the fault. Waits for a leader. */
     Bystanders(Round round) {
         this.round = round;
         this.elections = ElectionWatch.begin(round);
@@ -21,20 +21,22 @@ final class Bystanders {
         this.term = term();
     }
 
-    /** They were served all the while, without an error, and the leader stayed. */
+    /** Requires that they were served throughout without errors, and that the leader did not change. */
     void requireUndisturbed() {
         elections.requireNoErrors(0);
         requireServed();
     }
 
-    /** No other node came to lead; some may have had errors. A leader that takes no connections is not waited for. */
+    /**
+     * Requires that the leader did not change; errors are allowed. Does not wait for a leader that accepts no connections.
+     */
     void requireLeaderStayed() {
         long now = term();
         round.requireUnlessBusy(now == term, "the term went from %d to %d".formatted(term, now));
         requireServed();
     }
 
-    /** They were served; some may have had errors. */
+    /** Requires that they were served; errors are allowed. */
     void requireServed() {
         long commits = round.observations().acknowledged() - acknowledgedBefore;
         round.require(commits > 0, "no commit of a bystander was acknowledged");

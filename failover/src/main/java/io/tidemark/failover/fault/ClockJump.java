@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * F17: the clock of one node jumps, once or again and again. Nothing rests on the time of day, so there is no election,
- * and the cluster goes on as if nothing had happened.
+ * F17: one node's clock jumps, once or repeatedly. Nothing depends on the wall clock, so there is no election and the cluster
+ * is unaffected.
  */
 final class ClockJump implements Fault {
 
@@ -33,11 +33,11 @@ final class ClockJump implements Fault {
     private enum Jump {
         AN_HOUR_AHEAD,
         AN_HOUR_BACK,
-        /** As when a clock that was wrong is set right. */
+        /** As when a wrong clock is corrected. */
         AHEAD_AND_BACK,
         TEN_SECONDS_TO_AND_FRO;
 
-        /** How far ahead it stands, one after the other. */
+        /** Returns the clock's successive offsets from the true time. */
         List<Duration> ahead() {
             return switch (this) {
                 case AN_HOUR_AHEAD -> List.of(HOUR);
@@ -101,7 +101,7 @@ final class ClockJump implements Fault {
         round.healed();
     }
 
-    /** Looks once more when the leader's move took so long that its time by the log says little. */
+    /** Measures again if the leadership transfer took so long that the logged time is imprecise. */
     private static Duration aheadByItsLog(Round round, ClusterNode node) throws Exception {
         for (int attempt = 1; ; attempt++) {
             Instant before = Instant.now();
@@ -113,7 +113,7 @@ final class ClockJump implements Fault {
         }
     }
 
-    /** Has leadership move, which every node writes to its log, and returns when that was by this node's clock. */
+    /** Transfers leadership, which every node logs, and returns the timestamp in this node's log. */
     private static Instant timeByItsLog(Round round, ClusterNode node) throws Exception {
         int before = node.output().length();
         ClusterNode leader = round.cluster().awaitAllFollow();

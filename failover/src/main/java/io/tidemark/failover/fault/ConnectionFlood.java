@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * F30: connections that are opened and closed as fast as can be, to all nodes, and then more of them at once to the leader
- * than it takes. The port between nodes is another one: the leader goes on leading.
+ * F30: connections to all nodes are opened and closed as fast as possible, and then the leader gets more simultaneous
+ * connections than it accepts. The Raft port is separate, so the leader stays leader.
  */
 final class ConnectionFlood implements Fault {
 
@@ -47,12 +47,12 @@ final class ConnectionFlood implements Fault {
         bystanders.requireUndisturbed();
         long before = round.observations().acknowledged();
         try (Flood flood = Flood.open(leader, AT_ONCE)) {
-            // Those that find the queue of new connections full try again for some seconds.
+            // Connections that find the accept queue full retry for several seconds.
             await(leader + " closes what is too much")
                     .atMost(ClusterNode.PATIENCE)
                     .until(() -> flood.closedByNode() > 0);
             round.goOn(round.hold().dividedBy(3));
-            // Clients that roam find no place at the leader now; those who have one, and the other nodes, go on.
+            // Roaming clients cannot connect to the leader now. Connected clients and the other nodes continue.
             bystanders.requireLeaderStayed();
             int rejected = flood.closedByNode();
             round.prove(

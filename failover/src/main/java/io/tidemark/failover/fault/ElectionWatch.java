@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Counts the terms that begin during an injury, and the errors of clients. A machine that is too busy for the timeouts of
- * Raft brings about elections of its own, and the errors of those are not the injury's.
+ * Counts the terms that begin during a fault, and the clients' errors. A machine that is too busy for Raft's timeouts causes
+ * elections by itself, and their errors are not due to the fault.
  */
 final class ElectionWatch {
 
@@ -24,12 +24,12 @@ final class ElectionWatch {
         this.errorsBefore = round.observations().errors().size();
     }
 
-    /** Counts from now on; waits until there is a leader. */
+    /** Waits for a leader, and starts counting. */
     static ElectionWatch begin(Round round) {
         return new ElectionWatch(round);
     }
 
-    /** Requires that no more than so many terms have begun, unless the machine may be busy; waits until there is a leader. */
+    /** Requires that at most this many terms have begun, unless the machine may be busy. Waits for a leader. */
     void requireAtMost(int terms) {
         requireAtMost(terms, begun());
     }
@@ -39,13 +39,13 @@ final class ElectionWatch {
     }
 
     /**
-     * As {@link #requireAtMost}, and that no client has had an error meanwhile, but through these nodes. Where more terms
-     * began on a machine that may be busy, errors are not judged, which the round then tells.
+     * As {@link #requireAtMost}, and also requires that clients had errors only through the given nodes. If more terms began
+     * on a machine that may be busy, the errors are not checked, and the round reports that.
      */
     void requireNoErrors(int terms, ClusterNode... injured) {
         Set<String> names = Stream.of(injured).map(ClusterNode::name).collect(Collectors.toSet());
         List<ClientError> all = round.observations().errors();
-        // Once, and after the errors: a term that begins later excuses none of them.
+        // Count once, after the errors, so that a later term excuses none of them.
         long begun = begun();
         requireAtMost(terms, begun);
         List<ClientError> errors = all.subList(errorsBefore, all.size()).stream()
@@ -64,7 +64,7 @@ final class ElectionWatch {
         }
     }
 
-    /** How many terms have begun; waits until there is a leader. */
+    /** Waits for a leader, and returns the number of terms that have begun. */
     long begun() {
         return term(round) - before;
     }

@@ -28,7 +28,7 @@ final class FatalCorruption {
         return !ofLog.isEmpty() || !ofSnapshot.isEmpty();
     }
 
-    /** Corrupts the follower's files in the next way, requires its refusal to start, and replaces it. */
+    /** Corrupts the follower's files in the next way, requires that it does not start, and replaces it. */
     void strikeNext(Round round, ClusterNode follower) throws Exception {
         if (ofLog.isEmpty()) {
             corruptSnapshot(round, follower, ofSnapshot.remove());

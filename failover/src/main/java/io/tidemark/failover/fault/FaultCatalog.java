@@ -65,7 +65,7 @@ public final class FaultCatalog {
                 new FlippedBits());
     }
 
-    /** The fault of this number, such as F2; also of those that are run by name alone. */
+    /** Returns the fault with this id, such as F2, including those that run only by name. */
     public static Optional<Fault> named(String id) {
         return Stream.concat(all().stream(), boundToFail().stream())
                 .filter(fault -> fault.id().equalsIgnoreCase(id))
@@ -73,8 +73,8 @@ public final class FaultCatalog {
     }
 
     /**
-     * Those that are run by name alone: each takes away what the fault of its number relies on, so that clients must see a
-     * violation. A run that finds none is not worth much.
+     * Returns the faults that run only by name. Each removes a safeguard that the fault with its number relies on, so clients
+     * must see a violation. They prove that the checks can fail.
      */
     public static List<Fault> boundToFail() {
         return List.of(new PowerCut(false));

@@ -12,15 +12,15 @@ import io.tidemark.failover.wire.Flood;
 import java.util.List;
 
 /**
- * F30b: more connections come to the leader than its process may have files open. It keeps enough for itself: its log and its
- * snapshots are written on, and it goes on leading.
+ * F30b: the leader gets more connections than its limit of open files. It reserves enough files for itself, so it keeps
+ * writing its log and snapshots, and stays leader.
  */
 final class FewOpenFiles implements Fault {
 
     private static final int OPEN_FILES_MAX = 1_024;
     private static final int AT_ONCE = 2_000;
 
-    /** What the system says of a file beyond the limit. */
+    /** The system's error for a file beyond the limit. */
     private static final String EXHAUSTED = "Too many open files";
 
     @Override

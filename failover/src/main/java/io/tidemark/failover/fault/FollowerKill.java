@@ -34,7 +34,7 @@ final class FollowerKill implements Fault {
         Witness missed = Witness.commit(round, leader);
         missed.requireReadThrough(round, round.cluster().others(follower));
         round.goOn(round.hold());
-        round.healed(); // what a JVM's start takes from the others' processors is no part of the injury
+        round.healed(); // the CPU time that a starting JVM takes from the others is not part of the fault
         follower.start();
         round.cluster().awaitFollows(follower);
         missed.requireReadThrough(round, List.of(follower));

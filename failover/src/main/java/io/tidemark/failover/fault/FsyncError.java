@@ -19,13 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * F11: fsync fails with EIO, once in each thread or always, in one node or in all. After an fsync that failed Linux takes
- * the pages for clean, so that a second one succeeds and forces nothing. The node may therefore not go on; and since its
- * disk loses power when it has ended, whatever was acknowledged on top of the failure is gone.
+ * F11: fsync fails with EIO, once per thread or always, in one node or in all. After a failed fsync Linux marks the pages
+ * clean, so a second fsync succeeds without writing them. The node must therefore exit. Its disk then loses power, so
+ * anything that it acknowledged after the failure would be lost.
  */
 final class FsyncError implements Fault {
 
-    /** From the first fsync that failed below its raft directory; the published table is no reason to end. */
+    /** Counted from the first failed fsync in the Raft directory. A failure on the published table is not fatal. */
     private static final Duration FAILS_WITHIN = Duration.ofSeconds(5);
 
     private static final String RAFT = "/raft/";
@@ -35,7 +35,7 @@ final class FsyncError implements Fault {
     private final VariantDeck<Whose> variants = VariantDeck.hardestFirst(List.of(Whose.values()));
     private @Nullable LossyDisks disks;
 
-    /** Whose fsyncs fail; a disk that is well hides what the others have lost. */
+    /** The nodes whose fsyncs fail. A healthy disk hides what the others have lost. */
     private enum Whose {
         ALL,
         LEADER,
@@ -91,11 +91,11 @@ final class FsyncError implements Fault {
         round.cluster().awaitFollows(chosen);
     }
 
-    /** A node that runs, and its fsyncs that fail. */
+    /** A running node whose fsyncs fail. */
     private static final class Failing {
         private final ClusterNode node;
 
-        /** When it did, as the kernel tells: whoever looks may be busy with another node. */
+        /** The time of the exit, taken asynchronously because the fault's thread may be busy with another node. */
         private final CompletableFuture<Long> endedNanos;
 
         private final SystemCallInjection injection;
@@ -109,7 +109,7 @@ final class FsyncError implements Fault {
                     SystemCallInjection.into(node, SystemCallInjection.FSYNC, failure, Collections.emptyList());
         }
 
-        /** Whether it has ended; to be asked again and again, since the time of its first failure is taken here. */
+        /** Returns whether the node has exited. Poll it, because it also records the time of the first failure. */
         private boolean hasEnded() {
             boolean ended = !node.isRunning();
             if (firstFailureNanos == NOT_YET && injection.met(RAFT) > 0) {
@@ -118,7 +118,7 @@ final class FsyncError implements Fault {
             return ended;
         }
 
-        /** To be asked when it has ended. */
+        /** Call after the node has exited. */
         private Duration fromFirstFailureToEnd() {
             return firstFailureNanos == NOT_YET
                     ? Duration.ZERO
@@ -126,7 +126,7 @@ final class FsyncError implements Fault {
         }
     }
 
-    /** Begins with all that were chosen, which are left then, and waits until one has ended. */
+    /** Injects the failures into all chosen nodes, and waits until one has exited. */
     private static void failUntilOneEnds(Round round, List<ClusterNode> chosen, boolean once, List<Failing> left)
             throws IOException {
         LastWords lastWords = LastWords.begin(round);
@@ -142,14 +142,13 @@ final class FsyncError implements Fault {
     }
 
     /**
-     * One that is left alone has nothing to force, and goes on until one that has come back asks for its vote or sends it
-     * entries.
+     * A node without a majority has nothing to fsync. It runs until a restarted node asks for its vote or sends it entries.
      */
     private static Failing awaitAnyEnd(List<Failing> left) {
         return await("one of %d nodes ends, whose fsyncs fail".formatted(left.size()))
                 .atMost(ClusterNode.PATIENCE)
                 .until(
-                        () -> left.stream().filter(Failing::hasEnded).toList(), // asks all
+                        () -> left.stream().filter(Failing::hasEnded).toList(), // polls every node
                         ended -> !ended.isEmpty())
                 .get(0);
     }

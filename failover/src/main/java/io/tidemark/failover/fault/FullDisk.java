@@ -24,9 +24,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * F12: the disk of the log, or of all the rest, or both are full, in a follower, the leader or all nodes. Where the log's
- * has a reserve left, commits are refused or leadership moves; where it has none, a node may end. The published table stays
- * whole, and with space again all is well, without anything having been deleted by hand. The first round is {@link LogReserve}.
+ * F12: the log disk, the data disk or both are full, in a follower, the leader or all nodes. If the log disk has a reserve,
+ * commits are rejected or leadership moves; without one, a node may exit. The published table stays intact. Once there is
+ * space, the cluster recovers without manual deletions. The first round is {@link LogReserve}.
  */
 final class FullDisk implements Fault {
 
@@ -36,7 +36,7 @@ final class FullDisk implements Fault {
     /** Half of logFreeBytesMin, below which nothing is proposed. */
     static final long LOG_BYTES_LEFT = 8 << 20;
 
-    /** RocksDB has reserved space for what it writes next; so many entries of a megabyte use that up. */
+    /** RocksDB preallocates space for its next writes. This many entries of a megabyte use it up. */
     private static final int LARGE_COMMITS = 24;
 
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
@@ -94,7 +94,7 @@ final class FullDisk implements Fault {
         int which = round.random().nextInt(3);
         boolean log = which != 0;
         boolean data = which != 1;
-        // With a reserve a log goes on for a while: on all nodes, and where the other disk has something to prove.
+        // A reserve keeps a log writable for a while. It is needed if all nodes are full, or to reach the full data disk.
         boolean reserve = full.size() > 1 || (data && round.random().nextBoolean());
         for (ClusterNode node : full) {
             awaitPublished(node);
@@ -202,7 +202,7 @@ final class FullDisk implements Fault {
                         .isPresent());
     }
 
-    /** A node whose log had no room may have ended; it wants nothing but to be started. */
+    /** Restarts a node that exited because its log disk was full. It needs no other repair. */
     private static void startAgain(Round round, ClusterNode node) {
         if (!node.isRunning()) {
             int code = node.awaitExit();

@@ -21,9 +21,8 @@ import java.nio.ByteBuffer;
 import java.util.TreeSet;
 
 /**
- * F28: requests beyond every bound, to every node, in both serializations. A frame beyond 16 MiB ends its connection, any
- * other is refused with the name of the field, and nothing of it comes into the table; 10,000 queues in one batch that
- * fits are committed.
+ * F28: every node gets requests beyond every limit, in both serializations. A frame above 16 MiB closes its connection. Any
+ * other request is rejected with the field's name, and changes nothing. A batch of 10,000 queues that fits is committed.
  */
 final class HugeRequests implements Fault {
 
@@ -103,7 +102,7 @@ final class HugeRequests implements Fault {
                 "%s: a queue of the batch: %s, expected offset=%d".formatted(node, read, offset));
     }
 
-    /** Sends what the length says and more, as long as the node takes it. */
+    /** Sends the announced length and more, for as long as the node accepts data. */
     private static void sendBeyondTheFrame(Round round, ClusterNode node) throws IOException {
         int length = FRAME_BYTES_MAX + round.random().nextInt(FRAME_BYTES_MAX);
         try (RawClient client = WireRequests.connect(node)) {

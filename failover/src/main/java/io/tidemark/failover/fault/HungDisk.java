@@ -15,8 +15,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * F10b: the fsyncs of one node do not return, those of its log or all. The node says that it is not ready, one of the others
- * leads, and commits go on. When the disk answers again, so does the node.
+ * F10b: one node's fsyncs hang, either those of its log or all. The node reports that it is not ready, another node leads,
+ * and commits continue. The node recovers when its disk does.
  */
 final class HungDisk implements Fault {
 
@@ -92,7 +92,7 @@ final class HungDisk implements Fault {
                 .until(() -> statusOf(resource) == status);
     }
 
-    /** Leaves no connection open, as an HttpClient would: a node takes few of one address. */
+    /** Closes its connection, unlike an HttpClient, because a node accepts only a few per address. */
     private static int statusOf(URL resource) throws IOException {
         HttpURLConnection connection = (HttpURLConnection) resource.openConnection();
         try {

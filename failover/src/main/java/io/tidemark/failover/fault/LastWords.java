@@ -5,8 +5,8 @@ import io.tidemark.failover.run.Round;
 import java.util.List;
 
 /**
- * Clients that commit until the nodes die, and never again: what they were told last has to be there when the nodes are back.
- * The round's own clients go on, and would commit over a hole before anybody has read it.
+ * Clients that commit until the nodes die, and never again. Their last acknowledged commits must survive the restart. The
+ * round's own clients continue, and would overwrite a lost commit before any read noticed it.
  */
 final class LastWords {
 
@@ -18,7 +18,7 @@ final class LastWords {
         this.clients = clients;
     }
 
-    /** They have committed when this returns. */
+    /** Starts the clients, and returns once they have committed. */
     static LastWords begin(Round round) {
         return new LastWords(round.cluster().nodes().stream()
                 .map(node -> round.load().loyalTo(node, CLIENTS_OF_NODE))
@@ -35,7 +35,7 @@ final class LastWords {
         }
     }
 
-    /** Ends them; to be called before any node is back. */
+    /** Ends the clients. Call before any node restarts. */
     void end() {
         clients.forEach(LoyalClients::close);
     }

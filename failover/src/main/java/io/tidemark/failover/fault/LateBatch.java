@@ -15,19 +15,19 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * F36: a batch that a follower once forwarded arrives a second time, late, when another one of the same follower is
- * acknowledged: what a network that delays and repeats does. The leader knows its epoch for an old one, and drops it.
+ * F36: a batch that a follower forwarded arrives a second time, after a later batch of that follower was acknowledged, as on
+ * a network that delays and duplicates. The leader recognizes its old epoch and drops it.
  */
 final class LateBatch implements Fault {
 
     private static final int TIMES = 20;
 
-    /** Of a stream that is over; a node's epochs begin at its start's milliseconds since 1970. */
+    /** The epoch of an ended stream. A node's epochs begin at its start time in milliseconds since 1970. */
     private static final long OLD_EPOCH = 1;
 
     private static final String MESSAGE = "io.tidemark.raft.rpc.ForwardRequest";
 
-    /** The answer of a node that has not looked at the batch, since leadership has moved. */
+    /** The response of a node that ignored the batch because leadership has moved. */
     private static final String NOT_LEADING = "this node is not the leader";
 
     /** What is committed in vain before anything is. */
@@ -70,7 +70,7 @@ final class LateBatch implements Fault {
         }
     }
 
-    /** Whether the node's receiver answered it, in one way or another, while the node led. */
+    /** Returns whether the node processed the batch as leader, with any result. */
     private static boolean sendAgain(ClusterNode leader, ClusterNode sender, Position position) throws IOException {
         NodeStatusBody status = leader.awaitStatus();
         CommitOffsets batch = new CommitOffsets.Builder()

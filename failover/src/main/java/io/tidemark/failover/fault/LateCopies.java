@@ -41,7 +41,7 @@ final class LateCopies implements Closeable {
     private final NodeLink elsewhere;
     private int positions;
 
-    /** Commits through any two nodes, to a topic that nobody else commits to. */
+    /** Commits through any two nodes, to a topic that no other client uses. */
     LateCopies(Round round, String topic) throws IOException {
         this.round = round;
         this.topic = topic;
@@ -50,7 +50,7 @@ final class LateCopies implements Closeable {
         elsewhere = NodeLink.open(round.anyOf(round.cluster().others(node)).address());
     }
 
-    /** A commit that was not acknowledged, as may happen at any time: then the case says nothing. */
+    /** A commit was not acknowledged, which can always happen. The case is then inconclusive. */
     private static final class NotAcknowledgedException extends Exception {
 
         private static final long serialVersionUID = 1L;

@@ -10,21 +10,21 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A node that was down for so long that the others have dropped what it lacks of the log: it needs the leader's snapshot. */
+/** A node that was down until the others had truncated the log entries that it lacks, so it needs the leader's snapshot. */
 final class LateNode {
 
     private static final String SNAPSHOT_INTERVAL = "flushConsumerOffsetInterval";
 
-    /** The shortest interval that a node takes. */
+    /** The shortest snapshot interval that a node accepts. */
     private static final String AS_OFTEN_AS_CAN_BE = "100";
 
-    /** So many that a snapshot is some megabytes long, and taking it over takes a while. */
+    /** Enough for a snapshot of several megabytes, whose installation takes a while. */
     private static final int POSITIONS = 100_000;
 
-    /** Of the late one: what it took over stays for so long that it can be looked at. */
+    /** The late node's snapshot interval, which keeps the installed snapshot long enough to inspect it. */
     private static final String SELDOM = "3000";
 
-    /** Each drops the log up to the one before it. */
+    /** Each snapshot truncates the log up to the previous one. */
     private static final int SNAPSHOTS_WHILE_DOWN = 3;
 
     private final ClusterNode node;
@@ -35,7 +35,7 @@ final class LateNode {
         this.applied = applied;
     }
 
-    /** Has all nodes take snapshots as often as can be, so that one is late soon. */
+    /** Makes all nodes take snapshots as often as possible, so that a node falls behind quickly. */
     static void prepare(LocalCluster cluster) {
         cluster.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
     }
@@ -58,7 +58,9 @@ final class LateNode {
         return new LateNode(node, applied);
     }
 
-    /** Waits until it has taken a snapshot over, and has none left but one of its own; then restarts it as the others are. */
+    /**
+     * Waits until the node has installed a snapshot and replaced it with its own. Then restarts it with the usual settings.
+     */
     void catchUp(Round round) {
         awaitInstalled(round);
         await(node + " has removed what it took over")
@@ -78,7 +80,7 @@ final class LateNode {
         node.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
     }
 
-    /** Returns whose snapshot it is, and of what index. */
+    /** Waits for the installation, and returns the snapshot's origin and index. */
     private String awaitTakenOver() {
         return await(node + " has taken a snapshot over")
                 .atMost(ClusterNode.PATIENCE)

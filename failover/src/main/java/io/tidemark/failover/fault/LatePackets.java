@@ -12,7 +12,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** F8b: packets between nodes come late, all of them, or some and behind later ones. It gets slow, and commits go on. */
+/**
+ * F8b: packets between nodes are delayed, either all of them, or some that later ones overtake. Commits slow down but
+ * continue.
+ */
 final class LatePackets implements Fault {
 
     private static final int ALL = 100;
@@ -25,7 +28,7 @@ final class LatePackets implements Fault {
             new Lateness(25, Duration.ofMillis(20)),
             new Lateness(5, Duration.ofMillis(100))));
 
-    /** So many of a hundred frames stand in a queue, which one leaves in each interval. */
+    /** This percentage of frames waits in a queue that releases one frame per interval. */
     private record Lateness(int percent, Duration interval) {}
 
     @Override

@@ -7,7 +7,10 @@ import io.tidemark.failover.run.Round;
 import java.time.Duration;
 import java.util.Optional;
 
-/** F22b: the leader is restarted in order, as in an upgrade of one node after the other. Clients of the others do not notice, nor does the shipped one. */
+/**
+ * F22b: the leader restarts gracefully, as in a rolling upgrade. Neither the other nodes' clients nor the Java client see an
+ * error.
+ */
 final class LeaderStop implements Fault {
 
     @Override

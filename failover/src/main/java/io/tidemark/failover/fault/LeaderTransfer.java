@@ -12,7 +12,7 @@ import java.util.Optional;
 /** F22a: leadership is handed over by command. No client of any node has an error. */
 final class LeaderTransfer implements Fault {
 
-    /** In which clients would be told of what the move has cost them. */
+    /** The time in which errors caused by the transfer would reach clients. */
     private static final Duration AFTERMATH = Duration.ofSeconds(1);
 
     /** Whether the command names the next leader. */

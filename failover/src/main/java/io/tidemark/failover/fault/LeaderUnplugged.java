@@ -9,7 +9,7 @@ import io.tidemark.failover.run.Round;
 import java.util.List;
 import java.util.Optional;
 
-/** F5: the leader's cable is pulled. Nobody is told that it is gone, neither nodes nor clients: no connection ends. */
+/** F5: the leader's cable is pulled. No connection is closed, so neither nodes nor clients are notified. */
 final class LeaderUnplugged implements Fault {
 
     @Override

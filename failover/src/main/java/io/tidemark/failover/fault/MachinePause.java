@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * F4c: all nodes stand still at once, for about as long as an election takes, as when the machine under them does. Each
- * then finds that it has heard nothing from the others for long, but nobody was silent: who led leads on.
+ * F4c: all nodes pause together for about one election timeout, as when their host pauses. Each then finds that it has
+ * received nothing for a long time, but no node has failed, so the leader must stay.
  */
 final class MachinePause implements Fault {
 

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * F27: bytes that are no frames. Every byte of a good frame is changed once on every node, in both serializations; wrong
- * lengths, headers and serializations close their connection; and so does a frame of which a byte comes each second.
+ * F27: malformed frames. Every byte of a valid frame is changed once for every node, in both serializations. Wrong lengths,
+ * headers and serializations close their connection, and so does a frame that arrives at one byte per second.
  */
 final class MalformedFrames implements Fault {
 
@@ -30,10 +30,10 @@ final class MalformedFrames implements Fault {
     private static final int IDLE_SECONDS = 4;
     private static final int TRICKLES = 20;
 
-    /** Long before their frames would be complete, but they look once a second whether they were. */
+    /** Far shorter than their frames would take. The connections check once a second whether they were closed. */
     private static final Duration CUT_OFF_WITHIN = Duration.ofSeconds(4 * IDLE_SECONDS);
 
-    /** What a node writes of a connection that it closes. */
+    /** Logged by a node when it closes a connection. */
     private static final String CLOSING = "closing connection remote=";
 
     private final WireRequests requests = new WireRequests();
@@ -126,7 +126,7 @@ final class MalformedFrames implements Fault {
             try (RawClient client = WireRequests.connect(node)) {
                 client.send(mutated);
                 client.endOutput();
-                // Now it was read to its end, whatever was made of it.
+                // The node has now read all of it, with whatever result.
                 client.awaitClosed();
             }
         }

@@ -22,19 +22,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * F23 and F23b: a new node takes the place of a voter, which may be the leader. During one of the changes the leader dies
- * (in most rounds of F23) or a node is cut off, and the same command goes on with what was half done. The node that was
- * removed disturbs nobody, also after a restart. The first three rounds replace the nodes that bootstrapped the cluster.
+ * F23 and F23b: a new node replaces a voter, which may be the leader. During one of the changes the leader dies (in most
+ * rounds of F23) or a node is partitioned, and the same command resumes. The removed node disrupts no other node, even after
+ * a restart. The first three rounds replace the nodes that bootstrapped the cluster.
  */
 final class MemberExchange implements Fault {
 
-    /** For how long a node is dead or cut off: until another one leads. */
+    /** How long a node is dead or partitioned: long enough for an election. */
     private static final Duration AWAY = Duration.ofSeconds(1);
 
-    /** In which a removed node would begin a term if it could. */
+    /** The time in which a removed node would start a term if it could. */
     private static final Duration REMOVED = Duration.ofSeconds(1);
 
-    /** In which a change is under way, more or less. */
+    /** The approximate duration of a change. */
     private static final int CHANGE_MILLIS = 40;
 
     private static final int COMMITS_BETWEEN = 50;
@@ -52,13 +52,13 @@ final class MemberExchange implements Fault {
                         : List.of(Marred.PROMOTE, Marred.REMOVE, Marred.ADD));
     }
 
-    /** What befalls a node during a change. */
+    /** The fault that is injected during a change. */
     enum Mishap {
         LEADER_DIES,
         NODE_CUT_OFF
     }
 
-    /** The change during which it happens. */
+    /** The change during which the fault is injected. */
     private enum Marred {
         ADD,
         PROMOTE,
@@ -118,7 +118,7 @@ final class MemberExchange implements Fault {
         round.healed();
     }
 
-    /** Makes the change, and has the mishap happen while it is under way when it is a marred one. */
+    /** Makes the change, and injects the fault during it if requested. */
     private void change(Round round, boolean marred, ClusterNode alone, Runnable change) throws Exception {
         if (marred) {
             ClusterNode leader = round.cluster().awaitLeader(); // first: it takes longer than most changes

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * F35: in each round two other faults by chance, one after the other. All rounds of a run have one cluster, so what an
- * injury leaves behind meets all that come later, and adds up.
+ * F35: each round runs two other faults, chosen at random, one after the other. All rounds share one cluster, so the effects
+ * of faults accumulate.
  *
- * <p>Left out are those that set up their cluster, F9 (gaps count from its node's return on), F26 (the table stays large)
- * and F28 (nobody else may commit). F3 takes the table as it is.
+ * <p>It excludes faults that configure their cluster, F9 (gaps count from its node's return), F26 (the table stays large) and
+ * F28 (no other client may commit). F3 uses the table as it is.
  */
 final class MixedFaults implements Fault {
 
@@ -23,7 +23,7 @@ final class MixedFaults implements Fault {
 
     private final List<Fault> others = others();
 
-    /** All that may be chosen, where the machine has what they need; each serves all rounds, as in a run of its own. */
+    /** Returns the candidates that this machine supports. Each object serves all rounds, as in its own run. */
     static List<Fault> others() {
         return List.of(
                 new FollowerKill(),
@@ -87,8 +87,8 @@ final class MixedFaults implements Fault {
     }
 
     /**
-     * Waits until nothing is left of the first fault that would count against the second: clients that still wait for
-     * an answer, and a node that lags, beside which a commit may have one copy alone.
+     * Waits until the first fault has no effects that would count against the second: clients that still wait for a response,
+     * and a lagging node, which could leave a commit with a single copy.
      */
     private static void recover(Round round) throws InterruptedException {
         round.load().awaitAcknowledged(COMMITS_BETWEEN);

@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * F24b: a node's disk fills up while it takes the leader's snapshot over. It ends and says why; the part that has come is never
- * used, and what it has published stays whole. With room again it catches up, without anything having been deleted by hand.
+ * F24b: a node's disk fills up while it installs the leader's snapshot. It exits and logs why. The partial snapshot is never
+ * used, and the published table stays intact. Once there is space, it catches up without manual deletions.
  */
 final class NoRoomForSnapshot implements Fault {
 
@@ -24,7 +24,7 @@ final class NoRoomForSnapshot implements Fault {
     /** Enough for a start. */
     private static final int BYTES_LEFT_MIN = 128 << 10;
 
-    /** Less than a snapshot, which then breaks off at any place. */
+    /** Less than a snapshot, so the transfer fails at a random point. */
     private static final int BYTES_LEFT_MAX = 1 << 20;
 
     @Override
@@ -63,7 +63,7 @@ final class NoRoomForSnapshot implements Fault {
         node.awaitPublished();
 
         round.injuring();
-        // Stopped, not killed: what a kill leaves of a snapshot is removed at the next start, and would be room enough.
+        // Stop it instead of killing it: the next start would delete a partial snapshot, and that would free enough space.
         LateNode late = LateNode.make(round, node, ClusterNode::stop);
         SmallDisks.fill(node.data(), round.random().nextInt(BYTES_LEFT_MIN, BYTES_LEFT_MAX));
         long left = SmallDisks.freeBytes(node.data());

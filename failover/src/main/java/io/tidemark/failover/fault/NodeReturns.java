@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * F9: a node that was cut off comes back. What is judged is the return: nobody misses anything by it, and it moves no
- * leadership, however long the node had been asking for votes.
+ * F9: a partitioned node rejoins. Only the return is checked: it causes no gap and no change of leader, however long the node
+ * has been requesting votes.
  */
 final class NodeReturns implements Fault {
 

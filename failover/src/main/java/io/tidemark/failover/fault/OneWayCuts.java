@@ -12,19 +12,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * F7: packets between nodes vanish in one direction, or only one node sees both others. Leadership settles: it moves at
- * most twice. While any two nodes exchange packets, commits are served; and every node answers in time.
+ * F7: packets between nodes are dropped in one direction, or only one node reaches both others. Leadership moves at most
+ * twice. Commits succeed while any two nodes exchange packets, and every node responds in time.
  */
 final class OneWayCuts implements Fault {
 
-    /** In which leadership has settled long since, whatever was cut. */
+    /** Long enough for leadership to settle after any cut. */
     private static final Duration HOLD_MIN = Duration.ofSeconds(4);
 
     private static final int TERMS_MAX = 2;
 
     private final VariantDeck<Shape> variants = new VariantDeck<>(List.of(Shape.values()));
 
-    /** What is cut, of a leader and two followers. */
+    /** The links that are cut between a leader and two followers. */
     private enum Shape {
         LEADER_TO_FOLLOWER,
         FOLLOWER_TO_LEADER,
@@ -35,7 +35,7 @@ final class OneWayCuts implements Fault {
         LEADER_IS_BRIDGE,
         /** One follower sees the leader and the other follower, which do not see each other. */
         FOLLOWER_IS_BRIDGE,
-        /** Each hears one of the others, and is heard by the other one. TCP takes both directions, so all are apart. */
+        /** Each node receives from one node and reaches the other. TCP needs both directions, so all are partitioned. */
         RING;
 
         List<Direction> cuts(ClusterNode leader, ClusterNode a, ClusterNode b) {
@@ -109,7 +109,7 @@ final class OneWayCuts implements Fault {
         }
     }
 
-    /** Some nodes have nothing to say to each other, so a packet is sent to show that it does not arrive. */
+    /** Some pairs of nodes exchange no traffic, so a packet is sent to prove that it is dropped. */
     private static Cut cut(NodeNetwork network, Direction direction) {
         Cut cut = network.cutOneWay(direction.from, direction.to);
         network.sendPacket(direction.from, direction.to);

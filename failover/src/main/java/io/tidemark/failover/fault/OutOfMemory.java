@@ -8,8 +8,8 @@ import io.tidemark.failover.run.Round;
 import java.util.List;
 
 /**
- * F26: a node is started with a heap that its table does not fit into. It ends at once and does not limp, nobody else
- * notices, and with its usual heap it comes back.
+ * F26: a node starts with a heap too small for its table. It exits at once, the other nodes are unaffected, and it rejoins
+ * with its usual heap.
  */
 final class OutOfMemory implements Fault {
 

@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * F25: far more commits than the cluster can take, over connections that do not wait for answers. What is too much is
- * refused as busy, no node halts, and soon after it the others are served as before.
+ * F25: far more commits arrive than the cluster can process, over connections that do not wait for responses. The excess is
+ * rejected as busy, no node halts, and soon afterwards other clients are served as before.
  */
 final class Overload implements Fault {
 
     private static final int CONNECTIONS = 12;
 
-    /** What a commit may be told meanwhile: an election is an error, but none that may be told as another one. */
+    /** The allowed response codes during the flood. An election causes errors, but only with these codes. */
     private static final Set<Integer> CODES = Set.of(
             ResponseCode.SUCCESS,
             ResponseCode.SYSTEM_BUSY,
@@ -31,7 +31,7 @@ final class Overload implements Fault {
     private static final Duration NORMAL_WITHIN = Duration.ofSeconds(10);
     private static final int COMMITS = 200;
 
-    /** How many times as long those may take afterwards, and count as served as before. */
+    /** The factor by which commits may be slower afterwards and still count as recovered. */
     private static final int SLOWER_MAX = 2;
 
     @Override

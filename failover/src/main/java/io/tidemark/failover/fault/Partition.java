@@ -11,12 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * F6: the nodes fall apart into two parts, or into three, in both directions, while all clients reach all of them. The
- * part without a majority serves nobody, and says so in time.
+ * F6: the nodes are split into two or three parts, in both directions, while clients reach all of them. A part without a
+ * majority rejects requests in time.
  */
 final class Partition implements Fault {
 
-    /** More than the 3 s in which everything is answered, so that answers come while nothing is healed yet. */
+    /** Longer than the 3 s within which every request gets a response, so that responses arrive during the partition. */
     private static final Duration HOLD_MIN = Duration.ofSeconds(4);
 
     private static final int CLIENTS_OF_NODE = 3;

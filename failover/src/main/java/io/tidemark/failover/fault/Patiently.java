@@ -8,7 +8,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What a fault itself asks a node, again and again until it is answered: on a busy machine there are elections. */
+/** Repeats a fault's own request until it succeeds, because a busy machine causes elections. */
 final class Patiently {
 
     private Patiently() {}

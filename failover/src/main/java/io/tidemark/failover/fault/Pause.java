@@ -7,8 +7,8 @@ import io.tidemark.failover.run.Round;
 import java.util.Optional;
 
 /**
- * F4: the leader stands still, as in a long collection of garbage, until another one leads and longer; then it goes on as
- * if nothing had happened. It may neither answer a read from its old table nor acknowledge anything.
+ * F4: the leader pauses, as in a long garbage collection, until well after another node leads, and then resumes. It must
+ * neither serve a read from its old table nor acknowledge a commit.
  */
 final class Pause implements Fault {
 

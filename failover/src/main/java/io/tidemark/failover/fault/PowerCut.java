@@ -13,13 +13,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * F13: one, two or all nodes lose power at a random moment, and with it all that their disks had not fsynced. Nothing that
- * was acknowledged may be gone. With {@code sync=false} the product promises the opposite, and the same run has to find a
- * violation: so it would find one here, too.
+ * F13: one, two or all nodes lose power at a random moment, and with it all unsynced data. No acknowledged commit may be
+ * lost. With {@code sync=false} the same run must find a violation, which proves that the check works.
  */
 final class PowerCut implements Fault {
 
-    /** So few that no snapshot comes in between, which would record that the log had got so far. */
+    /** Few enough that no snapshot intervenes, which would record the log's length. */
     private static final int COMMITS_NOT_FSYNCED = 50;
 
     /** How many nodes keep their power: their disks hide what the others have lost. */
@@ -57,7 +56,7 @@ final class PowerCut implements Fault {
         disks = inserted;
         stage.cluster().set("sync", Boolean.toString(sync));
         if (sync) {
-            // So often that many cuts hit one that is being written.
+            // Frequent enough that many cuts interrupt a write of the file.
             stage.cluster().set("flushConsumerOffsetInterval", "500");
         }
     }

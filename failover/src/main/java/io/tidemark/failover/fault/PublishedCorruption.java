@@ -24,18 +24,18 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * F14: a node finds its consumerOffset.json, the one before it, or both damaged, or whole and not its own, or of the
- * future; and beside them what a replacement may have left. They are copies that nothing reads back, so the node is what
- * it was, and puts whole ones in their place.
+ * F14: a node's consumerOffset.json, its backup or both are corrupt, or belong to another node, or are from the future;
+ * temporary files of a replacement may lie beside them. The node never reads these copies, so its state is unaffected, and it
+ * replaces them with intact files.
  */
 final class PublishedCorruption implements Fault {
 
-    /** Who is root may read what is forbidden, so that it would be no damage. */
+    /** Root can read a file without permissions, so that would be no corruption. */
     private static final List<FileDamage> CORRUPTIONS = Arrays.stream(FileDamage.values())
             .filter(corruption -> corruption != FileDamage.FORBIDDEN || !Requirement.isRoot())
             .toList();
 
-    /** Whole files that are not the node's newest. */
+    /** Intact files that are not the node's newest. */
     private static final List<String> FOREIGN_FILES = List.of("another node's", "another cluster's", "of the future");
 
     private static final List<String> LEFT_BEHIND = List.of(".tmp", ".bak.tmp", ".source.tmp");
@@ -139,12 +139,12 @@ final class PublishedCorruption implements Fault {
         round.prove("%s's %s: %s".formatted(node, node.data().relativize(file), what));
     }
 
-    /** The same table, said to be of an index that nobody has reached; with the right checksum. */
+    /** Returns the same table with a log index that no node has reached, and a correct checksum. */
     static String ofTheFuture(String table) {
         return withChecksum(table.replaceFirst("\"index\":(\\d+)", "\"index\":9$1"));
     }
 
-    /** The same table, said to be of a cluster that nobody has founded; with the right checksum. */
+    /** Returns the same table with the id of a cluster that does not exist, and a correct checksum. */
     static String ofAnotherCluster(String table) {
         return withChecksum(table.replaceFirst("\"clusterId\":\"", "$0other-"));
     }

@@ -10,11 +10,11 @@ import io.tidemark.failover.wire.Mischief;
 import java.util.List;
 
 /**
- * F31: requests reach nodes late, several times, through several nodes and behind later ones, and answers get lost.
+ * F31: requests arrive late, several times, through several nodes and out of order, and responses are lost.
  *
- * <p>A commit has no number by which a node would know it again: each copy is a commit like any other, and the last one
- * counts. So all copies of the load's requests are answered before its client goes on, and then nobody can tell that there
- * were several; histories are judged as ever. What a copy does that comes later is required of {@link LateCopies}.
+ * <p>A commit has no id for deduplication: each copy is an ordinary commit, and the last one wins. So all copies of a request
+ * complete before its client continues, which makes them indistinguishable from one request, and histories are checked as
+ * usual. {@link LateCopies} checks copies that arrive later.
  */
 final class RequestMischief implements Fault {
 

@@ -50,7 +50,7 @@ final class RestoredDirectory implements Fault {
         }
     }
 
-    /** Where the node says that its log ended when it was started; it must be before this index. */
+    /** Returns the log end that the node reported at its start. It must be below {@code before}. */
     private static long logEnd(ClusterNode node, long before) {
         Matcher told = LOG_END.matcher(node.output());
         if (!told.find() || Long.parseLong(told.group(1)) >= before) {

@@ -29,14 +29,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * F33: objects of a class that has no business in a node, as Java and as Hessian write them, to both ports. The class is
- * a harmless one of the JDK's that a node never needs; its JVM's own log of classes shows whether it was ever loaded.
+ * F33: both ports get objects of a forbidden class, serialized by Java and by Hessian. It is a harmless JDK class that a node
+ * never needs. The JVM's class-loading log shows whether it was loaded.
  */
 final class SerializedObjects implements Fault {
 
     private static final Class<?> MARKER = IllformedLocaleException.class;
 
-    /** A message between nodes, which the same log must show, or it shows nothing. */
+    /** A Raft message class that the log must contain, to prove that the log works. */
     private static final String ALLOWED = "io.tidemark.raft.rpc.HelloRequest";
 
     private static final List<String> MESSAGES = List.of(
@@ -48,7 +48,7 @@ final class SerializedObjects implements Fault {
             "com.alipay.sofa.jraft.rpc.RpcRequests$PingRequest",
             "com.alipay.sofa.jraft.rpc.CliRequests$GetPeersRequest");
 
-    /** Hessian's number, and those of serializations that are not there. */
+    /** Hessian's id, and ids of serializations that do not exist. */
     private static final List<Integer> CODECS = List.of(RaftPortClient.HESSIAN, 0, 2, 11);
 
     private final WireRequests requests = new WireRequests();
@@ -142,7 +142,7 @@ final class SerializedObjects implements Fault {
         return List.of(
                 java.toByteArray(),
                 marker.encode(),
-                // Inside of a message that is allowed, in the place of a field, and beside its fields.
+                // Nested in an allowed message, both as a field's value and as an extra field.
                 new HessianObject("io.tidemark.raft.rpc.ForwardRequest")
                         .with("command", marker)
                         .encode(),

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A consumer that commits through {@link TidemarkClient}, as users do. The round's own clients have a bare connection each, and see it
- * end; this one finds the leader by itself, so that a planned move is no error to it even when its node stops.
+ * A consumer that commits through {@link TidemarkClient}, as users do. The round's own clients have one raw connection each,
+ * and see it close. This client finds the leader by itself, so a leadership transfer causes no error even if its node stops.
  */
 final class ShippedClient implements AutoCloseable {
 
@@ -39,7 +39,7 @@ final class ShippedClient implements AutoCloseable {
         this.client = round.cluster().clientBuilder().build();
     }
 
-    /** It has committed when this returns. */
+    /** Starts the client, and returns once it has committed. */
     static ShippedClient begin(Round round) {
         ShippedClient begun = new ShippedClient(round);
         begun.threads.start("shipped-client", begun::commitOn);

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * F4b: the leader or a follower stands still for less than an election takes, for about as long, or for longer. Whether
- * somebody else comes to lead meanwhile is left to the cluster.
+ * F4b: the leader or a follower pauses for less than an election timeout, about as long, or longer. The leader may or may not
+ * change.
  */
 final class ShortPause implements Fault {
 

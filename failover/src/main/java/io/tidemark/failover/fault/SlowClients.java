@@ -21,8 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * F29: two thousand connections to the leader that send a byte a second, some that send nothing at all, and clients that
- * ask for much and never read. The leader goes on leading, bounds what it holds for them, and is rid of them in the end.
+ * F29: the leader gets two thousand connections that send a byte per second, some that send nothing, and clients that request
+ * much and never read. It stays leader, bounds its memory for them, and finally closes them.
  */
 final class SlowClients implements Fault {
 
@@ -31,10 +31,10 @@ final class SlowClients implements Fault {
     private static final int SILENT = 100;
     private static final int NEVER_READING = 8;
 
-    /** For each of them a few MiB in the kernel's buffers, and unwritten answers of writeBufferHighBytes. */
+    /** Per client, a few MiB in kernel buffers, and pending responses up to writeBufferHighBytes. */
     private static final long TAKEN_MAX = NEVER_READING * (16L << 20);
 
-    /** A node's heap is 512 MiB; what it may add to its memory for all of them. */
+    /** The allowed growth of a node's memory for all of them. Its heap is 512 MiB. */
     private static final long RESIDENT_MORE_MAX = 400L << 20;
 
     private final WireRequests requests = new WireRequests();
@@ -92,7 +92,7 @@ final class SlowClients implements Fault {
         bystanders.requireUndisturbed();
     }
 
-    /** A request of about 20 KB, with an answer of 90 KB. */
+    /** Returns a request of about 20 KB whose response has 90 KB. */
     private byte[] manyPositions() {
         QueryOffsetsBody.Builder keys = QueryOffsetsBody.builder();
         for (int i = 0; i < 10_000; i++) {
@@ -115,7 +115,7 @@ final class SlowClients implements Fault {
             }
         }
 
-        /** Waits until the node has ended them; how many it has. */
+        /** Waits until the node has closed them, and returns how many it closed. */
         int awaitEnded() throws IOException {
             int ended = 0;
             for (Socket socket : sockets) {

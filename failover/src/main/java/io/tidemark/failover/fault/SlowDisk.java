@@ -19,7 +19,7 @@ final class SlowDisk implements Fault {
 
     private static final int COMMITS = 100;
 
-    /** How many times as long commits may take beside a follower whose disk is slow. */
+    /** The factor by which a follower's slow disk may slow commits. */
     private static final int SLOWER_MAX = 3;
 
     @Override

@@ -16,13 +16,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * F24: snapshots are taken as often as can be, and a node was down for so long that the others have dropped what it lacks
- * of the log: it takes the leader's snapshot over. In some rounds it or the leader dies meanwhile. A snapshot of which a
- * part has come is never used, and none stays behind once the node has one of its own.
+ * F24: nodes take snapshots as often as possible, and one node is down until it must install the leader's snapshot. In some
+ * rounds that node or the leader dies during the transfer. A partial snapshot is never used, and none remains once the node
+ * has taken its own.
  */
 final class SnapshotStorm implements Fault {
 
-    /** Who dies while a snapshot is taken over. */
+    /** The node that dies during the transfer. */
     private enum Victim {
         NOBODY,
         RECEIVER,
@@ -64,7 +64,7 @@ final class SnapshotStorm implements Fault {
     }
 
     private static void killWhileTakenOver(Round round, ClusterNode late, Victim victim) {
-        // It may have died while it wrote a snapshot of its own, a part of which lies in the same place.
+        // It may have died while writing its own snapshot, whose partial files are in the same directory.
         FileTime started = FileTime.from(Instant.now());
         ClusterNode leader = round.cluster().awaitLeader();
         Path part =

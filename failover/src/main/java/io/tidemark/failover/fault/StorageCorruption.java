@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * F16: a follower that was stopped or killed finds one file of its log, its vote or its snapshot damaged. It says so and
- * refuses to start, of which clients of the others see nothing, and it is replaced; or the damage is none, or is mended
- * from the leader, and it is made to lead. Never is there a hole. The first rounds are those of {@link FatalCorruption}.
+ * F16: one file of a stopped or killed follower's log, vote or snapshot is corrupt. Either the node reports that, does not
+ * start and is replaced, without errors for the other nodes' clients; or the corruption is harmless or repaired from the
+ * leader, and the node is made leader. No commit is ever lost. The first rounds are those of {@link FatalCorruption}.
  */
 final class StorageCorruption implements Fault {
 
-    /** As scripts/server documents them: the data are damaged, or are gone. */
+    /** The exit codes of scripts/server for corrupt and for missing data. */
     private static final List<Integer> REJECTION_CODES = List.of(4, 5);
 
     private static final List<FileDamage> CORRUPTIONS = List.of(
@@ -96,7 +96,7 @@ final class StorageCorruption implements Fault {
     private static void strikeAnyFile(Round round, ClusterNode node) throws Exception {
         await(node + " has a snapshot").atMost(ClusterNode.PATIENCE).until(() -> Files.exists(node.consumerOffsets()));
         boolean inOrder = round.random().nextBoolean();
-        LastWords.begin(round).end(); // the end of its log holds what nobody commits over
+        LastWords.begin(round).end(); // the end of its log then has commits that are never overwritten
         ElectionWatch elections = ElectionWatch.begin(round);
         round.injuring();
         if (inOrder) {
@@ -114,7 +114,7 @@ final class StorageCorruption implements Fault {
             elections.requireNoErrors(0, node);
             new UnstartableVoter(round, node).bringBack();
         } else {
-            round.cluster().makeLeader(node); // if it has a hole, clients read it
+            round.cluster().makeLeader(node); // clients then notice any commit that it has lost
         }
         round.prove("%s %s, %s: %s, then %s"
                 .formatted(
@@ -125,7 +125,7 @@ final class StorageCorruption implements Fault {
                         rejected ? "refused and replaced" : "back, and made the leader"));
     }
 
-    /** One of the parts, each as likely as another, and one of its files. */
+    /** Returns a random file of a part, with all parts equally likely. */
     private static Path anyFile(Round round, ClusterNode node) throws IOException {
         Map<Part, List<Path>> parts = new EnumMap<>(Part.class);
         try (Stream<Path> files = Files.walk(node.data().resolve("raft"))) {

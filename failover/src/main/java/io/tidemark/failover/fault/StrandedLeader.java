@@ -9,9 +9,8 @@ import io.tidemark.failover.run.Round;
 import java.util.List;
 
 /**
- * F32: clients still reach the leader, which reaches its peers no longer, and ask it as fast as it answers from before the
- * cut until after another one leads. It may answer no read from its table, which nobody has told that it is old, and
- * acknowledge nothing; the histories show whether what it answered around the cut was true.
+ * F32: the leader loses its peers, while clients still reach it and send requests at full speed until another node leads. It
+ * must not serve a read from its outdated table, or acknowledge a commit. The histories check its responses around the cut.
  */
 final class StrandedLeader implements Fault {
 

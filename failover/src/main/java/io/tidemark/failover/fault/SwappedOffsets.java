@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * F20: a node comes back with a consumerOffset.json of another point than its log. A published one is a copy and counts
- * for nothing; one in the Raft snapshot keeps the node from starting.
+ * F20: a node restarts with a consumerOffset.json from another point than its log. A published file is only a copy, and is
+ * ignored. One in the Raft snapshot keeps the node from starting.
  */
 final class SwappedOffsets implements Fault {
 
     private static final long AHEAD = 1_000_000;
 
-    /** Which file is swapped, and for one of what point. */
+    /** Which file is swapped, and from which point the new file is. */
     private enum Swap {
         PUBLISHED_FOR_AN_OLDER,
         PUBLISHED_FOR_A_NEWER,

@@ -18,15 +18,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * F15: a node is killed as it enters a system call by which it replaces consumerOffset.json: the first one in the first
- * kill, then the next one, and so on, round after round. The file is at all times the whole old or the whole new one, and
- * so is the one before it.
+ * F15: a node is killed as it enters one of the system calls that replace consumerOffset.json; each round takes the next
+ * call. The file and its backup must always be a complete old or new version.
  */
 final class TornReplacement implements Fault {
 
     private static final int KILLS = 2;
 
-    /** What the thread of the publisher is called, as far as the kernel keeps it. */
+    /** The publisher's thread name, as the kernel truncates it. */
     private static final String PUBLISHER = "snapshot-publis";
 
     private static final String CALLS =
@@ -112,7 +111,7 @@ final class TornReplacement implements Fault {
         }
     }
 
-    /** The calls of the first replacement that these lines of strace's tell of as a whole. */
+    /** Returns the calls of the first complete replacement in strace's output. */
     static List<String> firstReplacement(List<String> lines) {
         List<String> calls = new ArrayList<>();
         for (String line : lines) {
@@ -121,7 +120,7 @@ final class TornReplacement implements Fault {
                 return calls;
             }
             String call = SystemCallInjection.call(line);
-            // A line without a call is of a signal, such as those by which a JVM stops its threads.
+            // A line without a call reports a signal, such as those that a JVM uses to stop its threads.
             if (!call.isEmpty() && (first || !calls.isEmpty())) {
                 calls.add(call);
             }

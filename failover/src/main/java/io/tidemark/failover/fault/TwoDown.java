@@ -6,8 +6,8 @@ import io.tidemark.failover.run.Round;
 import java.util.List;
 
 /**
- * F21: two nodes are down, dead or standing. The third one refuses commits and linearizable reads in time, and serves
- * stale reads that say what they are.
+ * F21: two nodes are dead or paused. The third rejects commits and linearizable reads in time, and serves stale reads that
+ * are marked as stale.
  */
 final class TwoDown implements Fault {
 

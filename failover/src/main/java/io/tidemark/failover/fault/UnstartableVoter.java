@@ -12,16 +12,16 @@ import io.tidemark.failover.run.Round;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** A voter that must not start with what it has, from its refusal until it votes again. */
+/** A voter that must not start with its current data, from its failed start until it votes again. */
 final class UnstartableVoter {
 
-    /** What the others must go on with while it is away. */
+    /** The commits that the other nodes must acknowledge while it is down. */
     private static final int COMMITS_WITHOUT = 50;
 
     private final Round round;
     private final ClusterNode node;
 
-    /** @param node dead, and with something lost or damaged */
+    /** @param node a dead node with lost or corrupt data */
     UnstartableVoter(Round round, ClusterNode node) {
         this.round = round;
         this.node = node;
@@ -50,7 +50,7 @@ final class UnstartableVoter {
         round.load().awaitAcknowledged(COMMITS_WITHOUT);
     }
 
-    /** Has the leader put it back, under load, and requires that every node counts it among the voters. */
+    /** Replaces the node under load, and requires that every node counts it among the voters. */
     void bringBack() throws TidemarkException, IOException, InterruptedException {
         new ReplaceCommand(Machine.tree(), round.cluster(), node).run();
         round.cluster().awaitAllFollow();
@@ -62,7 +62,7 @@ final class UnstartableVoter {
         }
     }
 
-    /** Returns how many stale reads were turned away until it ended. */
+    /** Returns the number of stale reads that failed before the node exited. */
     private int requireThatItServesNothing() {
         int tried = 0;
         long deadline = System.nanoTime() + ClusterNode.PATIENCE.toNanos();
@@ -80,7 +80,7 @@ final class UnstartableVoter {
         return tried;
     }
 
-    /** Requires that this node serves nothing that nobody has committed. */
+    /** Requires that this node does not serve the forged position. */
     static void requireNothingForged(Round round, ClusterNode node) throws TidemarkException {
         try (TidemarkConnection connection = node.connect()) {
             OffsetAnswer response = connection.query(ForgedOffsets.POSITION, Consistency.STALE);

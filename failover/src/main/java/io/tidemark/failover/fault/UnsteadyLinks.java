@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * F8: one node's link comes and goes, or all links lose some of what passes. It may get slow, but terms do not run away:
- * a node that missed the leader for a moment asks first whether the others miss it too.
+ * F8: one node's link flaps, or all links lose packets. Commits may slow down, but terms do not grow quickly, because a node
+ * that briefly misses the leader first asks the others in a pre-vote.
  */
 final class UnsteadyLinks implements Fault {
 
     private static final Duration HOLD_MIN = Duration.ofSeconds(4);
 
-    /** How long a link that flaps stays as it is, at least, and what chance adds at most. */
+    /** The minimum time between two changes of a flapping link, and the maximum random addition. */
     private static final int STAYS_MILLIS_MIN = 100;
 
     private static final int STAYS_MILLIS_MORE = 400;

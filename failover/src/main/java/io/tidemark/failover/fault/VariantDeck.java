@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 
-/** Deals the variants of a fault to its rounds: in an order that is chance, but each one before any comes again. */
+/** Deals a fault's variants to its rounds in random order, each one before any is repeated. */
 final class VariantDeck<T> {
 
     private final List<T> variants;
@@ -17,7 +17,7 @@ final class VariantDeck<T> {
         this.variants = List.copyOf(variants);
     }
 
-    /** One that deals them in this order the first time, so that a run of one round has the hardest. */
+    /** Returns a deck whose first pass is in the given order, so that a run of one round has the hardest variant. */
     static <T> VariantDeck<T> hardestFirst(List<T> variants) {
         VariantDeck<T> deck = new VariantDeck<>(variants);
         deck.left.addAll(variants);

@@ -7,12 +7,12 @@ import io.tidemark.failover.run.Round;
 import java.nio.file.Files;
 
 /**
- * F19: a node loses what Raft kept, and its published consumerOffset.json survives, with a position in it that nobody has
- * committed. Nothing of it is ever served.
+ * F19: a node loses its Raft data, and its published consumerOffset.json survives with a position that was never committed.
+ * The node never serves anything from that file.
  */
 final class WipedRaft implements Fault {
 
-    /** So far ahead that whoever went by the index would take the file for the newest. */
+    /** So far ahead that a node that compared indexes would take the file for the newest. */
     private static final long AHEAD = 1_000_000;
 
     @Override

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The results as a page in Markdown, a row for each fault, with a chart beside it for each that was run. */
+/** Renders results as a Markdown page, with a row for each fault and a chart for each fault that was run. */
 public final class ReportPage {
 
     private static final String PAGE = "report.md";

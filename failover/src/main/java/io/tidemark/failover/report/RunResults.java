@@ -14,13 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The results of a run, as the file {@code results.json} holds them.
+ * The results of a run, as stored in {@code results.json}.
  *
- * @param command what was run
- * @param commit of the tree that was tested
- * @param machine processors, memory, kernel, Java
+ * @param command the command that was run
+ * @param commit the commit of the tested tree
+ * @param machine CPUs, memory, kernel and Java
  * @param began date and time, UTC
- * @param unchecked whether gaps were measured only, of another system than ours
+ * @param unchecked whether the run only measured the gaps of another system
  * @param faults in the order in which they were run
  */
 public record RunResults(
@@ -43,13 +43,13 @@ public record RunResults(
         faults = List.copyOf(faults);
     }
 
-    /** Those of a run that begins now, none yet. */
+    /** Returns the empty results of a run that begins now. */
     public static RunResults begun(String command, String commit, String machine, long seed) {
         String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         return new RunResults(command, commit, machine, now, seed, false, List.of());
     }
 
-    /** The same run, whose operations nobody checks. */
+    /** Returns the same run, marked as unchecked. */
     public RunResults asUnchecked() {
         return new RunResults(command, commit, machine, began, seed, true, faults);
     }
@@ -73,7 +73,7 @@ public record RunResults(
         return (faults.size() - failed - skipped) + " passed, " + failed + " failed, " + skipped + " skipped";
     }
 
-    /** Writes the file into this directory; one that is there is replaced as a whole. */
+    /** Writes the file into this directory, and atomically replaces an existing one. */
     public void write(Path directory) throws IOException {
         Path temporary = directory.resolve(FILE + ".tmp");
         JSON.writeValue(temporary.toFile(), this);
@@ -81,9 +81,9 @@ public record RunResults(
     }
 
     /**
-     * Reads the file of this directory.
+     * Reads the file in this directory.
      *
-     * @throws IOException also when it is no such file
+     * @throws IOException also if it is not a results file
      */
     public static RunResults read(Path directory) throws IOException {
         return JSON.readValue(directory.resolve(FILE).toFile(), RunResults.class);

@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Commits in a second over time, as the mean of a fault's rounds, which are laid over each other at their injuries. */
+/** Charts commits/s over time as the mean of a fault's rounds, aligned at the start of the fault. */
 final class ThroughputChart {
 
     private static final int SLICE_MILLIS = 100;
 
     private static final int SLICES_OF_SECOND = 1000 / SLICE_MILLIS;
 
-    /** Time shown before and after the injury, in slices. */
+    /** The time shown before and after the start of the fault, in slices. */
     private static final int BEFORE = 20;
 
     private static final int AFTER = 80;
@@ -24,7 +24,7 @@ final class ThroughputChart {
     private static final int TOP = 24;
     private static final int RIGHT = 12;
 
-    /** Where 0 commits are. */
+    /** The y coordinate of 0 commits/s. */
     private static final int BASE = HEIGHT - 24;
 
     private final FaultResult fault;
@@ -79,7 +79,7 @@ final class ThroughputChart {
         return String.format(Locale.ROOT, format, arguments);
     }
 
-    /** The mean of the rounds that last so long, slice by slice. */
+    /** Returns each slice's mean over the rounds that reach it. */
     private List<Double> means() {
         List<Double> means = new ArrayList<>();
         for (int slice = -BEFORE; slice < AFTER; slice++) {

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** When a round's commits were acknowledged, to any client: what clients had of the cluster over time. */
+/** The times at which a round's commits were acknowledged to any client. */
 public final class CommitSeries {
 
     /** Nanoseconds since the round began, ascending. */
@@ -39,9 +39,9 @@ public final class CommitSeries {
     }
 
     /**
-     * The longest time in which no commit was acknowledged to any client, from the last one before to the first one
-     * after, among those that end after {@code fromNanos}. What lies behind {@code toNanos} does not count: when clients
-     * end, the slowest of them is waited for. A gap that no commit ends lasts until then.
+     * Returns the longest time between two consecutive acknowledgements, among the gaps that end after {@code fromNanos}.
+     * Time after {@code toNanos} does not count, because the load then waits for its slowest client. A gap that no commit
+     * ends lasts until then.
      */
     public Duration longestGap(long fromNanos, long toNanos) {
         long longest = 0;

@@ -11,20 +11,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What earlier rounds have left in the table, and what nodes took before the first. Nobody commits to those positions any more, so none of them may ever change,
- * and no history of a later round would tell.
+ * The positions that earlier rounds left in the table, and the nodes' footprint before the first round. No client commits to
+ * those positions again, so they must never change, and no later history would notice if they did.
  */
 final class EarlierRounds {
 
     private final List<Left> rounds = new ArrayList<>();
 
-    /** Null until somebody asks. */
+    /** Null until it is first needed. */
     private @Nullable ProcessFootprint footprint;
 
     /** A round's positions, with an offset for each. */
     private record Left(List<PositionKey> keys, List<Optional<Long>> offsets) {}
 
-    /** What the nodes took before the first injury. Taken anew for each, it would grow with what is never given back. */
+    /** Returns the footprint before the first fault. A new baseline for each round would hide leaks. */
     ProcessFootprint footprint(LocalCluster cluster) throws IOException {
         if (footprint == null) {
             footprint = ProcessFootprint.of(cluster);
@@ -32,7 +32,7 @@ final class EarlierRounds {
         return footprint;
     }
 
-    /** Requires that all of them are as they were, and takes those of a round that has just ended. */
+    /** Requires that all earlier positions are unchanged, and adds those of the round that has just ended. */
     void join(Round round) throws TidemarkException {
         try (TidemarkClient client = round.cluster().client()) {
             for (Left left : rounds) {

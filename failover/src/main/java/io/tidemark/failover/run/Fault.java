@@ -6,21 +6,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A way to injure a cluster under load. One object serves all rounds of a run, one after the other, on one cluster; the
- * run's thread calls it.
+ * A fault to inject into a cluster under load. One object serves all rounds of a run, which share one cluster. The run's
+ * thread calls it.
  *
- * <p>What every fault must leave behind (no acknowledged commit lost, histories valid, replicas equal, all nodes serving)
- * is checked after each round by the run, and not by the fault.
+ * <p>After each round the run, not the fault, checks the common invariants: no acknowledged commit is lost, histories are
+ * valid, replicas are equal, and all nodes serve.
  */
 public interface Fault {
 
     /** Returns the id of the fault in docs/internals/fault-testing.md, such as F2. */
     String id();
 
-    /** What is done, in a few words. */
+    /** Returns a short description. */
     String title();
 
-    /** What this machine must have for it; without it the fault is skipped. */
+    /** Returns what the machine must have. Otherwise the fault is skipped. */
     default List<Requirement> requirements() {
         return List.of();
     }
@@ -38,24 +38,24 @@ public interface Fault {
         return Optional.empty();
     }
 
-    /** Sets up what its cluster stands on, before any node was started. */
+    /** Sets up the cluster's disks, networks and settings before any node starts. */
     default void prepare(Stage stage) throws Exception {}
 
     /** Commits what the table holds in all rounds, once the cluster is formed. */
     default void populate(LocalCluster cluster) {}
 
     /**
-     * Injures the cluster, proves that it did, and heals it: on return all nodes run, or are about to. Any exception
+     * Injects the fault, proves that it took effect, and heals it. On return all nodes run or are starting. Any exception
      * fails the round.
      */
     void strike(Round round) throws Exception;
 
-    /** What clients may miss, where that is promised. */
+    /** Returns the limit on gaps, if the fault has one. */
     default Optional<GapLimit> gapLimit() {
         return Optional.empty();
     }
 
-    /** What {@link FaultResult#slowdown} may be; infinite where nothing is promised. */
+    /** Returns the limit on {@link FaultResult#slowdown}; infinite if there is none. */
     default double slowdownMax() {
         return Double.POSITIVE_INFINITY;
     }

@@ -6,12 +6,12 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * What became of all rounds of one fault.
+ * The result of all rounds of one fault.
  *
- * @param skipped why it was not run; empty when it was
- * @param rounds those that were run; a failed one is the last
- * @param excused limits of the fault as a whole that were not kept, in a run that does not judge time
- * @param failures of the fault as a whole; those of rounds stand there
+ * @param skipped why it was not run; empty if it was
+ * @param rounds the rounds that were run; a failed round is the last
+ * @param excused the limits of the whole fault that were missed, in a run that does not check time limits
+ * @param failures the failures of the whole fault; each round has its own
  */
 public record FaultResult(
         String id,
@@ -27,17 +27,17 @@ public record FaultResult(
         failures = List.copyOf(failures);
     }
 
-    /** A fault that this machine cannot bring about. */
+    /** Returns the result of a fault that this machine cannot inject. */
     static FaultResult skipped(Fault fault, String why) {
         return new FaultResult(fault.id(), fault.title(), why, List.of(), List.of(), List.of());
     }
 
-    /** A fault that something else than a check has ended, after these rounds. */
+    /** Returns the result of a fault that an unexpected error ended after these rounds. */
     static FaultResult brokenOff(Fault fault, List<RoundResult> rounds, String why) {
         return new FaultResult(fault.id(), fault.title(), "", rounds, List.of(), List.of(why));
     }
 
-    /** The result of these rounds, with the fault's limits on gaps and slowdown judged if asked for. */
+    /** Returns the result of these rounds, and optionally checks the fault's limits on gaps and slowdown. */
     static FaultResult of(Fault fault, List<RoundResult> rounds, boolean judgesTime) {
         List<String> none = List.of();
         List<String> unkept = new FaultResult(fault.id(), fault.title(), "", rounds, none, none).unkeptLimits(fault);
@@ -73,17 +73,17 @@ public record FaultResult(
         return !skipped.isEmpty();
     }
 
-    /** Whether nothing failed; also of what was skipped. */
+    /** Returns whether nothing failed. That is true for a skipped fault. */
     public boolean isGood() {
         return failures.isEmpty() && rounds.stream().allMatch(RoundResult::isGood);
     }
 
-    /** How many operations were judged. */
+    /** Returns the number of operations that were checked. */
     public long operations() {
         return rounds.stream().mapToLong(RoundResult::operations).sum();
     }
 
-    /** The gap that so many of the rounds did not exceed, by the nearest rank; 0 when there are no rounds. */
+    /** Returns a quantile of the rounds' gaps by nearest rank, or 0 if there are no rounds. */
     public double gapMillis(double quantile) {
         return Quantile.of(rounds.stream().mapToDouble(RoundResult::gapMillis), quantile);
     }
@@ -93,12 +93,12 @@ public record FaultResult(
         return Quantile.of(rounds.stream().mapToDouble(RoundResult::slowdown).filter(known -> known > 0), 0.5);
     }
 
-    /** All that failed, rounds first. */
+    /** Returns all failures, those of rounds first. */
     public List<String> allFailures() {
         return all(RoundResult::failures, failures);
     }
 
-    /** All that did not hold and was not judged, rounds first. */
+    /** Returns all missed limits that were not enforced, those of rounds first. */
     public List<String> allExcused() {
         return all(RoundResult::excused, excused);
     }

@@ -18,21 +18,21 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs the rounds of one fault on a cluster of its own, and checks each. The first round that fails is the last, and its
- * history and all files of its nodes stay; otherwise nothing does.
+ * Runs the rounds of one fault on its own cluster, and checks each. It stops at the first failed round, and keeps that
+ * round's history and the nodes' files. Otherwise it deletes them.
  */
 public final class FaultRun {
 
-    /** Enough for the longest rounds at several times of what a cluster does on two processors. */
+    /** Enough for the longest rounds at several times a cluster's throughput on two CPUs. */
     private static final int OPERATIONS_MAX = 4_000_000;
 
-    /** A cluster that takes commits, before it is injured. */
+    /** The commits that must be acknowledged before the fault. */
     private static final int COMMITS_BEFORE = 100;
 
-    /** A cluster that takes them again. */
+    /** The commits that must be acknowledged after the fault. */
     private static final int COMMITS_AFTER = 100;
 
-    /** In which replicas must be equal once nobody commits any more. */
+    /** The time within which replicas must be equal after the last commit. */
     private static final Duration EQUAL_WITHIN = Duration.ofSeconds(10);
 
     private static final Duration SLICE = Duration.ofMillis(100);
@@ -44,10 +44,10 @@ public final class FaultRun {
     private final Consumer<RoundResult> onRound;
 
     /**
-     * A run that has not begun.
+     * Creates a run without starting it.
      *
-     * @param directory of this run alone; made anew, and removed when nothing failed
-     * @param onRound told of each round when it has ended
+     * @param directory used by this run alone; created again, and deleted if nothing failed
+     * @param onRound called after each round
      */
     public FaultRun(Fault fault, RunPlan plan, Path directory, ServerLauncher launcher, Consumer<RoundResult> onRound) {
         this.fault = fault;
@@ -57,7 +57,7 @@ public final class FaultRun {
         this.onRound = onRound;
     }
 
-    /** Runs it, unless this machine can't. What breaks it off is told in the result, beside the rounds that were run. */
+    /** Runs the rounds, or skips them if this machine lacks a requirement. An unexpected error is part of the result. */
     public FaultResult run() throws InterruptedException {
         for (Requirement requirement : fault.requirements()) {
             if (!requirement.isMet()) {
@@ -66,7 +66,7 @@ public final class FaultRun {
         }
         List<RoundResult> rounds = new ArrayList<>();
         try {
-            ClusterNode.deleteTree(directory); // of an earlier run that failed
+            ClusterNode.deleteTree(directory); // left by an earlier run that failed
             Files.createDirectories(directory);
             run(rounds);
             FaultResult result = FaultResult.of(fault, rounds, plan.judgesTime());
@@ -128,7 +128,7 @@ public final class FaultRun {
     private Duration strike(LocalCluster cluster, Round round, EarlierRounds earlier) throws Exception {
         round.load().awaitAcknowledged(COMMITS_BEFORE);
         round.goOn(plan.length().dividedBy(6));
-        // Else the injury would pass for the cause, and whoever starts the injured node again would hide it.
+        // Otherwise the fault would seem to be the cause, and restarting the affected node would hide the failure.
         Checks.requireAllServe(cluster);
         ProcessFootprint footprint = earlier.footprint(cluster);
         fault.strike(round);
@@ -181,7 +181,7 @@ public final class FaultRun {
                 failures);
     }
 
-    /** Of one round alone, since a history begins with positions that nobody has committed. */
+    /** Each round has its own topic, because a history must start from positions without commits. */
     private static String topic(int number) {
         return "round-" + number;
     }

@@ -5,15 +5,15 @@ import java.time.Duration;
 /** Limits on the time without any acknowledged commit, over many rounds. See docs/internals/fault-testing.md. */
 public record GapLimit(Duration p50, Duration p99, Duration max) {
 
-    /** When the leader dies, stands or falls silent. */
+    /** When the leader dies, pauses or becomes unreachable. */
     public static final GapLimit LEADER_LOST =
             new GapLimit(Duration.ofMillis(500), Duration.ofSeconds(1), Duration.ofSeconds(2));
 
-    /** When a node comes back that was cut off: nothing but what is always there. */
+    /** When a partitioned node rejoins: no more than normal jitter. */
     public static final GapLimit NODE_RETURNS =
             new GapLimit(Duration.ofMillis(100), Duration.ofMillis(100), Duration.ofMillis(100));
 
-    /** When links lose much of what passes. */
+    /** When links lose many packets. */
     public static final GapLimit LINK_DISTURBED =
             new GapLimit(Duration.ofSeconds(3), Duration.ofSeconds(3), Duration.ofSeconds(3));
 

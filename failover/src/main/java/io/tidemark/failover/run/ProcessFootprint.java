@@ -6,10 +6,7 @@ import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
 import java.io.IOException;
 
-/**
- * How many files and threads nodes have before they are injured, and how many bytes they keep for Raft. What injuries
- * took them has to be given back.
- */
+/** The nodes' open files, threads and bytes of Raft data before a fault. Whatever a fault adds must be released. */
 final class ProcessFootprint {
 
     /** The log's files may grow in number, and pools by a few threads. */
@@ -43,7 +40,7 @@ final class ProcessFootprint {
         return new ProcessFootprint(files, threads, raftBytes);
     }
 
-    /** Waits until no node has much more of any. */
+    /** Waits until no node is far above the baseline. */
     void awaitAgain(LocalCluster cluster) {
         for (ClusterNode node : cluster.nodes()) {
             await("%s has no more than some %d files, %d threads and %d MiB for Raft, as before the fault"

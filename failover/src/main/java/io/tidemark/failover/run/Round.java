@@ -13,10 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/**
- * One round of a fault, as the fault sees it: the cluster under load, and what it has to tell of its injury. The run's
- * thread owns it.
- */
+/** One round, as its fault sees it: the cluster under load, and the fault's reports. The run's thread owns it. */
 public final class Round {
 
     private static final long NOT_YET = -1;
@@ -69,7 +66,7 @@ public final class Round {
         return observations;
     }
 
-    /** Where all choices of the round come from. */
+    /** Returns the source of all the round's random choices. */
     public Random random() {
         return random;
     }
@@ -79,7 +76,7 @@ public final class Round {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** How long an injury lasts whose length is free: a third of the round. */
+    /** Returns the duration of a fault that has no fixed length: a third of the round. */
     public Duration hold() {
         return plan.length().dividedBy(3);
     }
@@ -89,49 +86,46 @@ public final class Round {
         return hold().compareTo(least) > 0 ? hold() : least;
     }
 
-    /** To be called right before the cluster is injured; the first time counts. */
+    /** Call just before the fault is injected. The first call counts. */
     public void injuring() {
         if (injuredNanos == NOT_YET) {
             injuredNanos = observations.elapsedNanos();
         }
     }
 
-    /** To be called when nothing injures the cluster any more; the last time counts. */
+    /** Call when the fault has ended. The last call counts. */
     public void healed() {
         healedNanos = observations.elapsedNanos();
     }
 
-    /**
-     * What clients miss counts from now on, and not from the injury: to be called right before what is judged, when that
-     * is a later moment of the round.
-     */
+    /** Counts gaps from now on instead of from the start of the fault. Call just before a later event that is checked. */
     public void gapsCountFromNow() {
         gapsFromNanos = observations.elapsedNanos();
     }
 
-    /** Tells what shows that the injury took place. A round without any proof has failed. */
+    /** Records evidence that the fault took effect. A round without any fails. */
     public void prove(String fact) {
         proofs.add(fact);
     }
 
-    /** Tells something else that whoever reads the result should know. */
+    /** Adds a remark to the result. */
     public void tell(String remark) {
         remarks.add(remark);
     }
 
-    /** Tells what did not hold and fails nothing, since the machine may be busy. */
+    /** Records a missed limit without failing the round, because the machine may be busy. */
     public void excuse(String unkept) {
         excused.add(unkept);
     }
 
-    /** Says what must hold, beyond what the run checks itself, and what it is when it does not. */
+    /** Fails the round with the message {@code otherwise} unless the condition holds. */
     public void require(boolean holds, String otherwise) {
         if (!holds) {
             failures.add(otherwise);
         }
     }
 
-    /** As {@link #requireUnlessBusy}, of how long something takes. */
+    /** As {@link #requireUnlessBusy}, for a duration. */
     public void requireWithin(Duration limit, Duration took, String what) {
         requireUnlessBusy(took.compareTo(limit) <= 0, tooLong(limit, took, what));
     }
@@ -155,14 +149,14 @@ public final class Round {
         return plan.electionTimeout();
     }
 
-    /** As {@link #requireUnlessBusy}, of what happens when something takes too long, such as an election. */
+    /** As {@link #requireUnlessBusy}, for a count of events that delays can cause, such as elections. */
     public void requireAtMost(long limit, long count, String what) {
         requireUnlessBusy(count <= limit, "%s: %d, expected at most %d".formatted(what, count, limit));
     }
 
     /**
-     * As {@link #require}, of what a machine that does other things as well cannot keep. Where the run does not judge
-     * time, it is told of and fails nothing.
+     * As {@link #require}, for a condition that a busy machine may break. A run that does not check time limits only reports
+     * it.
      */
     public void requireUnlessBusy(boolean holds, String otherwise) {
         requireIf(plan.judgesTime(), holds, otherwise);
@@ -177,8 +171,8 @@ public final class Round {
     }
 
     /**
-     * Waits until another node than this one leads, as the others see it, and commits are acknowledged again; then lets
-     * the clients go on for a while. Returns who leads.
+     * Waits until the other nodes have a leader and acknowledge commits again, lets the clients run for a while, and returns
+     * that leader.
      */
     public ClusterNode goOnWithout(ClusterNode lost) throws InterruptedException {
         ClusterNode next = cluster().awaitLeaderAmong(cluster().others(lost));
@@ -187,7 +181,7 @@ public final class Round {
         return next;
     }
 
-    /** Lets the clients go on for so long, the cluster being as it is. */
+    /** Lets the clients run for the given time. */
     public void goOn(Duration time) throws InterruptedException {
         Thread.sleep(time.toMillis());
     }
@@ -232,7 +226,7 @@ public final class Round {
         loadEndedNanos = Math.min(loadEndedNanos, observations.elapsedNanos());
     }
 
-    /** When they were; infinitely late when they were not. */
+    /** Returns when the load ended, or the maximum if it has not. */
     long loadEndedNanos() {
         return loadEndedNanos;
     }

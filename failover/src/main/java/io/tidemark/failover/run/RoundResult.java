@@ -3,19 +3,18 @@ package io.tidemark.failover.run;
 import java.util.List;
 
 /**
- * What became of one round. All times are milliseconds since the round's clients began, or lengths of time.
+ * The result of one round. All times are durations, or milliseconds since the round's clients began.
  *
- * @param number from 1
- * @param operations how many operations the checkers judged
- * @param gapMillis the longest time without any acknowledged commit, from the injury on
- * @param slowdown how many times as long commits took during the injury as before it, at the 99th percentile; 0
- *     when that is not known
- * @param injuredMillis when the injury began, and {@code healedMillis} when it had ended
+ * @param number counted from 1
+ * @param operations the number of operations that were checked
+ * @param gapMillis the longest time without an acknowledged commit, from the start of the fault on
+ * @param slowdown the p99 latency of commits during the fault, divided by that before it; 0 if unknown
+ * @param injuredMillis when the fault began; {@code healedMillis} is when it ended
  * @param equalMillis how long the replicas took to be equal after the last operation
- * @param commits acknowledged in each tenth of a second
- * @param proofs that the injury took place
- * @param excused what did not hold and was not judged, since the machine may have been busy
- * @param failures what did not hold; the round is good when there are none
+ * @param commits the commits acknowledged in each tenth of a second
+ * @param proofs evidence that the fault took effect
+ * @param excused limits that were missed but not enforced, because the machine may have been busy
+ * @param failures the failed checks; the round passes if there are none
  */
 public record RoundResult(
         int number,
@@ -38,7 +37,7 @@ public record RoundResult(
         failures = List.copyOf(failures);
     }
 
-    /** Whether all that must hold held. */
+    /** Returns whether all checks passed. */
     public boolean isGood() {
         return failures.isEmpty();
     }

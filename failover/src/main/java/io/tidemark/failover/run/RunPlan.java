@@ -8,13 +8,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 
 /**
- * How much a run does.
+ * The parameters of a run.
  *
- * @param rounds of each fault
- * @param length of a round at least, from the clients' first operation to their last; some injuries take longer
- * @param load what clients do all the time
- * @param settings of all nodes that differ from the default ones
- * @param judgesTime whether limits of time are judged, which says nothing on a machine that does other things as well
+ * @param rounds the number of rounds of each fault
+ * @param length the minimum time from a round's first operation to its last; some faults take longer
+ * @param load the clients' load
+ * @param settings the nodes' settings that differ from the defaults
+ * @param judgesTime whether time limits are enforced, which is meaningless on a busy machine
  * @param exclusive whether this cluster is the only one running and its load leaves CPU time to spare
  */
 public record RunPlan(
@@ -66,7 +66,7 @@ public record RunPlan(
         return judgesTime || (exclusive && electionTimeout().isPresent());
     }
 
-    /** The seed of one round of one fault, whatever else is run. */
+    /** Returns the seed of one round of one fault, which does not depend on the other faults in the run. */
     public long seed(Fault fault, int round) {
         // Mixed, since Randoms of neighbouring seeds begin with nearly the same numbers.
         return new SplittableRandom((seed * 31 + fault.id().hashCode()) * 1_000_003 + round).nextLong();

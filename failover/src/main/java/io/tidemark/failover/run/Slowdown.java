@@ -6,7 +6,7 @@ import io.tidemark.failover.history.OperationKind;
 import io.tidemark.failover.history.Outcome;
 import java.util.stream.DoubleStream;
 
-/** How much longer acknowledged commits took during an injury than before it, at the 99th percentile. */
+/** The factor by which a fault raises the p99 latency of acknowledged commits. */
 final class Slowdown {
 
     private static final double QUANTILE = 0.99;
@@ -14,10 +14,10 @@ final class Slowdown {
     private Slowdown() {}
 
     /**
-     * Compares those that were under way at some time between the two moments with those of the second half of the time before; in the
-     * first half clients connect.
+     * Compares the commits in flight between the two times with those in the second half of the time before. The first half
+     * is left out, because clients connect then.
      *
-     * @return a factor; 0 when there are none of one kind
+     * @return a factor, or 0 if either set is empty
      */
     static double of(History history, long injuredNanos, long healedNanos) {
         DoubleStream.Builder injured = DoubleStream.builder();

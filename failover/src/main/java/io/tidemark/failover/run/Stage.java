@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of three nodes and what it stands on, for all rounds of one fault: each node in a network of its own where
- * the machine lets us, otherwise all on loopback. The run's thread owns it.
+ * A cluster of three nodes and its environment, for all rounds of one fault. Each node has its own network if the machine
+ * allows that; otherwise all use loopback. The run's thread owns it.
  */
 public final class Stage implements Closeable {
 
@@ -46,9 +46,9 @@ public final class Stage implements Closeable {
     }
 
     /**
-     * The nodes' networks.
+     * Returns the nodes' networks.
      *
-     * @throws IllegalStateException when they are on loopback; a fault that needs networks says so in its requirements
+     * @throws IllegalStateException if they are on loopback; a fault that needs networks lists that requirement
      */
     public NodeNetwork network() {
         if (network == null) {
@@ -57,13 +57,13 @@ public final class Stage implements Closeable {
         return network;
     }
 
-    /** Has something closed when the nodes have ended, before all that was handed in earlier. */
+    /** Closes a resource after the nodes have ended, and before the resources that were registered earlier. */
     public <T extends Closeable> T closeAtEnd(T prop) {
         props.push(prop);
         return prop;
     }
 
-    /** Ends the nodes, and takes away what they stood on; their files stay. */
+    /** Ends the nodes and removes their environment. Their files stay. */
     @Override
     public void close() throws IOException {
         cluster.close();

@@ -27,7 +27,7 @@ public final class BitFlips implements AutoCloseable {
         this.namespace = namespace;
     }
 
-    /** Begins to flip each of the bits in one of so many packets on these ways. */
+    /** Starts to flip each of the bits in one of every {@code oneIn} packets on these paths. */
     static BitFlips make(String namespace, List<Cut.Way> ways, List<Bit> bits, int oneIn) {
         List<String> lines = new ArrayList<>();
         lines.add("add table " + TABLE);

@@ -93,7 +93,7 @@ public final class Browser implements AutoCloseable {
                         .asText();
     }
 
-    /** Goes to a page and returns when it is loaded. */
+    /** Opens a page and waits until it has loaded. */
     public void show(URI page) throws IOException {
         ask("POST", session + "/url", Map.of("url", page.toString()));
     }

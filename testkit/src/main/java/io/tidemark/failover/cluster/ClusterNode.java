@@ -28,17 +28,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node of a {@link LocalCluster}: its files, and its process while there is one. The test's thread starts and
- * injures it; any thread may connect to it.
+ * One node of a {@link LocalCluster}: its files, and its process while it runs. The test's thread starts it and injects
+ * faults; any thread may connect to it.
  */
 public final class ClusterNode {
 
-    /** How long anything may take that has to happen at last; no statement about speed. */
+    /** The timeout for anything that must happen eventually. It is not a speed target. */
     public static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Longer than the 3 s in which a node answers everything. */
+    /** Longer than the 3 s within which a node responds to every request. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** The exit code of a process that was ended by SIGKILL. */
@@ -60,15 +60,15 @@ public final class ClusterNode {
     private List<String> prefix = List.of();
     private List<String> limits = List.of();
 
-    /** Where clients connect to it. */
+    /** The address that clients connect to. */
     private volatile ServerAddress entrance;
 
     private volatile @Nullable Process process;
 
-    /** How long the console's log was when the process was started. */
+    /** The length of the console log when the process was started. */
     private long consoleBytesBefore;
 
-    /** @param directory of this node alone; made when it is started */
+    /** @param directory used by this node alone; created at its start */
     ClusterNode(
             String name,
             Path directory,
@@ -95,12 +95,12 @@ public final class ClusterNode {
         return name;
     }
 
-    /** Where clients reach it. */
+    /** Returns the client address. */
     public ServerAddress address() {
         return address;
     }
 
-    /** Where its Raft is reached, host:port. */
+    /** Returns the Raft address as host:port. */
     public String raftAddress() {
         return raftAddress;
     }
@@ -110,7 +110,7 @@ public final class ClusterNode {
         raftAddress = host + raftAddress.substring(raftAddress.lastIndexOf(':'));
     }
 
-    /** Where it answers HTTP requests. */
+    /** Returns the HTTP address. */
     public ServerAddress httpAddress() {
         return httpAddress;
     }
@@ -121,7 +121,7 @@ public final class ClusterNode {
         return directory;
     }
 
-    /** storePathRootDir. */
+    /** Returns the storePathRootDir. */
     public Path data() {
         return directory.resolve("data");
     }
@@ -130,56 +130,56 @@ public final class ClusterNode {
         return directory.resolve("logs");
     }
 
-    /** All that the node's processes wrote to their consoles: its log, of all its starts. */
+    /** Returns the file with the console output of all the node's starts. */
     public Path console() {
         return logs().resolve("console.log");
     }
 
-    /** The published table. */
+    /** Returns the published offset file. */
     public Path consumerOffsets() {
         return data().resolve("config").resolve("consumerOffset.json");
     }
 
-    /** The published table before that. */
+    /** Returns the previous published offset file. */
     public Path consumerOffsetsBackup() {
         return data().resolve("config").resolve("consumerOffset.json.bak");
     }
 
-    /** The directory of the Raft log, unless {@code logPath} was set. */
+    /** Returns the directory of the Raft log, unless {@code logPath} was set. */
     public Path raftLog() {
         return data().resolve("raft").resolve("log");
     }
 
-    /** The file of its term and vote. */
+    /** Returns the file with the node's term and vote. */
     public Path raftMeta() {
         return data().resolve("raft").resolve("meta").resolve("raft-meta");
     }
 
-    /** The table's file in the newest Raft snapshot. */
+    /** Returns the table's file in the newest Raft snapshot. */
     public Path raftSnapshot() {
         return newestRaftSnapshot()
                 .orElseThrow(() -> new AssertionError(name + " has no Raft snapshot"))
                 .resolve("consumerOffset.json");
     }
 
-    /** The index of the newest Raft snapshot, 0 when there is none. */
+    /** Returns the index of the newest Raft snapshot, or 0 if there is none. */
     public long raftSnapshotIndex() {
         return newestRaftSnapshot().map(ClusterNode::snapshotIndex).orElse(0L);
     }
 
-    /** Waits until it has a Raft snapshot of a higher index than this, and returns that. */
+    /** Waits for a Raft snapshot with a higher index, and returns that index. */
     public long awaitSnapshotBeyond(long index) {
         return await(name + " takes a snapshot")
                 .atMost(PATIENCE)
                 .until(this::raftSnapshotIndex, taken -> taken > index);
     }
 
-    /** How many Raft snapshots lie on its disk. */
+    /** Returns the number of Raft snapshots on disk. */
     public long raftSnapshots() {
         return raftSnapshotDirectories().size();
     }
 
-    /** The name of the node that wrote the newest Raft snapshot: this one, or a leader that sent it. */
+    /** Returns the name of the node that wrote the newest Raft snapshot: this node, or a leader that sent it. */
     public String raftSnapshotOrigin() throws IOException {
         return new OffsetSnapshotLoader().load(raftSnapshot()).origin().nodeId();
     }
@@ -201,7 +201,7 @@ public final class ClusterNode {
         return Long.parseLong(directory.getFileName().toString().substring("snapshot_".length()));
     }
 
-    /** How long all files are that it keeps for Raft, but those that it has put aside as lost. */
+    /** Returns the total size of the Raft files, without those that the node has set aside as lost. */
     public long raftBytes() throws IOException {
         long[] bytes = new long[1];
         Files.walkFileTree(data().resolve("raft"), new SimpleFileVisitor<Path>() {
@@ -213,13 +213,13 @@ public final class ClusterNode {
 
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException e) {
-                return FileVisitResult.CONTINUE; // the node removes some at any moment
+                return FileVisitResult.CONTINUE; // the node may delete files at any moment
             }
         });
         return bytes[0];
     }
 
-    /** What the node wrote to its console since it was started last. */
+    /** Returns the console output since the last start. */
     public String output() {
         try {
             byte[] all = Files.exists(console()) ? Files.readAllBytes(console()) : new byte[0];
@@ -230,7 +230,7 @@ public final class ClusterNode {
         }
     }
 
-    /** Waits until the node has written this to its console since it was started last. */
+    /** Waits until the console output since the last start contains the text. */
     public void awaitOutput(String text) {
         await(name + " says: " + text).atMost(PATIENCE).until(() -> output().contains(text));
     }
@@ -240,44 +240,44 @@ public final class ClusterNode {
         await(name + " has published its table").atMost(PATIENCE).until(() -> Files.exists(consumerOffsets()));
     }
 
-    /** Loses all that it kept, as with its disk. */
+    /** Deletes all the node's data, as the loss of its disk would. */
     public void wipe() throws IOException {
         deleteTree(data());
     }
 
     // ---- Its process ----
 
-    /** Changes its tidemark.conf; counts from its next start. */
+    /** Changes a setting in tidemark.conf for the next start. */
     public void set(String key, String value) {
         settings.put(key, value);
     }
 
-    /** Adds an option of the JVM; counts from its next start. */
+    /** Adds a JVM option for the next start. */
     public void jvmOption(String option) {
         jvmOptions.add(option);
     }
 
-    /** Gives it a heap of this size, such as 64m, and not the launcher's, which "" is; counts from its next start. */
+    /** Sets the heap size for the next start, such as 64m. An empty string selects the launcher's size. */
     public void heap(String size) {
         heap = size;
     }
 
-    /** Lets it have no more than so many files open, connections among them; counts from its next start. */
+    /** Limits the open files, including connections, from the next start on. */
     public void limitOpenFiles(int files) {
         limits = List.of("prlimit", "--nofile=" + files);
     }
 
-    /** Runs it by a command that becomes the given process, such as {@code ip netns exec NAME}; counts from its next start. */
+    /** Sets a wrapper command that execs the server, such as {@code ip netns exec NAME}, for the next start. */
     public void runBy(String... command) {
         prefix = List.of(command);
     }
 
-    /** Has it run by the command by which the other one does, on the same host; counts from its next start. */
+    /** Uses the other node's wrapper command, and so its host, from the next start on. */
     void runBeside(ClusterNode other) {
         prefix = other.prefix;
     }
 
-    /** Adds a variable to its environment; counts from its next start. */
+    /** Adds an environment variable for the next start. */
     public void environment(String name, String value) {
         environment.put(name, value);
     }
@@ -301,7 +301,7 @@ public final class ClusterNode {
         return running().pid();
     }
 
-    /** Ends it by SIGKILL, and returns when it is gone. */
+    /** Sends SIGKILL and waits for the exit. */
     public void kill() {
         sendKill();
         int code = awaitExit();
@@ -315,7 +315,7 @@ public final class ClusterNode {
         running().destroyForcibly();
     }
 
-    /** Ends it in order by SIGTERM; returns its exit code when it is gone. */
+    /** Sends SIGTERM, waits for the exit, and returns the exit code. */
     public int stop() {
         running().destroy();
         return awaitExit();
@@ -338,7 +338,7 @@ public final class ClusterNode {
         return present.exitValue();
     }
 
-    /** Stops it by SIGSTOP: it is there and does nothing. Returns when it stands. */
+    /** Sends SIGSTOP and waits until the process has paused. */
     public void pause() {
         Signals.send("STOP", running());
         awaitStands();
@@ -352,7 +352,7 @@ public final class ClusterNode {
                 .until(() -> state() == 'T');
     }
 
-    /** Lets it go on by SIGCONT. */
+    /** Sends SIGCONT. */
     public void resume() {
         Signals.send("CONT", running());
     }
@@ -368,17 +368,17 @@ public final class ClusterNode {
 
     // ---- As its clients see it ----
 
-    /** A new connection, through the entrance; the caller closes it. */
+    /** Opens a connection to the client address. The caller closes it. */
     public TidemarkConnection connect() throws UnavailableException {
         return TidemarkConnection.open(entrance, RESPONSE_TIMEOUT);
     }
 
-    /** Has its clients connect to what stands before it, from their next connection on; what it says of itself comes directly. */
+    /** Routes new client connections through a relay. Status requests still go directly to the node. */
     public void enteredThrough(ServerAddress before) {
         entrance = before;
     }
 
-    /** What it says of itself; empty when it does not answer. */
+    /** Returns the node's status, or empty if it does not respond. */
     public Optional<NodeStatusBody> status() {
         if (!isRunning()) {
             return Optional.empty();
@@ -386,12 +386,12 @@ public final class ClusterNode {
         try (TidemarkConnection connection = TidemarkConnection.open(address, STATUS_TIMEOUT)) {
             return Optional.of(connection.status());
         } catch (TidemarkException e) {
-            // Starting, paused or cut off: the caller waits for it or does not.
+            // The node is starting, paused or partitioned. The caller decides whether to wait.
             return Optional.empty();
         }
     }
 
-    /** What it says of itself; waits until it answers. */
+    /** Waits until the node responds, and returns its status. */
     public NodeStatusBody awaitStatus() {
         return await(name + " answers")
                 .atMost(PATIENCE)
@@ -410,7 +410,7 @@ public final class ClusterNode {
         }
         try {
             Path temporary = directory.resolve("tmp");
-            deleteTree(temporary); // RocksDB's library of 15 MB, left there by each process that was killed
+            deleteTree(temporary); // each killed process leaves RocksDB's 15 MB library there
             Files.createDirectories(temporary);
             Files.createDirectories(logs());
             consoleBytesBefore = Files.exists(console()) ? Files.size(console()) : 0;
@@ -430,7 +430,7 @@ public final class ClusterNode {
         command.addAll(limits);
         List<String> options = new ArrayList<>(jvmOptions);
         if (!heap.isEmpty()) {
-            options.add("-Xmx" + heap); // of two the last counts
+            options.add("-Xmx" + heap); // the last of two equal options wins
         }
         command.addAll(launcher.command(logs(), temporary, options));
         command.addAll(List.of("--config", config.toString()));
@@ -453,24 +453,24 @@ public final class ClusterNode {
         return present;
     }
 
-    /** The memory that the process has in use, as the kernel counts it. */
+    /** Returns the resident memory of the process. */
     public long residentBytes() throws IOException {
         return status("VmRSS") << 10;
     }
 
-    /** How many threads the process has. */
+    /** Returns the number of threads in the process. */
     public long threads() throws IOException {
         return status("Threads");
     }
 
-    /** How many files the process has open, connections among them. */
+    /** Returns the number of open files, including connections. */
     public long openFiles() throws IOException {
         try (Stream<Path> open = Files.list(proc().resolve("fd"))) {
             return open.count();
         }
     }
 
-    /** A number that the kernel tells of the process. */
+    /** Returns a numeric field of the kernel's status of the process. */
     private long status(String field) throws IOException {
         return Files.readAllLines(proc().resolve("status")).stream()
                 .filter(line -> line.startsWith(field + ":"))
@@ -483,7 +483,7 @@ public final class ClusterNode {
         return Path.of("/proc", Long.toString(pid()));
     }
 
-    /** The process's state as the kernel names it: {@code T} when it stands. */
+    /** Returns the kernel's letter for the process state: {@code T} while it is paused. */
     private char state() throws IOException {
         String stat = Files.readString(proc().resolve("stat"));
         return stat.charAt(stat.lastIndexOf(')') + 2);

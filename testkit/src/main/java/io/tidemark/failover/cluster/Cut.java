@@ -6,15 +6,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Frames that the switch of a {@link NodeNetwork} drops, all or some of them, and nobody is told: as when a cable is
- * pulled or a switch is broken. It counts them. Several cuts may be there at once; the thread that made it owns it.
+ * Makes the switch of a {@link NodeNetwork} silently drop some or all frames, as a pulled cable or a broken switch does, and
+ * counts them. Several cuts may exist at once. The thread that created it owns it.
  */
 public final class Cut implements AutoCloseable {
 
-    /** Of the table that {@link NodeNetwork} makes on its switch. */
+    /** The nftables table that {@link NodeNetwork} creates on its switch. */
     static final String TABLE = "bridge cuts";
 
-    /** One way through the switch: the ports by which a frame comes and goes. */
+    /** One path through the switch: the ports by which a frame enters and leaves. */
     record Way(String in, String out) {}
 
     private static final int ALL = 100;
@@ -35,12 +35,12 @@ public final class Cut implements AutoCloseable {
     }
 
     /**
-     * Begins to drop, on all ways at one moment.
+     * Starts to drop frames on all paths at the same moment.
      *
-     * @param namespace of the switch
+     * @param namespace the switch's network namespace
      * @param chain a name that no other cut there has
-     * @param percent of the frames; which ones, chance decides
-     * @param summary what it is, for people
+     * @param percent the share of frames to drop, chosen at random
+     * @param summary a description for reports
      */
     static Cut make(String namespace, String chain, List<Way> ways, int percent, String summary) {
         Cut cut = new Cut(namespace, chain, summary);
@@ -55,12 +55,12 @@ public final class Cut implements AutoCloseable {
         return cut;
     }
 
-    /** What of a rule of nftables matches so many of a hundred frames. */
+    /** Returns the nftables expression that matches this percentage of frames. */
     static String chosen(int percent) {
         return percent == ALL ? "" : "numgen random mod %d < %d ".formatted(ALL, percent);
     }
 
-    /** Lets everything through again that this has dropped; a second time it does nothing. */
+    /** Stops dropping frames. A second call does nothing. */
     public void heal() {
         if (!healed) {
             count();
@@ -69,13 +69,13 @@ public final class Cut implements AutoCloseable {
         }
     }
 
-    /** How many frames were dropped so far. */
+    /** Returns the number of frames dropped so far. */
     public long dropped() {
         count();
         return dropped;
     }
 
-    /** How many frames came by so far, those that were dropped among them. */
+    /** Returns the number of frames seen so far, including the dropped ones. */
     public long passing() {
         count();
         return passing;
@@ -87,7 +87,7 @@ public final class Cut implements AutoCloseable {
         heal();
     }
 
-    /** What was cut, and how much was dropped. */
+    /** Returns what was cut, and how many frames were dropped. */
     @Override
     public String toString() {
         count();

@@ -9,14 +9,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A program of this machine that has run to its end.
+ * The result of a local program that has exited.
  *
  * @param code its exit code
- * @param said all that it wrote, without blanks at its begin and end
+ * @param said all its output, without leading and trailing white space
  */
 public record EndedProgram(int code, String said) {
 
-    /** Runs a command; what it writes as errors is in what it said. */
+    /** Runs a command. The output includes its standard error. */
     public static EndedProgram of(List<String> command) {
         return of(new ProcessBuilder(command).redirectErrorStream(true), "");
     }
@@ -27,11 +27,11 @@ public record EndedProgram(int code, String said) {
     }
 
     /**
-     * As {@link #of(List)}, of a process that the caller has described.
+     * As {@link #of(List)}, for a process that the caller has configured.
      *
-     * @param input all that it can read
-     * @throws UncheckedIOException when it cannot be started
-     * @throws IllegalStateException when this thread is interrupted
+     * @param input its whole standard input
+     * @throws UncheckedIOException if it cannot be started
+     * @throws IllegalStateException if this thread is interrupted
      */
     public static EndedProgram of(ProcessBuilder program, String input) {
         try {
@@ -49,7 +49,7 @@ public record EndedProgram(int code, String said) {
         }
     }
 
-    /** Whether it did what it was asked for. */
+    /** Returns whether the program succeeded. */
     public boolean isGood() {
         return code == 0;
     }

@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Positions that nobody reads: they make the table large. */
+/** Commits positions that no client reads, to make the table large. */
 public final class Filler {
 
-    /** Of one commit. */
+    /** Positions per commit. */
     private static final int BATCH = 1_000;
 
     /** Nineteen digits, so that the published file grows with it. */
@@ -24,17 +24,17 @@ public final class Filler {
 
     private Filler() {}
 
-    /** Commits so many positions as consumers have them: a group with a few queues of a topic in each row. */
+    /** Commits positions in typical rows: one group with a few queues of one topic. */
     public static void inUsualRows(LocalCluster cluster, int positions) {
         commit(cluster, positions, i -> PositionKey.of("", "filler", "group-" + i / USUAL_QUEUES, i % USUAL_QUEUES));
     }
 
-    /** Commits so many positions in long rows: they take room in the file and little in memory. */
+    /** Commits positions in long rows, which are large in the file and small in memory. */
     public static void inLongRows(LocalCluster cluster, int positions) {
         commit(cluster, positions, i -> PositionKey.of("", "filler", "row-" + i / BATCH, i % BATCH));
     }
 
-    /** Commits so many positions in rows of their own with long names: each takes some hundred bytes of memory. */
+    /** Commits each position in its own row with long names, which takes several hundred bytes of memory. */
     public static void inOwnRows(LocalCluster cluster, int positions) {
         commit(cluster, positions, i -> {
             String number = Integer.toString(i);
@@ -58,7 +58,7 @@ public final class Filler {
                         .atMost(ClusterNode.PATIENCE)
                         .pollDelay(Duration.ZERO)
                         .pollInSameThread()
-                        .ignoreException(OutcomeUnknownException.class) // twice does no harm
+                        .ignoreException(OutcomeUnknownException.class) // a repeated commit is harmless
                         .until(() -> client.commitAll(batch) > 0);
             }
         }

@@ -9,20 +9,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A {@code consumerOffset.json} that is whole and of the right cluster and node, but not the truth: it stands at another
- * index, and names a position that nobody has committed. Who serves that position has trusted the file.
+ * Forges a {@code consumerOffset.json} that is intact and names the right cluster and node, but has another index and a
+ * position that was never committed. A node that serves that position has trusted the file.
  */
 public final class ForgedOffsets {
 
-    /** The position that nobody has committed. */
+    /** The position that was never committed. */
     public static final PositionKey POSITION = PositionKey.of("", "forged", "nobody", 0);
 
     private ForgedOffsets() {}
 
     /**
-     * Forges the file in its place.
+     * Replaces the file with a forged one.
      *
-     * @param index at which it is to stand
+     * @param index the log index that the file claims
      */
     public static void forge(Path file, long index) throws IOException {
         LoadedSnapshot truth = new OffsetSnapshotLoader().load(file);
@@ -41,7 +41,7 @@ public final class ForgedOffsets {
         new OffsetSnapshotWriter().write(table.freeze(), truth.origin(), file);
     }
 
-    /** At which index the file stands. */
+    /** Returns the log index of the file. */
     public static long index(Path file) throws IOException {
         return new OffsetSnapshotLoader().load(file).summary().index();
     }

@@ -31,8 +31,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * A cluster of real server processes on this machine, one directory a node. The thread that made it owns it; its
- * processes end with this one at the latest.
+ * A cluster of real server processes on this machine, with one directory per node. The thread that created it owns it. Its
+ * processes end with this JVM at the latest.
  */
 public final class LocalCluster implements AutoCloseable {
 
@@ -45,15 +45,15 @@ public final class LocalCluster implements AutoCloseable {
     private final FreePorts ports = new FreePorts();
     private final List<ClusterNode> nodes = new CopyOnWriteArrayList<>();
 
-    /** Of every node, also of those that come later. */
+    /** The settings of every node, including nodes added later. */
     private final Map<String, String> settings = new LinkedHashMap<>();
 
-    /** Those that the cluster has given up. */
+    /** The nodes that were removed with {@link #giveUp}. */
     private final List<ClusterNode> former = new ArrayList<>();
 
     private final Thread endWithThisProcess = new Thread(this::endAll, "end-cluster");
 
-    /** Makes the nodes n1, n2, ... on these hosts; none is started. */
+    /** Creates the nodes n1, n2, ... on these hosts, without starting them. */
     public LocalCluster(Path directory, List<String> hosts, ServerLauncher launcher) {
         this.directory = directory;
         this.launcher = launcher;
@@ -62,12 +62,12 @@ public final class LocalCluster implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(endWithThisProcess);
     }
 
-    /** Makes a node that comes later, on the host of one that is there; its settings name both. It is not started. */
+    /** Creates another node on the host of an existing one, without starting it. Its settings name both nodes. */
     public ClusterNode newcomer(ClusterNode present) {
         return newcomer(present, present);
     }
 
-    /** As {@link #newcomer(ClusterNode)}, on the host of another one than its settings name. */
+    /** As {@link #newcomer(ClusterNode)}, on the host of {@code housemate}. */
     public ClusterNode newcomer(ClusterNode present, ClusterNode housemate) {
         ClusterNode node = newcomer(present, housemate.address().host());
         node.runBeside(housemate);
@@ -83,8 +83,8 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Goes on without a node, which may run: nothing more is asked of it, and it ends with the cluster. The settings of the
-     * others name those that are left, so that one that loses its data finds them.
+     * Stops tracking a node, which may keep running until the cluster closes. The other nodes' settings then name the
+     * remaining members, so that a node that loses its data finds them.
      */
     public void giveUp(ClusterNode node) {
         nodes.remove(node);
@@ -125,7 +125,7 @@ public final class LocalCluster implements AutoCloseable {
         return List.copyOf(nodes);
     }
 
-    /** The node of this name. */
+    /** Returns the node with this name. */
     public ClusterNode node(String name) {
         return nodes.stream()
                 .filter(node -> node.name().equals(name))
@@ -137,25 +137,25 @@ public final class LocalCluster implements AutoCloseable {
         return nodes.stream().filter(ClusterNode::isRunning).toList();
     }
 
-    /** All nodes but these. */
+    /** Returns all nodes except these. */
     public List<ClusterNode> others(ClusterNode... excepted) {
         return nodes.stream()
                 .filter(node -> !Arrays.asList(excepted).contains(node))
                 .toList();
     }
 
-    /** A setting of every node, and of those that come later; counts from its next start. */
+    /** Changes a setting for the next start of every node, including nodes added later. */
     public void set(String key, String value) {
         settings.put(key, value);
         nodes.forEach(node -> node.set(key, value));
     }
 
-    /** A new client of all nodes, which waits elections out; the caller closes it. */
+    /** Returns a new client of all nodes that retries through elections. The caller closes it. */
     public TidemarkClient client() {
         return clientBuilder().deadline(ClusterNode.PATIENCE).build();
     }
 
-    /** Makes clients of all nodes, with the default settings. */
+    /** Returns a builder for clients of all nodes, with the default settings. */
     public TidemarkClientBuilder clientBuilder() {
         return TidemarkClient.builder()
                 .servers(nodes.stream().map(node -> node.address().toString()).toArray(String[]::new));
@@ -180,7 +180,7 @@ public final class LocalCluster implements AutoCloseable {
         return leader;
     }
 
-    /** Has the node lead, however often another one comes to lead meanwhile or it does not take over in time. */
+    /** Transfers leadership to the node, and retries until it leads. */
     public void makeLeader(ClusterNode node) {
         await(node + " leads")
                 .atMost(ClusterNode.PATIENCE)
@@ -199,20 +199,20 @@ public final class LocalCluster implements AutoCloseable {
                 });
     }
 
-    /** Ends all that run by SIGKILL, as much at once as can be. */
+    /** Sends SIGKILL to all running nodes, as nearly simultaneously as possible. */
     public void killAll() {
         List<ClusterNode> running = runningNodes();
         running.forEach(ClusterNode::sendKill);
         running.forEach(ClusterNode::awaitExit);
     }
 
-    /** Has all nodes stand still by SIGSTOP, as much at once as can be. */
+    /** Sends SIGSTOP to all nodes, as nearly simultaneously as possible. */
     public void pauseAll() {
         signalAll("STOP");
         nodes.forEach(ClusterNode::awaitStands);
     }
 
-    /** Lets all nodes go on by SIGCONT. */
+    /** Sends SIGCONT to all nodes. */
     public void resumeAll() {
         signalAll("CONT");
     }
@@ -221,12 +221,12 @@ public final class LocalCluster implements AutoCloseable {
         Signals.send(signal, nodes.stream().map(ClusterNode::running).toArray(Process[]::new));
     }
 
-    /** The node that says it leads, in the highest term that any running node knows. */
+    /** Returns the node that reports being leader in the highest term that any running node knows. */
     public Optional<ClusterNode> leader() {
         return leaderAmong(runningNodes());
     }
 
-    /** As {@link #leader}, as far as these nodes know; no other one is asked. */
+    /** As {@link #leader}, but queries only these nodes. */
     private Optional<ClusterNode> leaderAmong(List<ClusterNode> asked) {
         return asked.stream()
                 .flatMap(node -> node.status().stream())
@@ -236,7 +236,7 @@ public final class LocalCluster implements AutoCloseable {
                 .map(status -> node(status.name()));
     }
 
-    /** The highest term that one of these nodes has heard of through a leader. */
+    /** Returns the highest term in which one of these nodes has known a leader. */
     public long termAmong(List<ClusterNode> asked) {
         return asked.stream()
                 .flatMap(node -> node.status().stream())
@@ -250,7 +250,7 @@ public final class LocalCluster implements AutoCloseable {
         return awaitLeader(this::leader);
     }
 
-    /** Waits for a leader among these nodes, whatever those think that are cut off from them; no other one is asked. */
+    /** Waits for a leader among these nodes, without querying any other node. */
     public ClusterNode awaitLeaderAmong(List<ClusterNode> asked) {
         return awaitLeader(() -> leaderAmong(asked));
     }
@@ -272,12 +272,15 @@ public final class LocalCluster implements AutoCloseable {
         return node(leader);
     }
 
-    /** Waits until this node answers and knows the leader; no longer than it runs. */
+    /** Waits until this node responds and knows the leader. Fails if it exits. */
     public void awaitFollows(ClusterNode node) {
         awaitFollows(List.of(node));
     }
 
-    /** As {@link #awaitFollows(ClusterNode)}, no longer than all of them run: one that has ended may be why the others have no leader. */
+    /**
+     * As {@link #awaitFollows(ClusterNode)}. Fails as soon as any of the nodes exits, because that may be why the others have
+     * no leader.
+     */
     public void awaitFollows(List<ClusterNode> awaited) {
         await("each of " + awaited + " knows the leader")
                 .atMost(ClusterNode.PATIENCE)
@@ -309,14 +312,14 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until all nodes that run have the same table at the same index, and each has published it as its
-     * consumerOffset.json. To be called when nobody commits any more.
+     * Waits until all running nodes have the same table at the same index, and each has published it as its
+     * consumerOffset.json. Call only after all commits have ended.
      */
     public void awaitEqualReplicas() {
         new ReplicaCheck(runningNodes()).awaitEqual();
     }
 
-    /** Where every node's files are, and the last lines of its log. */
+    /** Returns each node's directory and the last lines of its log. */
     public String report() {
         StringBuilder report = new StringBuilder();
         for (ClusterNode node : all()) {
@@ -342,7 +345,7 @@ public final class LocalCluster implements AutoCloseable {
         return Stream.concat(nodes.stream(), former.stream()).toList();
     }
 
-    /** The leader's name, or "" when not all agree yet. */
+    /** Returns the leader's name, or "" until all nodes agree. */
     private String commonLeader() {
         List<NodeStatusBody> statuses = new ArrayList<>();
         for (ClusterNode node : runningNodes()) {

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Changes of a cluster's members as operators make them: whoever leads is asked for one step after the other, and asked
- * again after everything that passes, until the whole change is done.
+ * Changes a cluster's members as an operator does: sends one step after the other to the current leader, and retries after
+ * transient errors until the change is complete.
  */
 public final class MemberChanges {
 
@@ -32,13 +32,13 @@ public final class MemberChanges {
         StepAnswer ask(TidemarkConnection leader) throws TidemarkException;
     }
 
-    /** Sees what the cluster last said of a change that is not done. */
+    /** Receives the cluster's latest response about an incomplete change. */
     @FunctionalInterface
     private interface Listener {
         void told(String remark);
     }
 
-    /** Takes a node in as a learner; it runs and waits to be added. */
+    /** Adds a running node, which waits to be added, as a learner. */
     public void add(ClusterNode node) {
         carryOut("add " + node, leader -> leader.addMember(node.name(), ServerAddress.parse(node.raftAddress())));
     }
@@ -52,7 +52,7 @@ public final class MemberChanges {
         });
     }
 
-    /** Takes a voter or a learner out. */
+    /** Removes a voter or a learner. */
     public void remove(ClusterNode node) {
         carryOut("remove " + node, leader -> leader.removeMember(node.name()));
     }
@@ -76,7 +76,7 @@ public final class MemberChanges {
                 }
                 told = response.remark();
             } catch (BusyException | UnavailableException | OutcomeUnknownException | RefusedException e) {
-                // A refusal too: while another node is being missed.
+                // A rejection is transient too: it lasts while another node is missing.
                 told = String.valueOf(e.getMessage());
             } catch (TidemarkException e) {
                 throw new IllegalStateException(name, e);

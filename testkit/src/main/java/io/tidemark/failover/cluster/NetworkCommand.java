@@ -4,16 +4,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The programs that make and change networks. */
+/** Runs the programs that create and change networks. */
 final class NetworkCommand {
 
     private NetworkCommand() {}
 
     /**
-     * Runs {@code ip}; returns what it prints.
+     * Runs {@code ip} and returns its output.
      *
-     * @param words of its command line, as {@link String#format} takes them, with a space between two
-     * @throws IllegalStateException when it fails
+     * @param words its arguments, separated by spaces, as a {@link String#format} pattern
+     * @throws IllegalStateException if it fails
      */
     static String ip(String words, String... values) {
         List<String> command = new ArrayList<>(List.of("ip"));
@@ -21,19 +21,19 @@ final class NetworkCommand {
         return run(command, "");
     }
 
-    /** Runs {@code ip} to take something away, which may never have been there. */
+    /** Runs {@code ip} to remove something that may not exist. */
     static void ipIfPossible(String words, String... values) {
         try {
             ip(words, values);
         } catch (IllegalStateException e) {
-            // Nothing to take away.
+            // There is nothing to remove.
         }
     }
 
     /**
-     * Has {@code nft} in a namespace carry out lines, all of them at one moment or none; returns what it prints.
+     * Runs {@code nft} commands atomically in a namespace, and returns the output.
      *
-     * @throws IllegalStateException when it fails
+     * @throws IllegalStateException if it fails
      */
     static String nft(String namespace, String... lines) {
         return run(List.of("ip", "netns", "exec", namespace, "nft", "-f", "-"), String.join("\n", lines) + "\n");

@@ -3,7 +3,7 @@ package io.tidemark.failover.cluster;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What one node has logged since this was made. The thread that made it owns it. */
+/** The lines that one node has logged since this object was created. The thread that created it owns it. */
 public final class NodeLog {
 
     private final ClusterNode node;
@@ -14,7 +14,7 @@ public final class NodeLog {
         this.before = node.output().length();
     }
 
-    /** The lines so far that are as asked for. */
+    /** Returns the matching lines so far. */
     public List<String> lines(Predicate<String> wanted) {
         return node.output().substring(before).lines().filter(wanted).toList();
     }

@@ -15,15 +15,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A network of its own for each node of a cluster, all of them and this process on one switch, which is a bridge in a
- * namespace of its own. What lies on the switch can be cut off from each other, node from node and also from clients; see
- * {@link Cut}. Needs root and iproute2, cuts need nftables. The thread that made it owns it.
+ * Gives each node of a cluster its own network namespace, and connects the nodes and this process to one switch, a bridge in
+ * a further namespace. A {@link Cut} can separate nodes from each other and from clients. Needs root and iproute2; cuts need
+ * nftables. The thread that created it owns it.
  */
 public final class NodeNetwork implements AutoCloseable {
 
     private static final int EVERYTHING = 100;
 
-    /** The port of the switch behind which this process is, with all clients. */
+    /** The switch port of this process, and so of all clients. */
     private static final String CLIENTS = "clients";
 
     private static final int SUBNETS = 254;
@@ -33,7 +33,9 @@ public final class NodeNetwork implements AutoCloseable {
 
     private static final Pattern OUT_OF_ORDER = Pattern.compile("TCPOFOQueue\\s+(\\d+)");
 
-    /** Of this process, since several networks may be there at once; others begin elsewhere, most likely. */
+    /**
+     * Counts this process's networks, because several may exist at once. Other processes most likely start at another number.
+     */
     private static final AtomicInteger MADE =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(SUBNETS));
 
@@ -57,7 +59,7 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    /** Whether this machine lets us make networks: tried, since a container's root may not. */
+    /** Returns whether networks can be created. It tries, because root in a container may lack the permission. */
     public static boolean isAvailable() {
         if (!isInstalled("ip")) {
             return false;
@@ -81,7 +83,7 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    /** Whether it also lets us cut them: tried, since a kernel may lack what that takes. */
+    /** Returns whether networks can also be cut. It tries, because the kernel may lack support. */
     public static boolean canBeCut() {
         if (!isInstalled("ip") || !isInstalled("nft")) {
             return false;
@@ -94,7 +96,7 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    /** Whether it also lets us hold frames back: tried likewise. */
+    /** Returns whether frames can also be delayed. It tries, for the same reason. */
     public static boolean canHoldBack() {
         if (!canBeCut()) {
             return false;
@@ -107,17 +109,17 @@ public final class NodeNetwork implements AutoCloseable {
         }
     }
 
-    /** The nodes' addresses, n1's first. */
+    /** Returns the nodes' addresses, n1's first. */
     public List<String> hosts() {
         return IntStream.rangeClosed(1, nodes).mapToObj(this::address).toList();
     }
 
-    /** Has each node of the cluster run in its own network, from its next start on. */
+    /** Runs each node of the cluster in its own network, from its next start on. */
     public void host(LocalCluster cluster) {
         cluster.nodes().forEach(node -> node.runBy(entrance(numberOf(node)).toArray(String[]::new)));
     }
 
-    /** What a command line begins with so that its process runs in the network of this node, the first being 1. */
+    /** Returns the command prefix that runs a process in a node's network. Nodes are numbered from 1. */
     public List<String> entrance(int node) {
         return List.of("ip", "netns", "exec", namespace(node));
     }
@@ -152,12 +154,12 @@ public final class NodeNetwork implements AutoCloseable {
         return "[" + address + "]";
     }
 
-    /** Pulls this node's cable: nothing reaches it, and nothing that it sends reaches anybody, clients included. */
+    /** Drops all traffic to and from this node, including that of clients. */
     public Cut unplug(ClusterNode node) {
         return unplug(numberOf(node), node.name());
     }
 
-    /** As {@link #unplug(ClusterNode)}, of the node with this number. */
+    /** As {@link #unplug(ClusterNode)}, by the node's number. */
     public Cut unplug(int node) {
         return unplug(node, "n" + node);
     }
@@ -169,22 +171,22 @@ public final class NodeNetwork implements AutoCloseable {
         return cut(ways, EVERYTHING, name + " unplugged");
     }
 
-    /** Lets nothing through between this node and all others, in either direction. Its clients still reach it. */
+    /** Drops all traffic between this node and the other nodes. Clients still reach it. */
     public Cut isolate(ClusterNode node) {
         return cut(waysBetweenNodes(numberOf(node)), EVERYTHING, node + " cut off from the other nodes");
     }
 
-    /** Lets nothing through between any two nodes. Clients still reach all of them. */
+    /** Drops all traffic between nodes. Clients still reach all of them. */
     public Cut isolateAll() {
         return cut(waysBetweenNodes(), EVERYTHING, "all nodes cut off from each other");
     }
 
-    /** Lets nothing through from one node to another one; the other direction stays open. */
+    /** Drops the traffic from one node to another. The other direction stays open. */
     public Cut cutOneWay(ClusterNode from, ClusterNode to) {
         return cut(List.of(way(numberOf(from), numberOf(to))), EVERYTHING, "nothing from " + from + " to " + to);
     }
 
-    /** Loses so many of a hundred frames, between all nodes and between nodes and clients. */
+    /** Drops a percentage of the frames between nodes, and between nodes and clients. */
     public Cut lose(int percent) {
         List<Cut.Way> ways = new ArrayList<>(waysBetweenNodes());
         for (int node = 1; node <= nodes; node++) {
@@ -194,17 +196,17 @@ public final class NodeNetwork implements AutoCloseable {
         return cut(ways, percent, percent + " % lost");
     }
 
-    /** Has so many of a hundred frames between nodes stand in a queue, which one leaves in each interval. */
+    /** Delays a percentage of the frames between nodes in a queue that releases one frame per interval. */
     public SlowLane holdBack(int percent, Duration interval) {
         return SlowLane.make(switchboard, waysBetweenNodes(), percent, interval);
     }
 
-    /** Flips each of these bits in one of so many packets between nodes. */
+    /** Flips each of these bits in one of every {@code oneIn} packets between nodes. */
     public BitFlips flip(List<BitFlips.Bit> bits, int oneIn) {
         return BitFlips.make(switchboard, waysBetweenNodes(), bits, oneIn);
     }
 
-    /** How many segments of TCP have come to the nodes so far while an earlier one was missing, as their kernels count. */
+    /** Returns the number of TCP segments that the nodes' kernels have received out of order. */
     public long outOfOrder() {
         return IntStream.rangeClosed(1, nodes)
                 .mapToObj(node -> ip("netns exec %s nstat -asz TcpExtTCPOFOQueue", namespace(node)))
@@ -213,7 +215,7 @@ public final class NodeNetwork implements AutoCloseable {
                 .sum();
     }
 
-    /** Sends one packet from a node's network to another's; whether it arrives, nobody is told. */
+    /** Sends one packet from a node's network to another's, without checking that it arrives. */
     public void sendPacket(ClusterNode from, ClusterNode to) {
         ip("netns exec %s bash -c echo>/dev/udp/%s/9", namespace(numberOf(from)), address(numberOf(to)));
     }
@@ -248,7 +250,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private void remove() {
-        // Links before namespaces, which the kernel takes apart some time after their names are gone.
+        // Delete links first, because the kernel destroys a namespace only some time after its name is gone.
         ipIfPossible("link del dev %s", clientsLink());
         for (int node = 1; node <= nodes; node++) {
             ipIfPossible("-n %s link del dev %s", switchboard, port(node));
@@ -265,7 +267,7 @@ public final class NodeNetwork implements AutoCloseable {
         return Cut.make(switchboard, "cut" + cuts, ways, percent, summary);
     }
 
-    /** From and to this node. */
+    /** Returns the paths from and to this node. */
     private List<Cut.Way> waysBetweenNodes(int node) {
         String port = port(node);
         return waysBetweenNodes().stream()
@@ -297,12 +299,12 @@ public final class NodeNetwork implements AutoCloseable {
         return prefix + "n" + node;
     }
 
-    /** Of the switch, where the node's cable is plugged in. */
+    /** Returns the switch port of the node. */
     private static String port(int node) {
         return "node" + node;
     }
 
-    /** This process's end of its cable. */
+    /** Returns the name of this process's link. */
     private String clientsLink() {
         return prefix + "c";
     }
@@ -311,7 +313,9 @@ public final class NodeNetwork implements AutoCloseable {
         return subnet + node;
     }
 
-    /** Of the network that a node runs in, by its address: a later node may have taken it over from an earlier one. */
+    /**
+     * Returns the number of a node's network. It goes by address, because a later node may reuse an earlier node's network.
+     */
     static int numberOf(ClusterNode node) {
         String host = node.address().host();
         return Integer.parseInt(host.substring(host.lastIndexOf('.') + 1));

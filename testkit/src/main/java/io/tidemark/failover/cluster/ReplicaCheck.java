@@ -17,23 +17,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Compares the tables of nodes on which nothing goes on: in memory, and as each has published its own. */
+/** Compares the tables of idle nodes, both in memory and in their published files. */
 final class ReplicaCheck {
 
     private final List<ClusterNode> nodes;
     private final OffsetSnapshotLoader loader = new OffsetSnapshotLoader();
 
-    /** To read large files again and again would take the processors from the nodes that are waited for. */
+    /** A cache, because rereading large files would take CPU time from the nodes. */
     private final Map<Version, TableSummary> read = new HashMap<>();
 
-    /** What lay under a name at some time. */
+    /** Identifies one version of a file. */
     private record Version(Path file, Object key, FileTime modified) {}
 
     ReplicaCheck(List<ClusterNode> nodes) {
         this.nodes = nodes;
     }
 
-    /** Waits until all are equal; the failure says what differed last. */
+    /** Waits until all tables are equal. A failure reports the last difference. */
     void awaitEqual() {
         await("equal replicas")
                 .atMost(ClusterNode.PATIENCE)
@@ -56,13 +56,13 @@ final class ReplicaCheck {
         }
     }
 
-    /** The loader computes positions and hash from what it reads. A file that is there is a whole one, at any time. */
+    /** The loader computes the positions and the hash from the content. An existing file must be complete at all times. */
     private String published(ClusterNode node) throws IOException {
         Path file = node.consumerOffsets();
         if (!Files.exists(file)) {
             return "nothing at " + file;
         }
-        // Before it is read: one that is replaced meanwhile is read again next time.
+        // Read the attributes first, so that a file that is replaced meanwhile is read again next time.
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         Version version = new Version(file, attributes.fileKey(), attributes.lastModifiedTime());
         TableSummary summary = read.get(version);

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Starts nodes as operators do, by {@code scripts/server} of a tree that is built. */
+/** Starts nodes as operators do, with {@code scripts/server} of a built tree. */
 public final class ScriptLauncher implements ServerLauncher {
 
     private final Path script;
@@ -16,12 +16,12 @@ public final class ScriptLauncher implements ServerLauncher {
     private final List<String> jvmOptions;
 
     /**
-     * A launcher of the server in this tree.
+     * Creates a launcher for the server in a tree.
      *
-     * @param root the tree's top folder
+     * @param root the tree's top directory
      * @param heap as {@code -Xmx} takes it, such as 512m
-     * @param jvmOptions of every node
-     * @throws IllegalArgumentException when there is no {@code scripts/server}
+     * @param jvmOptions the options of every node
+     * @throws IllegalArgumentException if there is no {@code scripts/server}
      */
     public ScriptLauncher(Path root, String heap, List<String> jvmOptions) {
         this.script = root.resolve("scripts").resolve("server").toAbsolutePath();

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Signals to processes that this one has started. */
+/** Sends signals to child processes. */
 public final class Signals {
 
     private Signals() {}
 
     /**
-     * Sends a signal to all of these, one right after the other.
+     * Sends a signal to all the processes in quick succession.
      *
      * @param signal its name, such as STOP
-     * @throws IllegalStateException when one is gone
+     * @throws IllegalStateException if a process has exited
      */
     public static void send(String signal, Process... processes) {
         String pids = Stream.of(processes)

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Frames that the switch of a {@link NodeNetwork} holds back: before each port some of them, or all, stand in a queue that lets
- * one through every so often, and the others overtake them. One at a time on a switch; the thread that made it owns it.
+ * Delays frames in the switch of a {@link NodeNetwork}. At each port, some or all frames wait in a queue that releases one
+ * frame per interval, and the other frames overtake them. A switch has one at a time. The thread that created it owns it.
  *
- * <p>The queue is a class of HTB, since not every kernel has netem. It counts each frame as so much longer that its own length
- * hardly matters.
+ * <p>The queue is an HTB class, because not every kernel has netem. It adds so much overhead to each frame that the frame's
+ * own length hardly matters.
  */
 public final class SlowLane implements AutoCloseable {
 
@@ -29,11 +29,11 @@ public final class SlowLane implements AutoCloseable {
     }
 
     /**
-     * Begins to hold back.
+     * Starts to delay frames.
      *
-     * @param namespace of the switch
-     * @param percent of the frames on these ways; which ones, chance decides
-     * @param interval between two frames that leave a queue, whole milliseconds
+     * @param namespace the switch's network namespace
+     * @param percent the share of frames on these paths to delay, chosen at random
+     * @param interval the time between two frames that leave a queue, in whole milliseconds
      */
     static SlowLane make(String namespace, List<Cut.Way> ways, int percent, Duration interval) {
         SlowLane lane = new SlowLane(
@@ -55,7 +55,7 @@ public final class SlowLane implements AutoCloseable {
         return lane;
     }
 
-    /** How many frames have left the queues so far. */
+    /** Returns the number of frames that have left the queues. */
     public long passed() {
         return ports.stream()
                 .flatMap(port -> SENT.matcher(tc("-s class show dev " + port)).results())
@@ -63,7 +63,7 @@ public final class SlowLane implements AutoCloseable {
                 .sum();
     }
 
-    /** Holds nothing back any more; what still stands in a queue is lost. */
+    /** Stops delaying frames. Frames that are still queued are lost. */
     @Override
     public void close() {
         NetworkCommand.nft(namespace, "delete table " + TABLE);

@@ -18,27 +18,27 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The clock of one node, which can be put forward and back while it runs, by libfaketime. Only the time of day jumps;
- * what counts time since the start goes on evenly, as it does when a clock is set.
+ * Moves the clock of a running node forward and back with libfaketime. Only the wall clock jumps; the monotonic clock is
+ * unaffected, as when a real clock is set.
  */
 public final class SteeredClock implements Closeable {
 
-    /** How often libfaketime looks, which takes time: when more whole seconds have passed. */
+    /** How long libfaketime caches the offset, because reading it is slow. It rereads after more whole seconds than this. */
     private static final Duration LOOKS_AFTER = Duration.ofSeconds(1);
 
-    /** How long the node may go on by the old time. */
+    /** How long the node may still use the old time. */
     public static final Duration NOTICED_WITHIN = LOOKS_AFTER.plusSeconds(1);
 
     private static final String LIBRARY = "libfaketimeMT.so.1";
 
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
 
-    /** libfaketime makes both for each process, and takes them away when it ends in order. */
+    /** libfaketime creates both files for each process, and deletes them only at a clean exit. */
     private static final Pattern LEFT_BEHIND = Pattern.compile("(?:faketime_shm|sem\\.faketime_sem)_(\\d+)");
 
     private final Path file;
 
-    /** Has the node run by this clock from its next start on; it is right until it is put. */
+    /** Makes the node use this clock from its next start on. The clock is correct until the first jump. */
     public SteeredClock(ClusterNode node) {
         this.file = node.directory().resolve("clock");
         jumpTo(Duration.ZERO);
@@ -48,7 +48,7 @@ public final class SteeredClock implements Closeable {
         node.environment("TIDEMARK_CACHE_DIR", "off");
         node.environment("FAKETIME_CACHE_DURATION", Long.toString(LOOKS_AFTER.toSeconds()));
         node.environment("DONT_FAKE_MONOTONIC", "1");
-        // A mend for old C libraries; with it, waits of the JVM end early and begin anew all the time.
+        // This workaround for old C libraries makes the JVM's timed waits end early and restart constantly.
         node.environment("FAKETIME_FORCE_MONOTONIC_FIX", "0");
         node.environment("NO_FAKE_STAT", "1");
     }
@@ -58,7 +58,7 @@ public final class SteeredClock implements Closeable {
         return library().isPresent();
     }
 
-    /** Takes away what killed processes with such a clock have left; to be called when the node has ended. */
+    /** Deletes the files that killed processes have left. Call after the node has exited. */
     @Override
     public void close() throws IOException {
         try (Stream<Path> files = Files.list(SHARED_MEMORY)) {
@@ -71,11 +71,11 @@ public final class SteeredClock implements Closeable {
         }
     }
 
-    /** Puts it so far before or behind the true time. */
+    /** Sets the clock's offset from the true time. */
     public void jumpTo(Duration ahead) {
         try {
             Files.createDirectories(file.getParent());
-            // In its place at once: half a number would be another time.
+            // Replace the file atomically, because a partial number would be another time.
             Path next = file.resolveSibling("clock.next");
             Files.writeString(next, "%+d".formatted(ahead.toSeconds()));
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -84,7 +84,7 @@ public final class SteeredClock implements Closeable {
         }
     }
 
-    /** The time at which the last of these lines of a node's log says that it was written. */
+    /** Returns the timestamp of the last line in a node's log. */
     public static Optional<Instant> lastTime(String log) {
         List<String> lines = log.lines().toList();
         for (int i = lines.size() - 1; i >= 0; i--) {
@@ -110,7 +110,7 @@ public final class SteeredClock implements Closeable {
         }
     }
 
-    /** Debian keeps it below the folder of the machine's architecture. */
+    /** Debian keeps the library in the directory of the machine's architecture. */
     private static Optional<Path> library() {
         try (Stream<Path> folders = Files.list(Path.of("/usr/lib"))) {
             return Stream.concat(folders, Stream.of(Path.of("/usr/lib")))

@@ -7,15 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The programs that make, mount and cut off disks. */
+/** Runs the programs that create, mount and shut down disks. */
 final class DiskCommand {
 
     private DiskCommand() {}
 
     /**
-     * Runs a program to its end.
+     * Runs a program and waits for it.
      *
-     * @throws IllegalStateException when it fails, with what it said
+     * @throws IllegalStateException if it fails, with its output
      */
     static void run(String... words) {
         run(List.of(words));
@@ -29,7 +29,7 @@ final class DiskCommand {
         }
     }
 
-    /** Whether this can be mounted: tried on a directory of its own, of which nothing is left. */
+    /** Returns whether a file system can be mounted. It tries on a temporary directory. */
     static boolean canMount(String type, String options, String source) throws IOException {
         Path directory = Files.createTempDirectory("trial-mount");
         try {
@@ -40,12 +40,12 @@ final class DiskCommand {
         }
     }
 
-    /** Unmounts a file system; returns false when somebody still uses it, or it is not mounted. */
+    /** Unmounts a file system. Returns false if it is busy or not mounted. */
     static boolean unmount(String directory) {
         return succeeds("umount", directory);
     }
 
-    /** Takes a file system out of sight, which is unmounted once nobody uses it any more. */
+    /** Detaches a file system, which the kernel unmounts once it is no longer busy. */
     static void detach(String directory) {
         boolean unused = succeeds("umount", "-l", directory);
     }

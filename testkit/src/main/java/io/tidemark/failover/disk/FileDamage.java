@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 
-/** What can have become of a file while nobody looked. */
+/** Kinds of corruption of a file. */
 public enum FileDamage {
     MISSING {
         @Override
@@ -40,7 +40,7 @@ public enum FileDamage {
             Files.write(file, Arrays.copyOf(bytes, Math.max(0, bytes.length - 1 - random.nextInt(1024))));
         }
     },
-    /** The first half is the file's, the rest is what a disk makes of blocks that were never written. */
+    /** The first half is intact, and the rest reads like blocks that were never written. */
     TORN {
         @Override
         public void corrupt(Path file, Random random) throws IOException {
@@ -74,7 +74,7 @@ public enum FileDamage {
             Files.write(file, bytes);
         }
     },
-    /** Of a file of text. */
+    /** Applies to a text file. */
     ONE_DIGIT_CHANGED {
         @Override
         public void corrupt(Path file, Random random) throws IOException {
@@ -89,7 +89,7 @@ public enum FileDamage {
             Files.write(file, bytes);
         }
     },
-    /** Nobody may read it; who is root may all the same. */
+    /** The file has no read permission. Root can still read it. */
     FORBIDDEN {
         @Override
         public void corrupt(Path file, Random random) throws IOException {
@@ -99,6 +99,6 @@ public enum FileDamage {
 
     private static final int BLOCK_BYTES = 4096;
 
-    /** Does it to a file that is there and not empty. */
+    /** Corrupts a file that exists and is not empty. */
     public abstract void corrupt(Path file, Random random) throws IOException;
 }

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Disks that lose what was not fsynced when their power is cut: ext4 in a file, on a loop device, one for each node's data
- * directory. A cut shuts the file system down without writing its journal, so that the next mount finds what a disk would
- * have had: all that was fsynced, and of the rest whatever the kernel happened to have written by then.
+ * Disks that lose unsynced data when their power is cut. Each node's data directory is an ext4 file system on a loop device.
+ * A cut shuts the file system down without writing its journal. The next mount then finds what a real disk would have: all
+ * fsynced data, and whatever else the kernel happened to have written.
  */
 public final class LossyDisks implements Closeable {
 
@@ -29,9 +29,9 @@ public final class LossyDisks implements Closeable {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /**
-     * FS_IOC_SHUTDOWN with FSOP_GOING_FLAGS_NOLOGFLUSH of each mount point, while the processes on them stand, and then
-     * SIGKILL. Without power nothing runs on; and ext4 confirms some fsyncs that a shutdown meets although it drops what they
-     * were of, so a process that ran on would acknowledge what is lost.
+     * Pauses the processes, shuts each mount point down with FS_IOC_SHUTDOWN and FSOP_GOING_FLAGS_NOLOGFLUSH, and then sends
+     * SIGKILL. The pause is needed because ext4 confirms some fsyncs during a shutdown although it drops their data, so a
+     * running process would acknowledge lost writes.
      */
     private static final String CUT = "my %pids = @ARGV; my @running = grep { $_ } values %pids;"
             + " for my $pid (@running) { kill('STOP', $pid) or die \"stop $pid: $!\"; }"
@@ -45,18 +45,20 @@ public final class LossyDisks implements Closeable {
     private final Set<Path> mounted = new LinkedHashSet<>();
     private final Thread unmountWithThisProcess = new Thread(this::detachAll, "unmount-disks");
 
-    /** Disks for nodes whose directories lie below this one; none is there yet. */
+    /** Prepares disks for nodes whose directories are below {@code root}. It creates none yet. */
     public LossyDisks(Path root) throws IOException {
         this.root = root;
         Files.createDirectories(root);
         Runtime.getRuntime().addShutdownHook(unmountWithThisProcess);
-        // Each node in a network of its own gets a copy of all mounts. Only below a shared mount an unmount reaches
-        // those copies too; with one of them left, the disk would be the one from before the cut.
+        // Each node with its own network gets a copy of all mounts. An unmount reaches those copies only below a shared
+        // mount. If one copy remained, the disk would keep its state from before the cut.
         DiskCommand.run("mount", "--bind", root.toString(), root.toString());
         DiskCommand.run("mount", "--make-shared", root.toString());
     }
 
-    /** Whether this machine lets us have them: tried with a small one, since a container's root may not. */
+    /**
+     * Returns whether such disks can be created. It tries a small one, because root in a container may lack the permission.
+     */
     public static boolean isAvailable() {
         try {
             Path image = Files.createTempFile("trial-disk", ".ext4");
@@ -64,7 +66,7 @@ public final class LossyDisks implements Closeable {
                 format(image, TRIAL_BYTES);
                 return DiskCommand.canMount("ext4", "loop", image.toString());
             } catch (IllegalStateException e) {
-                return false; // no room for it, say
+                return false; // for example, no space
             } finally {
                 Files.delete(image);
             }
@@ -82,10 +84,10 @@ public final class LossyDisks implements Closeable {
     }
 
     /**
-     * Cuts the power of these nodes, of all at one moment as nearly as can be: their disks forget, and their processes are
-     * gone when this returns. One that has ended before loses its disk's memory all the same.
+     * Cuts the power of these nodes, as nearly simultaneously as possible, and waits until their processes have exited. A
+     * node that has already exited also loses its unsynced data.
      *
-     * @return how many of the disks had something to forget: a file that was written and not fsynced
+     * @return the number of disks that had a written but unsynced file
      */
     public int cutPower(List<ClusterNode> nodes) throws IOException {
         List<ClusterNode> running =
@@ -115,7 +117,7 @@ public final class LossyDisks implements Closeable {
         return forgot;
     }
 
-    /** Has everything on the node's disk that was written so far. */
+    /** Flushes all that was written to the node's disk. */
     public void flush(ClusterNode node) {
         DiskCommand.run("sync", "-f", node.data().toString());
     }

@@ -25,7 +25,7 @@ public final class SmallDisks implements Closeable {
         Runtime.getRuntime().addShutdownHook(unmountWithThisProcess);
     }
 
-    /** Whether this machine lets us have them: tried, since a container's root may not. */
+    /** Returns whether such disks can be mounted. It tries, because root in a container may lack the permission. */
     public static boolean isAvailable() {
         try {
             return DiskCommand.canMount("tmpfs", "size=1m", "tmpfs");
@@ -34,7 +34,7 @@ public final class SmallDisks implements Closeable {
         }
     }
 
-    /** Puts one under this directory, which is made; returns the directory. */
+    /** Creates the directory, mounts a disk on it, and returns it. */
     public Path mount(Path directory, int megabytes) throws IOException {
         Files.createDirectories(directory);
         DiskCommand.run("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "tmpfs", directory.toString());
@@ -42,7 +42,7 @@ public final class SmallDisks implements Closeable {
         return directory;
     }
 
-    /** Writes a file until so many bytes are free at most. */
+    /** Writes a file until at most {@code freeBytes} are free. */
     public static void fill(Path disk, long freeBytes) throws IOException {
         for (int size = PIECE_BYTES_MAX; size >= PIECE_BYTES_MIN; size /= 2) {
             try (OutputStream out =
@@ -58,12 +58,12 @@ public final class SmallDisks implements Closeable {
         }
     }
 
-    /** Takes away what was filled in, if anything was. */
+    /** Deletes the file that filled the disk, if it exists. */
     public static void empty(Path disk) throws IOException {
         Files.deleteIfExists(filler(disk));
     }
 
-    /** How many bytes a process may still write there. */
+    /** Returns the usable space of the disk. */
     public static long freeBytes(Path disk) throws IOException {
         return Files.getFileStore(disk).getUsableSpace();
     }
@@ -73,9 +73,9 @@ public final class SmallDisks implements Closeable {
     }
 
     /**
-     * Unmounts them all; what was on each stays beside it, for whoever looks into a failure.
+     * Unmounts all disks, and keeps a copy of each one's content beside it for debugging.
      *
-     * @throws IllegalStateException when somebody still used one, which is out of sight now
+     * @throws IllegalStateException if a disk was still busy; it is detached nevertheless
      */
     @Override
     public void close() throws IOException {

@@ -20,18 +20,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * System calls of a node's process that are slow, that fail, or that kill, by strace, which is attached to it. It ends when
- * it is closed, and with the process. A node's every call passes through strace meanwhile, and takes tens of microseconds
- * more.
+ * Attaches strace to a node's process, to make system calls slow, fail or kill it. The injection ends when it is closed, or
+ * with the process. Meanwhile every call of the node passes through strace, which adds tens of microseconds.
  */
 public final class SystemCallInjection implements Closeable {
 
-    /** What forces a file to the disk. */
+    /** The calls that force a file to disk. */
     public static final String FSYNC = "fsync,fdatasync";
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    /** What strace adds to the line of a call that it has changed. */
+    /** The marks that strace adds to the line of a call that it has changed. */
     private static final List<String> MARKS = List.of("(INJECTED)", "(DELAYED)");
 
     private static final Pattern CALL = Pattern.compile("(?:\\d+ +)?(\\w+)\\(");
@@ -48,14 +47,14 @@ public final class SystemCallInjection implements Closeable {
         this.calls = calls;
     }
 
-    /** Whether this machine lets us attach strace: tried, since a container's root may not. */
+    /** Returns whether strace can attach. It tries, because root in a container may lack the permission. */
     public static boolean isAvailable() {
         try {
             Process traced = new ProcessBuilder("yes")
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             try {
-                // It writes all the time: the first write that strace meets ends both.
+                // The probe writes continuously, so the first write that strace intercepts ends both.
                 List<String> command = new ArrayList<>(List.of("timeout", "10", "strace", "-o", "/dev/null"));
                 command.addAll(List.of("-e", "trace=write", "-e", "inject=write:signal=KILL"));
                 command.addAll(List.of("-p", Long.toString(traced.pid())));
@@ -68,17 +67,17 @@ public final class SystemCallInjection implements Closeable {
         }
     }
 
-    /** Has each fsync of the node take so much longer; returns when that has begun. */
+    /** Delays each fsync of the node. Returns once the injection is active. */
     public static SystemCallInjection slowFsync(ClusterNode node, Duration delay) throws IOException {
         return into(node, FSYNC, "delay_enter=" + delay.toMillis() + "ms", List.of());
     }
 
     /**
-     * Begins; returns when it has begun.
+     * Starts an injection, and returns once it is active.
      *
-     * @param which calls, their names separated by commas
-     * @param what happens to each of them, as strace's {@code inject} takes it, such as {@code error=EIO}
-     * @param files only calls that name one of these, or a descriptor of one; all calls when there are none
+     * @param which the names of the calls, separated by commas
+     * @param what the effect, as strace's {@code inject} takes it, such as {@code error=EIO}
+     * @param files limits the injection to calls on these files or their descriptors; empty for all calls
      */
     public static SystemCallInjection into(ClusterNode node, String which, String what, List<Path> files)
             throws IOException {
@@ -87,10 +86,9 @@ public final class SystemCallInjection implements Closeable {
     }
 
     /**
-     * As {@link #into(ClusterNode, String, String, List)}, for one thread alone, which leaves the others as fast as they
-     * are.
+     * As {@link #into(ClusterNode, String, String, List)}, for one thread, so that the others are not slowed.
      *
-     * @param thread how its name begins, of which the kernel keeps 15 bytes
+     * @param thread a prefix of its name, of which the kernel keeps 15 bytes
      */
     public static SystemCallInjection intoThread(
             ClusterNode node, String thread, String which, String what, List<Path> files) throws IOException {
@@ -129,19 +127,19 @@ public final class SystemCallInjection implements Closeable {
         }
     }
 
-    /** How many calls it has met so far; one under way is not counted. */
+    /** Returns the number of calls affected so far, without those in flight. */
     public int met() {
         return (int) lines().stream().filter(SystemCallInjection::isMet).count();
     }
 
-    /** As {@link #met()}, of calls on files whose paths hold this. */
+    /** As {@link #met()}, for calls on files whose paths contain this text. */
     public int met(String path) {
         return metOn(path, lines());
     }
 
-    /** How many of these lines tell of a call that was met, on a file whose path holds this. */
+    /** Counts the lines that report an affected call on a file whose path contains {@code path}. */
     static int metOn(String path, List<String> lines) {
-        Map<String, String> unfinished = new HashMap<>(); // a thread's one call, whose second half names no file
+        Map<String, String> unfinished = new HashMap<>(); // by thread: a split call's second line names no file
         int met = 0;
         for (String line : lines) {
             String thread = line.substring(0, line.indexOf(' '));
@@ -156,18 +154,18 @@ public final class SystemCallInjection implements Closeable {
         return met;
     }
 
-    /** How many calls it has seen so far, those that have not returned yet as well. */
+    /** Returns the number of calls seen so far, including those that have not returned. */
     public int begun() {
         return (int) lines().stream().filter(SystemCallInjection::begins).count();
     }
 
-    /** Whether it has killed the process, which has ended. */
+    /** Returns whether the injection has killed the process. */
     public boolean hasKilled() {
         await("strace ends with the process").atMost(PATIENCE).until(() -> !strace.isAlive());
         return lines().stream().anyMatch(line -> line.contains(KILLED));
     }
 
-    /** All calls that it has seen, as strace writes them, and the process's end. */
+    /** Returns strace's output: all calls seen, and the end of the process. */
     public List<String> lines() {
         try (Stream<String> lines = Files.lines(calls)) {
             return lines.toList();
@@ -176,12 +174,12 @@ public final class SystemCallInjection implements Closeable {
         }
     }
 
-    /** Not the second half of a call that was written in two, nor what is said of signals and ends. */
+    /** Returns false for the second half of a split call, and for lines about signals and exits. */
     static boolean begins(String line) {
         return !call(line).isEmpty();
     }
 
-    /** The name of the call that a line of strace's is about; empty when it begins none. */
+    /** Returns the name of the call that a line of strace begins, or an empty string. */
     public static String call(String line) {
         Matcher call = CALL.matcher(line);
         return call.lookingAt() ? call.group(1) : "";
@@ -191,7 +189,7 @@ public final class SystemCallInjection implements Closeable {
         return MARKS.stream().anyMatch(line::endsWith);
     }
 
-    /** Lets the process go on as it was; calls that are held up return at once. */
+    /** Detaches strace. Delayed calls return at once. */
     @Override
     public void close() {
         strace.destroy();

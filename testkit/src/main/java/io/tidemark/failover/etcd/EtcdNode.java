@@ -26,14 +26,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of etcd 3.4, and its clients' way to it: version 3 of its API as JSON over HTTP, which is all that the
- * package of etcd takes. The run's thread starts and injures it; any thread may ask it.
+ * One etcd 3.4 process, and a client of its v3 API as JSON over HTTP, which needs no further library. The run's thread starts
+ * it and injects faults; any thread may send requests.
  */
 public final class EtcdNode {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** As long as clients of Tidemark's nodes wait in the same rounds. */
+    /** The timeout that Tidemark's clients have in the same rounds. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
@@ -49,10 +49,10 @@ public final class EtcdNode {
     private volatile @Nullable Process process;
 
     /**
-     * A node that is not started.
+     * Creates a node without starting it.
      *
-     * @param prefix of its command line, which ends with the given process, such as {@code ip netns exec NAME}
-     * @param directory of this node alone
+     * @param prefix a wrapper command that execs etcd, such as {@code ip netns exec NAME}
+     * @param directory used by this node alone
      */
     public EtcdNode(
             String name,
@@ -69,7 +69,7 @@ public final class EtcdNode {
         this.http = http;
     }
 
-    /** The version of the etcd on the PATH, as it says itself; nothing when there is none. */
+    /** Returns the version of the etcd on the PATH, or empty if there is none. */
     public static Optional<String> version() {
         if (!Requirement.ETCD.isMet()) {
             return Optional.empty();
@@ -78,21 +78,21 @@ public final class EtcdNode {
         return output.lines().findFirst().map(line -> line.replace("etcd Version: ", ""));
     }
 
-    /** Where clients reach it, as a URL. */
+    /** Returns the URL for clients. */
     public String clientUrl() {
         return clientUrl;
     }
 
-    /** As {@code --initial-cluster} lists it. */
+    /** Returns the node's entry in {@code --initial-cluster}. */
     public String member() {
         return name + "=" + peerUrl;
     }
 
     /**
-     * Starts it; returns at once.
+     * Starts the process without waiting for it.
      *
-     * @param members all of the cluster
-     * @param options of the command line, besides names, places and addresses
+     * @param members all members of the cluster
+     * @param options command-line options other than names, paths and addresses
      */
     public void start(String members, List<String> options) throws IOException {
         Files.createDirectories(directory);
@@ -110,7 +110,7 @@ public final class EtcdNode {
                 .start();
     }
 
-    /** Ends it by SIGKILL, and returns when it is gone. */
+    /** Sends SIGKILL and waits for the exit. */
     void kill() throws InterruptedException {
         Process running = running();
         running.destroyForcibly();
@@ -120,12 +120,12 @@ public final class EtcdNode {
         }
     }
 
-    /** Stops it by SIGSTOP. */
+    /** Sends SIGSTOP. */
     void pause() {
         Signals.send("STOP", running());
     }
 
-    /** Lets it go on. */
+    /** Sends SIGCONT. */
     void resume() {
         Signals.send("CONT", running());
     }
@@ -139,9 +139,9 @@ public final class EtcdNode {
     }
 
     /**
-     * Puts a value, which has happened on a majority of the nodes when this returns.
+     * Puts a value, and returns once a majority of the nodes has it.
      *
-     * @throws IOException when it is refused or not answered; it may happen all the same
+     * @throws IOException after a rejection or a timeout; the put may still be applied
      */
     void put(String key, long value) throws IOException {
         call("/v3/kv/put", Map.of("key", base64(key), "value", base64(Long.toString(value))), RESPONSE_TIMEOUT);
@@ -152,7 +152,7 @@ public final class EtcdNode {
         call("/v3/kv/range", Map.of("key", base64(key)), RESPONSE_TIMEOUT);
     }
 
-    /** Whether it says that it leads; nothing when it says nothing, or knows no leader. */
+    /** Returns whether the node reports being leader, or empty if it does not respond or knows no leader. */
     public Optional<Boolean> leads() {
         try {
             JsonNode status = call("/v3/maintenance/status", Map.of(), STATUS_TIMEOUT);
@@ -162,7 +162,7 @@ public final class EtcdNode {
                     : Optional.of(leader.equals(
                             status.path("header").path("member_id").asText()));
         } catch (IOException e) {
-            return Optional.empty(); // not there, or not yet
+            return Optional.empty(); // the node is down or still starting
         }
     }
 

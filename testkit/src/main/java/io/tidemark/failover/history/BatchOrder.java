@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Which batches came before which, where revisions do not tell: in one log entry, or with an unknown outcome. A batch
- * whose value was not read in a position came before the one that was read there next; batches that came before each
- * other in a circle were torn. O(n log n).
+ * Orders batches that revisions do not order: those in one log entry, and those with an unknown outcome. A batch whose value
+ * was not read in a position came before the batch that was read there next. A cycle in this order means that a batch was
+ * torn. O(n log n).
  */
 final class BatchOrder {
 
@@ -45,14 +45,13 @@ final class BatchOrder {
         return commit >= 0 && history.slotEnd(commit) - history.slotBegin(commit) > 1;
     }
 
-    /** Adds one circle, if there is any. */
+    /** Reports one cycle, if there is any. */
     void findCircle(Findings findings) {
         dropOrdered();
         if (stepsTo.isEmpty()) {
             return;
         }
-        // Every batch that is left has one before it that is left: backwards, one comes along a batch for a second
-        // time.
+        // Every remaining batch has a remaining predecessor, so a backward walk must reach some batch twice.
         List<Step> path = new ArrayList<>();
         Map<Integer, Integer> places = new HashMap<>();
         int batch = stepsTo.keySet().iterator().next();
@@ -73,7 +72,7 @@ final class BatchOrder {
                 window.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /** Takes away each batch that nothing came before which is left, until all that is left is in a circle or behind one. */
+    /** Removes batches without a remaining predecessor, until only those in or after a cycle remain. */
     private void dropOrdered() {
         Deque<Integer> free = new ArrayDeque<>();
         stepsFrom.keySet().stream().filter(batch -> !stepsTo.containsKey(batch)).forEach(free::add);

@@ -4,19 +4,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a history says of each value of each position: the commit that tried it and the reads that returned it. A
- * <i>cluster</i> is one such value (the word is Gibbons' and Korach's); the value {@link History#NOTHING} of a position,
- * which it has before the first commit, is one too, without a commit. Clusters are numbered by position and then by
- * value, which is no order of time.
+ * Groups a history by position and value. A <i>cluster</i> (the term of Gibbons and Korach) is one value with the commit that
+ * attempted it and the reads that returned it. The initial value {@link History#NOTHING} of a position is a cluster without a
+ * commit. Clusters are numbered by position and then by value, not by time.
  *
- * <p>This relies on each offset being tried once for its position, and says if it is not. O(n log n).
+ * <p>This requires that each offset is attempted only once per position, and reports if it is not. O(n log n).
  */
 final class Clusters {
 
     private final History history;
     private final int[] operationOfSlot;
 
-    /** Slots of commits and of answered reads: by position, then by value, the commit first. */
+    /** The slots of commits and successful reads, sorted by position and then by value, with the commit first. */
     private final int[] order;
 
     /** Where each cluster begins in {@link #order}; one more at the end. */
@@ -40,7 +39,7 @@ final class Clusters {
         this.obstacle = findObstacle();
     }
 
-    /** The slots that count, by position; where each position begins is put into {@code keyBegins}. */
+    /** Returns the relevant slots by position, and stores where each position begins in {@code keyBegins}. */
     private int[] byPosition(int[] keyBegins) {
         for (int slot = 0; slot < history.slots(); slot++) {
             if (counts(slot)) {
@@ -131,7 +130,7 @@ final class Clusters {
         return false;
     }
 
-    /** Why the history can't be judged: something is missing, or reads can't be told apart; null when it can. */
+    /** Returns why the history cannot be checked (missing operations or ambiguous reads), or null if it can. */
     @Nullable
     String obstacle() {
         return obstacle;
@@ -141,17 +140,17 @@ final class Clusters {
         return begins.length - 1;
     }
 
-    /** The first cluster of a position; those up to the first one of the next position are its own. */
+    /** Returns the first cluster of a position. Its clusters end at the first one of the next position. */
     int first(int key) {
         return firsts[key];
     }
 
-    /** The position that the value is of. */
+    /** Returns the position of a cluster. */
     int key(int cluster) {
         return history.keyOf(order[begins[cluster]]);
     }
 
-    /** The operation that tried the value, or -1. */
+    /** Returns the operation that attempted the value, or -1. */
     int commit(int cluster) {
         int slot = order[begins[cluster]];
         return isCommitSlot(slot) ? operationOfSlot[slot] : -1;
@@ -193,7 +192,7 @@ final class Clusters {
         return clusters;
     }
 
-    /** The cluster of a value that is there. */
+    /** Returns the cluster of a value that occurs in the history. */
     private int of(int key, long value) {
         int low = firsts[key];
         int high = firsts[key + 1] - 1;
@@ -208,7 +207,7 @@ final class Clusters {
         return low;
     }
 
-    /** Adds each value that was read although nobody tried it, or although its commit was refused. */
+    /** Reports each value that was read although no commit attempted it, or although its commit was rejected. */
     void findImpossibleReads(Findings findings) {
         for (int cluster = 0; cluster < size(); cluster++) {
             if (!isRead(cluster) || isNothing(cluster)) {

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one check has found so far: of all violations it keeps the one with the fewest operations, and of those the one
- * that ended first.
+ * Collects the violations of one check. It keeps the one with the fewest operations, and among those the one that ended
+ * first.
  */
 final class Findings {
 
@@ -23,7 +23,7 @@ final class Findings {
         return best == null;
     }
 
-    /** A rule is broken, as these operations show; an operation may be named more than once, or be -1 for none. */
+    /** Records a violation and the operations that show it. An operation may be repeated, or be -1 for none. */
     void add(Rule rule, String explanation, int... operations) {
         List<Operation> window = Arrays.stream(operations)
                 .filter(operation -> operation >= 0)
@@ -41,7 +41,7 @@ final class Findings {
         }
     }
 
-    /** The verdict, when all has been looked at. */
+    /** Returns the verdict. Call after the whole history has been checked. */
     Verdict verdict(long completedMin) {
         if (best != null) {
             return best;
@@ -59,7 +59,7 @@ final class Findings {
         return new Verdict.Unknown(checker, reason);
     }
 
-    /** When the window's last operation returned that did. */
+    /** Returns the latest return time among the window's operations that returned. */
     private static long end(Verdict.Violation violation) {
         return violation.window().stream()
                 .mapToLong(Operation::returnedNanos)

@@ -7,16 +7,16 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
 /**
- * What clients saw in one run: operations in columns of numbers, 32 bytes for each and 12 for each of its positions, so
- * that ten million of them fit in half a gigabyte. It begins with a table in which no position of the history exists.
+ * The operations that clients saw in one run. They are stored in columns of numbers, with 32 bytes per operation and 12 per
+ * position, so that ten million fit in half a gigabyte. A history starts from a table that has none of its positions.
  *
- * <p>Only {@link HistoryRecorder} and {@link HistoryFile} add to it, before anybody else sees it; afterwards any thread
- * may read it. Inside this package an operation is its number, and one of its positions is a <i>slot</i>: slots are
- * numbered through all operations.
+ * <p>Only {@link HistoryRecorder} and {@link HistoryFile} add to it, before it is published; afterwards any thread may read
+ * it. In this package an operation is identified by its number, and one of its positions is a <i>slot</i>. Slots are numbered
+ * across all operations.
  */
 public final class History {
 
-    /** What the column of offsets holds where there is none; not -1, which a wrong answer may well be. */
+    /** Marks a missing offset. It is not -1, because a wrong response may contain -1. */
     static final long NOTHING = Long.MIN_VALUE;
 
     private static final List<OperationKind> KINDS = List.of(OperationKind.values());
@@ -45,31 +45,31 @@ public final class History {
 
     History() {}
 
-    /** A history of these operations; they are numbered anew, in this order. */
+    /** Returns a history of these operations, renumbered in this order. */
     public static History of(List<Operation> operations) {
         History history = new History();
         operations.forEach(history::add);
         return history;
     }
 
-    /** How many operations it has. */
+    /** Returns the number of operations. */
     public int size() {
         return size;
     }
 
-    /** How many operations were not recorded because there was no room; with any of them nothing can be judged. */
+    /** Returns the number of operations that exceeded the capacity. A history with any cannot be checked. */
     public long dropped() {
         return dropped;
     }
 
-    /** How many operations of this kind were answered with success. */
+    /** Returns the number of successful operations of this kind. */
     public long completed(OperationKind kind) {
         return IntStream.range(0, size)
                 .filter(operation -> kind(operation) == kind && outcome(operation) == Outcome.OK)
                 .count();
     }
 
-    /** One operation, as something to be looked at. */
+    /** Returns one operation as an object. */
     public Operation operation(int number) {
         List<OperationPosition> positions = new ArrayList<>();
         for (int slot = slotBegin(number); slot < slotEnd(number); slot++) {
@@ -87,7 +87,7 @@ public final class History {
                 positions);
     }
 
-    /** The slot, as something to be looked at. */
+    /** Returns one slot as an object. */
     OperationPosition position(int slot) {
         return position(key(keyOf(slot)), offset(slot));
     }
@@ -206,12 +206,12 @@ public final class History {
         return kind(operation) == OperationKind.COMMIT;
     }
 
-    /** Whether its client has had an answer, or has given up. */
+    /** Returns whether the client has received a response or has given up. */
     boolean hasEnded(int operation) {
         return returned(operation) != Operation.NEVER;
     }
 
-    /** Whether it was answered with success, and so has a revision. */
+    /** Returns whether the operation succeeded, and so has a revision. */
     boolean isOk(int operation) {
         return outcome(operation) == Outcome.OK;
     }

@@ -1,8 +1,8 @@
 package io.tidemark.failover.history;
 
-/** Judges whole histories, when nobody records to them any more. */
+/** Checks a whole history after its recording has ended. */
 public interface HistoryChecker {
 
-    /** What it thinks of the history. */
+    /** Returns the verdict on the history. */
     Verdict check(History history);
 }

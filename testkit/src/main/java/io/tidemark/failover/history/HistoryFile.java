@@ -26,7 +26,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * A history in a file: JSON lines, gzipped, to be looked at with zcat. The first line says what it is, the last one how
+ * A history in a file: JSON lines, gzipped, readable with zcat. The first line names the format, the last one how
  * many operations it has, and between them each operation has a line, in the order of their numbers:
  *
  * <pre>
@@ -35,8 +35,8 @@ import java.util.zip.GZIPOutputStream;
  * {"operations":1}
  * </pre>
  *
- * Times are nanoseconds since the run's start; {@code returned} is absent in what never returned, {@code revision} in
- * what has none. A position is its row, its queue and its offset, null for none.
+ * Times are nanoseconds since the run's start; {@code returned} is absent if an operation never returned,
+ * {@code revision} if it has none. A position is its row, its queue and its offset, null for none.
  */
 public final class HistoryFile {
 
@@ -50,7 +50,7 @@ public final class HistoryFile {
 
     private HistoryFile() {}
 
-    /** Writes a history; a file that is there is replaced. */
+    /** Writes a history, and replaces an existing file. */
     public static void write(History history, Path file) throws IOException {
         try (OutputStream out = new GZIPOutputStream(new BufferedOutputStream(Files.newOutputStream(file)), 1 << 16);
                 JsonGenerator json = new JsonFactory().createGenerator(out)) {
@@ -101,7 +101,7 @@ public final class HistoryFile {
     /**
      * Reads a history that {@link #write} has written.
      *
-     * @throws IOException also when the file ends too early or is no history; it says in which line
+     * @throws IOException also if the file is truncated or is not a history; the message names the line
      */
     public static History read(Path file) throws IOException {
         History history = new History();
@@ -174,7 +174,7 @@ public final class HistoryFile {
         return number(object.required(field));
     }
 
-    /** Jackson's own conversions make 0 of what is no number. */
+    /** Jackson's own conversions return 0 for a value that is not a number. */
     private static long number(JsonNode value) {
         if (!value.isIntegralNumber() || !value.canConvertToLong()) {
             throw new IllegalArgumentException("got " + value + ", expected a whole number");

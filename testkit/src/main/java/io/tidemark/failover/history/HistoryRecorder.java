@@ -7,24 +7,23 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Writes down what clients do, as they do it: any number of threads, which share one lock for the moment that it takes to
- * add a row of numbers. What has begun and not ended counts as unknown, so a client that hangs is no gap in the history.
+ * Records clients' operations as they happen. Thread-safe; threads share one lock only while they add a row of numbers. An
+ * operation that has begun and not ended has an unknown outcome, so a client that hangs leaves no gap in the history.
  *
- * <p>An operation ends once: an answer that comes when its client has given up is not taken any more.
+ * <p>An operation ends once: a response that arrives after its client has given up is ignored.
  *
- * <p>It holds at most so many operations as it was made for; what comes later is counted, and the history can't be
- * judged any more.
+ * <p>Operations beyond the capacity are only counted, and the history can then no longer be checked.
  */
 public final class HistoryRecorder {
 
-    /** What a begin returns for an operation that finds no room; the ends take it and do nothing. */
+    /** The number of an operation that exceeded the capacity. The methods that end an operation ignore it. */
     public static final int NOT_RECORDED = -1;
 
     private final int operationsMax;
     private final LongSupplier nanoTime;
     private final long start;
 
-    /** Guarded by this, as all below. */
+    /** Guarded by this, like the fields below. */
     private final History history = new History();
 
     private boolean finished;
@@ -41,10 +40,10 @@ public final class HistoryRecorder {
     }
 
     /**
-     * A client is about to commit.
+     * Records that a client is about to commit.
      *
-     * @param positions at least one, each position once, with an offset that nobody commits to it again
-     * @return what tells the operation apart when it ends
+     * @param positions at least one; each position once, with an offset that is never committed to it again
+     * @return the operation's number
      */
     public synchronized int commitBegins(String client, String node, List<Position> positions) {
         requireArgument(!positions.isEmpty(), "a commit of no position, expected at least one");
@@ -77,20 +76,20 @@ public final class HistoryRecorder {
     }
 
     /**
-     * The query was answered.
+     * Records the result of a query.
      *
-     * @param offsets one for each position asked for, in their order
+     * @param offsets one for each requested position, in the same order
      */
     public void completed(int operation, List<Optional<Long>> offsets, long revision) {
         end(operation, Outcome.OK, revision, offsets);
     }
 
-    /** It was answered with a definite error. */
+    /** Records a definite error. */
     public void rejected(int operation) {
         end(operation, Outcome.REFUSED, 0, List.of());
     }
 
-    /** The client gave up on it, or was told that nobody knows. */
+    /** Records that the client gave up, or received the response that the outcome is unknown. */
     public void outcomeUnknown(int operation) {
         end(operation, Outcome.UNKNOWN, 0, List.of());
     }
@@ -100,7 +99,7 @@ public final class HistoryRecorder {
         return nanoTime.getAsLong() - start;
     }
 
-    /** The history so far; what is told afterwards is not taken. */
+    /** Returns the history so far, and ignores all later calls. */
     public synchronized History finish() {
         finished = true;
         return history;

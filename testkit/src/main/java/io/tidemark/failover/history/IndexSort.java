@@ -1,6 +1,6 @@
 package io.tidemark.failover.history;
 
-/** Sorts numbers of things by what they stand for, without boxing them: a stable merge sort. */
+/** Sorts indexes with a comparator, without boxing them. It is a stable merge sort. */
 final class IndexSort {
 
     private static final int SMALL = 16;

@@ -10,22 +10,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches a run while it goes on: with one writer for each position, whose offsets grow and which begins a commit only
- * when the one before has ended, no read that began after an acknowledgement returns less, and none returns more than the
- * last commit that was tried. Any thread may use it.
+ * Checks a run while it is in progress. Each position must have one writer, whose offsets grow and which has one commit in
+ * flight at most. Then no read that began after an acknowledgement may return less, and no read may return more than the last
+ * attempted commit. Thread-safe.
  *
- * <p>A commit of unknown outcome may be applied at any time, also behind a greater one that was acknowledged; so its offset is taken
- * from a read, however small it is. Only the checkers of whole histories know whether it was its turn.
+ * <p>A commit with an unknown outcome may be applied at any time, even after a greater acknowledged one. A read may therefore
+ * return its offset, however small. Only the checkers of whole histories can verify the order of such commits.
  *
- * <p>Rules: {@link Rule#BELOW_ACKNOWLEDGED} and {@link Rule#ABOVE_ATTEMPTED}; a stale read must keep only the second. A
- * load that does not write as said gets {@link Verdict.Unknown}. Cost: O(1) time for each position of an operation; for
- * each position three numbers, and one for each of its commits of unknown outcome.
+ * <p>Rules: {@link Rule#BELOW_ACKNOWLEDGED} and {@link Rule#ABOVE_ATTEMPTED}; only the second applies to stale reads. A load
+ * that writes differently gets {@link Verdict.Unknown}. Cost: O(1) time per position of an operation; three numbers per
+ * position, and one per commit with an unknown outcome.
  */
 public final class MonotoneChecker {
 
     private final Map<PositionKey, WatchedPosition> positions = new ConcurrentHashMap<>();
 
-    /** Guarded by this, as all below; the first fault counts. */
+    /** The first violation. Guarded by this, like the fields below. */
     private @Nullable Fault fault;
 
     private @Nullable String misuse;
@@ -55,7 +55,7 @@ public final class MonotoneChecker {
         }
     }
 
-    /** The commit has ended in one way or another. */
+    /** Records the end of a commit, whatever its outcome. */
     public void commitEnded(int operation, List<Position> committed, Outcome outcome) {
         committed.forEach(position -> watched(position.key()).end(position.offset(), operation, outcome));
     }
@@ -69,9 +69,9 @@ public final class MonotoneChecker {
     }
 
     /**
-     * The read was answered.
+     * Checks the result of a read.
      *
-     * @param offsets one for each position, in the order in which they were asked for
+     * @param offsets one for each requested position, in the same order
      */
     public void completed(int operation, ReadMark mark, List<Optional<Long>> offsets) {
         List<Fault> faults = new ArrayList<>();
@@ -99,7 +99,7 @@ public final class MonotoneChecker {
         }
     }
 
-    /** Whether nothing was wrong so far. */
+    /** Returns whether no violation was found so far. */
     public synchronized boolean isFaultless() {
         return fault == null && misuse == null;
     }

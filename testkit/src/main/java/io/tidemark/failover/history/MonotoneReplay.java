@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Shows a whole history to a {@link MonotoneChecker} as if it took place now, so that a saved one can be checked again.
- * O(n log n), for the sorting by time.
+ * Replays a whole history to a {@link MonotoneChecker}, so that a saved history can be checked again. O(n log n), for the
+ * sort by time.
  */
 public final class MonotoneReplay implements HistoryChecker {
 
     private final long completedMin;
 
-    /** @param completedMin how many commits and how many queries must have been answered for a history to be valid */
+    /** @param completedMin the number of commits, and of queries, that must have succeeded for a history to be valid */
     public MonotoneReplay(long completedMin) {
         this.completedMin = completedMin;
     }
@@ -65,7 +65,10 @@ public final class MonotoneReplay implements HistoryChecker {
                 .toList();
     }
 
-    /** Begins and ends of commits and of answered reads in the order of time: twice the operation's number, plus 1 of an end. */
+    /**
+     * Returns the starts and ends of commits and successful reads in time order. An event is twice the operation's number,
+     * plus 1 for an end.
+     */
     private static int[] events(History history) {
         int[] events = new int[2 * history.size()];
         int size = 0;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Numbers for things that recur in a history: its clients, nodes and positions. The first one has number 0. */
+/** Numbers the values that recur in a history (clients, nodes or positions), starting at 0. */
 final class NameTable<T> {
 
     private final String what;

@@ -3,14 +3,13 @@ package io.tidemark.failover.history;
 import java.util.List;
 
 /**
- * One thing that a client asked for, and what became of it. Times are nanoseconds since the run's start, all from the
- * {@link System#nanoTime} of one process.
+ * One request of a client, and its result. Times are nanoseconds since the run's start, all from the {@link System#nanoTime}
+ * of one process.
  *
- * @param number its place in its history, in the order in which operations began to be recorded
- * @param node the node that was asked
- * @param returnedNanos when the client had its answer or gave up; {@link #NEVER} when the run ended first
- * @param revision of an operation that is {@link Outcome#OK}: of a commit the index of its log entry, of a query the
- *     index at which it was answered; otherwise 0
+ * @param number its index in the history, in the order in which recording began
+ * @param node the node that received the request
+ * @param returnedNanos when the client received the response or gave up; {@link #NEVER} if the run ended first
+ * @param revision for {@link Outcome#OK}, the log index of a commit, or the index at which a query was served; otherwise 0
  * @param positions at least one
  */
 public record Operation(
@@ -24,7 +23,7 @@ public record Operation(
         long revision,
         List<OperationPosition> positions) {
 
-    /** The time at which an operation returns that has not returned. */
+    /** The return time of an operation that has not returned. */
     public static final long NEVER = Long.MAX_VALUE;
 
     public Operation {

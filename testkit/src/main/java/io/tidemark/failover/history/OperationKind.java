@@ -6,6 +6,6 @@ public enum OperationKind {
     COMMIT,
     /** Reads one position or several, linearizably. */
     QUERY,
-    /** Reads one position or several as the asked node has them. */
+    /** Reads one position or several from the node's local table. */
     STALE_QUERY
 }

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 /**
  * One position of an operation.
  *
- * @param offset what was to be committed, or what a query was told, be it as odd as -1; empty when there was no such
- *     position, and in every position of a query that was not answered
+ * @param offset the offset that a commit sent or a query returned, even an invalid one such as -1; empty if the position did
+ *     not exist, or if the query failed
  */
 public record OperationPosition(PositionKey key, OptionalLong offset) {
 

@@ -3,7 +3,7 @@ package io.tidemark.failover.history;
 import java.util.Arrays;
 
 /**
- * What had returned when each operation began: of those the one with the greatest revision. Two things at the same
+ * Finds, for each operation, the operation with the greatest revision that had returned before it began. Events in the same
  * nanosecond are concurrent. O(n log n).
  */
 final class RealTimeOrder {

@@ -1,28 +1,27 @@
 package io.tidemark.failover.history;
 
 /**
- * Takes the order that the cluster itself claims, the revisions, as the witness of a linearization, and checks that it is
- * one. Whatever it finds is final.
+ * Checks that the cluster's own order, the revisions, is a linearization. Every violation that it finds is definite.
  *
- * <p>The order: commits by their revision; a read comes behind all commits of its revision. A commit that was answered
- * before another operation began has a smaller revision than that one if it is a commit, because an entry that was applied takes no
- * further commit, and no greater one if it is a read. Commits of one entry share a revision; for each position the last
- * of them counts, and which one that is only reads tell. A stale read is some state of the past, whole and at its
- * revision: it may be behind what was answered before, but no later commit has its revision or a smaller one.
+ * <p>Commits are ordered by revision, and a read follows all commits of its revision. If a commit was acknowledged before
+ * another operation began, a later read has at least its revision, and a later commit has a greater one, because an applied
+ * entry takes no further commits. Commits of one entry share a revision. For each position the last of them wins, and only
+ * reads reveal which one that is. A stale read returns a complete past state at its revision. It may be older than earlier
+ * responses, but no later commit has its revision or a smaller one.
  *
- * <p>A commit of unknown outcome has no revision. If nobody read it, it need not have happened; otherwise it happened
- * once, at one revision for all its positions, and {@link UnknownCommits} looks whether there is such a revision. So a
- * history is valid if and only if some choice of entries for them makes its revisions an order.
+ * <p>A commit with an unknown outcome has no revision. If no read returned it, it need not have happened. Otherwise it
+ * happened once, at one revision for all its positions, and {@link UnknownCommits} searches for such a revision. A history is
+ * therefore valid if and only if some choice of entries for those commits makes the revisions an order.
  *
  * <p>Rules: {@link Rule#FROM_NOWHERE} to {@link Rule#UNKNOWN_REAPPEARED}. Cost: O(n log n) time for n operations and their
  * positions. Source: Gibbons and Korach, "Testing shared memories" (1997), show that linearizability is easy to check once
- * the order of writes is known; here the cluster tells it.
+ * the order of writes is known. Here the cluster reports that order.
  */
 public final class RevisionOrderChecker implements HistoryChecker {
 
     private final long completedMin;
 
-    /** @param completedMin how many commits and how many queries must have been answered for a history to be valid */
+    /** @param completedMin the number of commits, and of queries, that must have succeeded for a history to be valid */
     public RevisionOrderChecker(long completedMin) {
         this.completedMin = completedMin;
     }

@@ -1,13 +1,13 @@
 package io.tidemark.failover.history;
 
-/** What a history may not break, each with what it says. */
+/** The rules that a history must satisfy, with their descriptions. */
 public enum Rule {
-    /** Of every checker. */
+    /** Rules of every checker. */
     FROM_NOWHERE("a read returns only what somebody tried to commit to that position"),
     REFUSED_APPLIED("what was answered with a definite error is never read"),
     SEEN_BEFORE_BEGUN("no read that ended before a commit began returns what it commits"),
 
-    /** Of {@link RevisionOrderChecker}. */
+    /** Rules of {@link RevisionOrderChecker}. */
     REAL_TIME("an operation that began after another one had returned has no smaller revision, a commit a greater one"),
     NEWEST_WRITE("a read returns the newest acknowledged commit at or below its revision"),
     BEYOND_REVISION("a read returns nothing that was committed at a greater revision than its own"),
@@ -16,15 +16,15 @@ public enum Rule {
     UNKNOWN_VANISHED("a commit of unknown outcome that was read stays until something newer is committed"),
     UNKNOWN_REAPPEARED("a commit of unknown outcome that was overwritten is not applied again"),
 
-    /** Of {@link ZoneChecker}. */
+    /** Rules of {@link ZoneChecker}. */
     FORWARD_ZONES_OVERLAP("a position does not have two values at the same time"),
     BACKWARD_ZONE_INSIDE_FORWARD("a position that has one value all the time does not change meanwhile"),
 
-    /** Of {@link MonotoneChecker}. */
+    /** Rules of {@link MonotoneChecker}. */
     BELOW_ACKNOWLEDGED("no read that began after a commit was acknowledged returns less"),
     ABOVE_ATTEMPTED("no read returns more than the last commit that was tried"),
 
-    /** Of {@link ReadYourWritesChecker}. */
+    /** The rule of {@link ReadYourWritesChecker}. */
     READ_YOUR_WRITES("a linearizable read sees the successful commits that were sent before it on its connection"),
 
     /** Rules of the checkers for claims. */

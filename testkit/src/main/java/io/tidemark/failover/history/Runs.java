@@ -3,8 +3,8 @@ package io.tidemark.failover.history;
 import java.util.Arrays;
 
 /**
- * Of each value that was read, the reads with the least and the greatest revision: its <i>run</i>. As a position has a
- * value from its commit to the next one, runs of one position do not overlap in a legal history. O(n).
+ * Finds the <i>run</i> of each value that was read: its reads with the least and the greatest revision. A position keeps a
+ * value from one commit to the next, so its runs do not overlap in a legal history. O(n).
  */
 final class Runs {
 

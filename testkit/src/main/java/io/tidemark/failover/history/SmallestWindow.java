@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Leaves out of a violation's window what is not needed: what stays shows the violation by itself. */
+/** Shrinks a violation's window to the operations that are needed to show the violation. */
 final class SmallestWindow {
 
-    /** A position that nobody commits, for reads that say nothing of any other. */
+    /** A position that is never committed. It stands in for reads that have no other position left. */
     private static final List<OperationPosition> NOTHING_READ =
             List.of(new OperationPosition(PositionKey.of("", "nothing", "nothing", 0), OptionalLong.empty()));
 
     private SmallestWindow() {}
 
-    /** @param checker must not come back here */
+    /** @param checker must not call this method again */
     static Verdict of(Verdict verdict, HistoryChecker checker) {
         if (!(verdict instanceof Verdict.Violation violation) || violation.rule() == Rule.FROM_NOWHERE) {
             return verdict;
@@ -32,7 +32,7 @@ final class SmallestWindow {
         return new Verdict.Violation(violation.checker(), violation.rule(), violation.explanation(), window);
     }
 
-    /** The operations as if there were no others: what reads say of commits that are not among them is left out. */
+    /** Returns a history of only these operations. Read results that came from other commits are left out. */
     static History asHistory(List<Operation> window) {
         Set<OperationPosition> committed = new HashSet<>();
         window.stream()

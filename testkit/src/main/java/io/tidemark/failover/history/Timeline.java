@@ -45,13 +45,13 @@ final class Timeline {
         return place == read.length ? -1 : read[place];
     }
 
-    /** The last value that was read and is older than others for certain; -1 for none. */
+    /** Returns the last value that was read and is certainly older than the others, or -1. */
     int lastRead(IntPredicate older) {
         int place = firstPlace(cluster -> !older.test(cluster));
         return place == 0 ? -1 : read[place - 1];
     }
 
-    /** The first place in {@link #read} from which on the condition holds; its length when it never does. */
+    /** Returns the first index in {@link #read} from which the condition holds, or its length if there is none. */
     private int firstPlace(IntPredicate condition) {
         int low = 0;
         int high = read.length;
@@ -71,7 +71,7 @@ final class Timeline {
         return commit < 0 ? clusters.isNothing(cluster) : history.isOk(commit);
     }
 
-    /** When a known value was committed; of {@code nothing}, which is older than any commit, less than any revision. */
+    /** Returns the revision of a known value. That of {@code nothing} is less than any revision. */
     long revision(int cluster) {
         int commit = clusters.commit(cluster);
         return commit < 0 ? -1 : history.revision(commit);
@@ -92,7 +92,7 @@ final class Timeline {
         return low == 0 ? -1 : known[low - 1];
     }
 
-    /** Adds what reads of this position alone show to be wrong. */
+    /** Reports the violations that the reads of this position alone reveal. */
     void check(Findings findings) {
         boolean sound = true;
         for (int cluster : read) {
@@ -162,7 +162,7 @@ final class Timeline {
         return -1;
     }
 
-    /** Two values were read in turns, and no commit that was acknowledged tells which one is right. */
+    /** Reports two values that were read alternately, where no acknowledged commit shows which one is right. */
     private void overlap(int x, int y, Findings findings) {
         int firstX = runs.firstRead(x);
         int firstY = runs.firstRead(y);

@@ -9,14 +9,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the commits of unknown outcome that were read can have been applied: for each the least and the greatest revision,
- * which are narrowed until nothing changes. A commit for which no revision is left could not have been applied as a
- * whole. Those that nobody read need not have been applied, and are left out.
+ * Bounds the revisions of the commits that have an unknown outcome and were read. Each commit has a least and a greatest
+ * revision, which are narrowed until nothing changes. A commit without a remaining revision cannot have been applied
+ * atomically. Commits that were never read need not have been applied, and are ignored.
  *
- * <p>Each bound follows from the ones before with certainty, so this raises no false alarm. When nothing changes any more,
- * all commits at their greatest revisions are an order, unless batches of one entry go in a circle, which {@link
- * BatchOrder} finds; so it misses nothing either. One pass over the commits
- * costs O(log n) for each of their positions, and a few passes are enough unless many unknown batches hang together.
+ * <p>Each bound follows strictly from earlier ones, so there are no false positives. At the fixed point, the commits at their
+ * greatest revisions form an order, unless batches of one entry form a cycle, which {@link BatchOrder} finds. So there are no
+ * false negatives either. A pass costs O(log n) per position of these commits, and a few passes suffice unless many unknown
+ * batches depend on each other.
  */
 final class UnknownCommits {
 
@@ -29,7 +29,7 @@ final class UnknownCommits {
     private final Map<Integer, Bounds> bounds = new LinkedHashMap<>();
     private boolean changed;
 
-    /** Of one commit. What a bound follows from is kept to be shown. */
+    /** The bounds of one commit, with the operations that imply them, for the report. */
     private static final class Bounds {
         private final int commit;
         private final int[] clusters;
@@ -100,9 +100,9 @@ final class UnknownCommits {
     }
 
     /**
-     * Narrows all bounds and adds the commits for which nothing is left.
+     * Narrows all bounds, and reports the commits without a remaining revision.
      *
-     * @return false when it gave up before all was said
+     * @return false if it gave up before the fixed point
      */
     boolean narrow(Findings findings) {
         changed = true;
@@ -123,7 +123,7 @@ final class UnknownCommits {
         return true;
     }
 
-    /** Nobody read the commit in this position, so it came after each read of something older, or was overwritten. */
+    /** No read returned the commit in this position, so it followed every read of an older value, or was overwritten. */
     private void narrowBySilence(Bounds own, int cluster) {
         Timeline timeline = timeline(cluster);
         int newer = timeline.readFrom(own.greatest);

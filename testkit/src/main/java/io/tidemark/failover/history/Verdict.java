@@ -2,13 +2,13 @@ package io.tidemark.failover.history;
 
 import java.util.List;
 
-/** What a checker thinks of a history. Only a {@link Valid} one lets a run pass. */
+/** A checker's result for a history. Only {@link Valid} lets a run pass. */
 public sealed interface Verdict {
 
-    /** Who judged. */
+    /** Returns the checker's name. */
     String checker();
 
-    /** The verdict for people, in one line or, of a violation, with its operations below. */
+    /** Returns the verdict as one line of text. A violation's operations follow on further lines. */
     String text();
 
     /** No rule is broken, as far as this checker can see. */
@@ -40,7 +40,7 @@ public sealed interface Verdict {
         }
     }
 
-    /** It can't tell; a run that ends so has failed. */
+    /** The checker cannot decide. The run then fails. */
     record Unknown(String checker, String reason) implements Verdict {
 
         @Override

@@ -4,12 +4,12 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the one writer of a position has tried, and how that ended. Any thread may use it. */
+/** The commits that the single writer of a position has attempted, and their outcomes. Thread-safe. */
 final class WatchedPosition {
 
     static final Acknowledged NOTHING_YET = new Acknowledged(History.NOTHING, -1);
 
-    /** Guarded by this, as all below; null before the first commit. */
+    /** Null before the first commit. Guarded by this, like the fields below. */
     private @Nullable String writer;
 
     /** The offset that is being committed, or nothing. */
@@ -19,7 +19,7 @@ final class WatchedPosition {
     private Acknowledged acknowledged = NOTHING_YET;
     private final Set<Long> unknown = new HashSet<>();
 
-    /** The greatest offset that was acknowledged, and the commit that was it. */
+    /** The greatest acknowledged offset, and its commit. */
     record Acknowledged(long offset, int operation) {}
 
     /** The writer is about to commit; returns what is wrong with that, or null. */

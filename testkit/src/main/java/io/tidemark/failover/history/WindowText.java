@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** A few operations as lines that a person can follow: when, in milliseconds since the run's start, who, where, what. */
+/**
+ * Formats operations as readable lines: the time in milliseconds since the run's start, the client, the node and the request.
+ */
 final class WindowText {
 
     private static final String LINE = "  %14s  %14s  %-9s %-12s %-6s %s%n";

@@ -3,35 +3,36 @@ package io.tidemark.failover.history;
 import java.util.Arrays;
 
 /**
- * Checks that each position by itself is linearizable, by real time and values alone: it does not look at revisions, and
- * so does not trust the cluster in anything.
+ * Checks that each position by itself is linearizable, by real time and values alone: it ignores revisions, and so does not
+ * trust the cluster.
  *
- * <p>The commit of a value and the reads that returned it are a cluster. Its zone lies between the earliest return and
- * the latest begin among them. In a forward zone, whose return comes first, the position has the value all the time; the
- * operations of a backward zone can all take place at any one moment of it. A position is linearizable if and only if no
- * read of a value ended before its commit began, no two forward zones overlap, and no backward zone lies inside a forward
- * one. What touches in one nanosecond does not overlap.
+ * <p>The commit of a value and the reads that returned it are a cluster. Its zone lies between the earliest return and the
+ * latest begin among them. In a forward zone, whose return comes first, the position has the value all the time; the
+ * operations of a backward zone can all take place at any one moment of it. A position is linearizable if and only if no read
+ * of a value ended before its commit began, no two forward zones overlap, and no backward zone lies inside a forward one.
+ * Zones that touch in one nanosecond do not overlap.
  *
- * <p>A commit of unknown outcome that nobody read is left out; one that was read never returns. {@code nothing} was
+ * <p>A commit of unknown outcome that was never read is left out; one that was read never returns. {@code nothing} was
  * committed before the run. A stale read may come long after its value was overwritten, so it lengthens no zone; but it
  * proves that its commit had been applied, so it counts as a return.
  *
- * <p>Positions are judged one by one, so torn batches are for {@link RevisionOrderChecker}. Rules: {@link
- * Rule#FROM_NOWHERE}, {@link Rule#REFUSED_APPLIED}, {@link Rule#SEEN_BEFORE_BEGUN}, {@link Rule#FORWARD_ZONES_OVERLAP},
- * {@link Rule#BACKWARD_ZONE_INSIDE_FORWARD}. Cost: O(n log n). Source: Gibbons and Korach, "Testing shared memories",
- * SIAM Journal on Computing 26 (1997), the case in which it is known which write each read saw.
+ * <p>Positions are checked one by one, so torn batches are for {@link RevisionOrderChecker}. Rules:
+ * {@link Rule#FROM_NOWHERE}, {@link Rule#REFUSED_APPLIED}, {@link Rule#SEEN_BEFORE_BEGUN},
+ * {@link Rule#FORWARD_ZONES_OVERLAP}, {@link Rule#BACKWARD_ZONE_INSIDE_FORWARD}. Cost: O(n log n). Source: Gibbons and
+ * Korach, "Testing shared memories", SIAM Journal on Computing 26 (1997), the case in which it is known which write each read
+ * saw.
  */
 public final class ZoneChecker implements HistoryChecker {
 
     private final long completedMin;
 
-    /** @param completedMin how many commits and how many queries must have been answered for a history to be valid */
+    /** @param completedMin the number of commits, and of queries, that must have succeeded for a history to be valid */
     public ZoneChecker(long completedMin) {
         this.completedMin = completedMin;
     }
 
     /**
-     * @param returns the earliest return, and the operation that it is of; -1 for what happened before the run
+     * @param returns the earliest return; {@code returned} is its operation, or -1 for the initial value
      * @param begins the latest begin
      */
     private record Zone(int cluster, long returns, int returned, long begins, int begun) {

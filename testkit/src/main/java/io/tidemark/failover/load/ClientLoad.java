@@ -16,12 +16,13 @@ import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 
 /**
- * Writers and readers, a thread each, that go on while nodes come and go, each through one node until that gives no
- * answer or cannot serve, which sends it to another. What they do comes from the seed; when they do it, from the cluster. The thread that started it ends it.
+ * Writers and readers, each with its own thread, that keep running while nodes stop and start. A client stays with one node
+ * until that node does not respond or cannot serve. The seed determines the operations, and the cluster their timing. The
+ * thread that started the load ends it.
  */
 public final class ClientLoad implements AutoCloseable {
 
-    /** So that there are always clients who look at the cluster. */
+    /** Several groups, so that some clients observe the cluster at all times. */
     private static final int GROUPS_IN_STEP = 4;
 
     private final LocalCluster cluster;
@@ -34,7 +35,7 @@ public final class ClientLoad implements AutoCloseable {
     private final PipeliningClient pipelining;
     private final ClientThreads threads = new ClientThreads();
 
-    /** How often each client was told what became of an operation. */
+    /** The number of results that each client has received. */
     private final List<AtomicLong> told = new ArrayList<>();
 
     /** Positions of the pipelining client and of writers that have ended before the others. */
@@ -62,9 +63,9 @@ public final class ClientLoad implements AutoCloseable {
     }
 
     /**
-     * Begins; the first writer's connections go to the first node, the second's to the second, and so on.
+     * Starts the load. The first writer connects to the first node, the second to the second, and so on.
      *
-     * @param topic of all positions; nobody has committed to it
+     * @param topic the topic of all positions; it must have no commits yet
      */
     public static ClientLoad start(
             LocalCluster cluster, String topic, LoadShape shape, Observations observations, Random random) {
@@ -87,8 +88,8 @@ public final class ClientLoad implements AutoCloseable {
     }
 
     /**
-     * Begins with so many more clients, which stay with one node whatever it tells them. They are this load's, but the
-     * caller ends them.
+     * Starts additional clients that stay with one node despite errors. They share this load's history, but the caller ends
+     * them.
      */
     public LoyalClients loyalTo(ClusterNode node, int clients) {
         LoyalClients begun = new LoyalClients(node, observations);
@@ -102,10 +103,10 @@ public final class ClientLoad implements AutoCloseable {
         return begun;
     }
 
-    /** From its return on no client opens a connection, unless it has had an error. */
+    /** After this returns, a client opens a connection only after an error. */
     public void keepConnections() {
         readersRoam = false;
-        awaitEachTold(); // of a read after which it may still have left its node
+        awaitEachTold(); // a client may still have left its node after the previous read
         awaitEachTold();
     }
 
@@ -116,27 +117,27 @@ public final class ClientLoad implements AutoCloseable {
         return keys;
     }
 
-    /** Waits until so many more commits were acknowledged. */
+    /** Waits until this many further commits are acknowledged. */
     public void awaitAcknowledged(int more) {
         long enough = observations.acknowledged() + more;
         await(more + " more acknowledged commits", () -> observations.acknowledged() >= enough);
     }
 
-    /** As {@link #awaitAcknowledged}; how long it took. */
+    /** As {@link #awaitAcknowledged}, and returns the time that it took. */
     public Duration timeOfCommits(int more) {
         long began = System.nanoTime();
         awaitAcknowledged(more);
         return Duration.ofNanos(System.nanoTime() - began);
     }
 
-    /** Waits until so many commits were acknowledged, and so many linearizable queries answered, since it began. */
+    /** Waits until this many commits, and as many linearizable queries, have succeeded since the start. */
     public void awaitSeen(long each) {
         await(
                 each + " acknowledged commits and answered queries since the round began",
                 () -> Math.min(observations.acknowledged(), observations.completed()) >= each);
     }
 
-    /** Waits until each client was told what became of all that it has asked for by now, be it by its own patience. */
+    /** Waits until every request that is now in flight has a result or has timed out. */
     public void awaitEachTold() {
         List<Long> enough = told.stream().map(times -> times.get() + 1).toList();
         await("an answer to each client", () -> eachWasTold(enough));
@@ -155,8 +156,8 @@ public final class ClientLoad implements AutoCloseable {
     }
 
     /**
-     * Ends it, with a read of what every position was left at, one more commit to every position and one more read of them
-     * through each node, all of which must succeed. Nothing is under way any more when this returns.
+     * Ends the load. It reads every position, commits to every position once more, and reads them through each node; all of
+     * that must succeed. No request is in flight when this returns.
      */
     public void finish() {
         end();
@@ -176,7 +177,7 @@ public final class ClientLoad implements AutoCloseable {
         }
     }
 
-    /** Ends it as it is. */
+    /** Ends the load without final checks. */
     @Override
     public void close() {
         end();
@@ -209,7 +210,7 @@ public final class ClientLoad implements AutoCloseable {
         threads.start(name, () -> repeat(counted, leave, stepNanos));
     }
 
-    /** When the group of this client takes a first step: the groups share a pause evenly. */
+    /** Returns the time of the first step of this client's group. The groups are spread evenly over one pause. */
     private long stepNanos(long begun, int client) {
         return begun + client % GROUPS_IN_STEP * shape.pause().toNanos() / GROUPS_IN_STEP;
     }
@@ -220,7 +221,7 @@ public final class ClientLoad implements AutoCloseable {
                 step.take();
                 LockSupport.parkNanos(pauseNanos(stepNanos));
             } catch (TidemarkException e) {
-                // It is written down.
+                // The error is already recorded.
                 if (!isServing(e)) {
                     leave.run();
                 }
@@ -234,7 +235,7 @@ public final class ClientLoad implements AutoCloseable {
         return shape.inStep() ? pause - Math.floorMod(System.nanoTime() - stepNanos, pause) : pause;
     }
 
-    /** Whether the node that failed may be as good as any other: it answers, and refuses the next request if it is not. */
+    /** Returns whether the client can stay with the node: it responds, and rejects the next request if it cannot serve. */
     private static boolean isServing(TidemarkException failure) {
         return failure instanceof OutcomeUnknownException && failure.getCause() == null;
     }

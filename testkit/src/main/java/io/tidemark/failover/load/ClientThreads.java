@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** The threads of some clients, which end when they are told to. One thread owns this. */
+/** The threads of a set of clients. One thread owns this object. */
 public final class ClientThreads {
 
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-    /** Begins a client. */
+    /** Starts a client. */
     public void start(String name, Runnable client) {
         Thread thread = new Thread(client, name);
         threads.add(thread);
@@ -21,15 +21,15 @@ public final class ClientThreads {
         thread.start();
     }
 
-    /** Whether one ended by what it should not have met. */
+    /** Returns whether a client ended with an unexpected exception. */
     public boolean hasFailed() {
         return failure.get() != null;
     }
 
     /**
-     * Waits until all have ended.
+     * Waits until all threads have ended.
      *
-     * @throws IllegalStateException when one has not, or failed
+     * @throws IllegalStateException if one is still running, or has failed
      */
     public void join() {
         for (Thread thread : threads) {

@@ -13,9 +13,8 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Clients that stay with one node whatever it tells them, as those do who know of no other: each commits to a position of
- * its own and reads it linearizably, in turn, and what it was told is kept. A thread each; the thread that began them
- * ends them.
+ * Clients that stay with one node despite errors, like clients that know no other node. Each has its own thread, alternately
+ * commits to its own position and reads it linearizably, and keeps the results. The thread that started them ends them.
  */
 public final class LoyalClients implements AutoCloseable {
 
@@ -37,7 +36,7 @@ public final class LoyalClients implements AutoCloseable {
     /**
      * An operation that has ended. Times are nanoseconds since the round began.
      *
-     * @param served whether it was answered with what it asked for
+     * @param served whether it succeeded
      */
     public record Told(OperationKind kind, long askedNanos, long toldNanos, boolean served) {
 
@@ -60,7 +59,7 @@ public final class LoyalClients implements AutoCloseable {
         return node;
     }
 
-    /** Waits until they were told something that they asked for from this moment on. */
+    /** Waits for the result of an operation that began at or after this time. */
     public void awaitTold(long sinceNanos) {
         await("an answer of " + node)
                 .atMost(ClusterNode.PATIENCE)
@@ -68,12 +67,12 @@ public final class LoyalClients implements AutoCloseable {
                 .until(() -> !toldSince(sinceNanos).isEmpty());
     }
 
-    /** What they were told so far, of operations that were asked for from this moment on. */
+    /** Returns the results so far of operations that began at or after this time. */
     public synchronized List<Told> toldSince(long nanos) {
         return told.stream().filter(one -> one.askedNanos >= nanos).toList();
     }
 
-    /** Ends them; nothing is under way any more when this returns. */
+    /** Ends the clients. No request is in flight when this returns. */
     @Override
     public void close() {
         ended = true;
@@ -99,7 +98,7 @@ public final class LoyalClients implements AutoCloseable {
         try {
             step.take();
         } catch (TidemarkException e) {
-            served = false; // the observations have it
+            served = false; // the error is in the observations
             connection.leave();
         }
         add(new Told(kind, asked, observations.elapsedNanos(), served));

@@ -16,8 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What the clients of one round see, written down as it happens: the history, the monotone check that watches it, and
- * the errors in words. Any thread may use it.
+ * Records what the clients of one round see: the history, its running monotone check, and the error messages. Thread-safe.
  */
 public final class Observations {
 
@@ -29,22 +28,22 @@ public final class Observations {
     /** Guarded by this. */
     private final List<ClientError> errors = new ArrayList<>();
 
-    /** Observations of a round that begins now, of at most so many operations. */
+    /** Starts a round with a capacity of {@code operationsMax} operations. */
     public Observations(int operationsMax) {
         recorder = new HistoryRecorder(operationsMax);
     }
 
-    /** A commit that one node is asked for. */
+    /** A commit to one node. */
     @FunctionalInterface
     interface Commit {
         /** Returns its revision. */
         long send() throws TidemarkException;
     }
 
-    /** What was read, with the revision at which it was. */
+    /** The offsets that were read, and the revision of the read. */
     record Read(List<Optional<Long>> offsets, long revision) {}
 
-    /** A query that one node is asked for. */
+    /** A query to one node. */
     @FunctionalInterface
     interface Query {
         Read send() throws TidemarkException;
@@ -55,32 +54,32 @@ public final class Observations {
         return recorder.elapsedNanos();
     }
 
-    /** How many commits were acknowledged so far. */
+    /** Returns the number of commits acknowledged so far. */
     public long acknowledged() {
         return acknowledged.get();
     }
 
-    /** How many linearizable queries were answered so far. */
+    /** Returns the number of linearizable queries that have succeeded so far. */
     public long completed() {
         return completed.get();
     }
 
-    /** All errors so far, refusals and unknown outcomes alike, in the order in which clients were told. */
+    /** Returns all errors so far, both rejections and unknown outcomes, in the order in which clients received them. */
     public synchronized List<ClientError> errors() {
         return List.copyOf(errors);
     }
 
-    /** The watcher of the round. */
+    /** Returns the round's running check. */
     public MonotoneChecker monotone() {
         return monotone;
     }
 
-    /** All that was seen; what is told afterwards is not taken. */
+    /** Returns the history, and ignores all later results. */
     public History finish() {
         return recorder.finish();
     }
 
-    /** Asks for a commit, and writes down what became of it. */
+    /** Sends a commit and records its outcome. */
     void commit(String client, String node, List<Position> positions, Commit commit) throws TidemarkException {
         monotone.commitBegins(client, positions);
         int operation = recorder.commitBegins(client, node, positions);
@@ -104,7 +103,7 @@ public final class Observations {
         }
     }
 
-    /** Asks for positions, and writes down what was read. */
+    /** Sends a query and records its result. */
     void query(String client, String node, Consistency consistency, List<PositionKey> keys, Query query)
             throws TidemarkException {
         OperationKind kind = consistency == Consistency.STALE ? OperationKind.STALE_QUERY : OperationKind.QUERY;

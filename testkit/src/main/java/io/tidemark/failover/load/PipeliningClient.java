@@ -31,7 +31,7 @@ final class PipeliningClient implements AutoCloseable {
     /** As long as the other clients wait for a connection or a response. */
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    /** It moves to another node without a failure once in so many steps. */
+    /** It moves to another node, without a failure, once in this many steps. */
     private static final int LEAVES_ONE_IN = 20;
 
     private final PositionKey key;

@@ -16,7 +16,7 @@ final class Reader implements AutoCloseable {
     private static final int SEVERAL_ONE_IN = 4;
     private static final int SEVERAL_MAX = 16;
 
-    /** A reader that is answered goes to another node all the same, once in so many reads. */
+    /** A reader moves to another node, without a failure, once in this many reads. */
     private static final int LEAVES_ONE_IN = 50;
 
     private final String name;
@@ -38,7 +38,7 @@ final class Reader implements AutoCloseable {
         this.random = random;
     }
 
-    /** @param roams whether it may go to another node though it was answered */
+    /** @param roams whether it may move to another node after a successful read */
     void read(boolean roams) throws TidemarkException {
         Consistency consistency = random.nextInt(STALE_ONE_IN) == 0 ? Consistency.STALE : Consistency.LINEARIZABLE;
         if (random.nextInt(SEVERAL_ONE_IN) == 0) {
@@ -55,7 +55,7 @@ final class Reader implements AutoCloseable {
         }
     }
 
-    /** Reads all positions that there are, in one request. */
+    /** Reads all positions in one request. */
     void readAll() throws TidemarkException {
         readSeveral(keys, Consistency.LINEARIZABLE);
     }
@@ -84,7 +84,7 @@ final class Reader implements AutoCloseable {
         observations.query(name, connection.node().name(), consistency, asked, query);
     }
 
-    /** All positions that there are. */
+    /** Returns all positions. */
     List<PositionKey> keys() {
         return keys;
     }

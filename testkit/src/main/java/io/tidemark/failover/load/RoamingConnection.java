@@ -16,14 +16,14 @@ public final class RoamingConnection implements AutoCloseable {
     private ClusterNode node;
     private @Nullable TidemarkConnection connection;
 
-    /** @param nodes that it may go to, at the time at which it does */
+    /** @param nodes supplies the nodes that it may move to */
     public RoamingConnection(Supplier<List<ClusterNode>> nodes, ClusterNode first, Random random) {
         this.nodes = nodes;
         this.node = first;
         this.random = random;
     }
 
-    /** The connection that is open, or a new one. When the node is not there, the next call tries another. */
+    /** Returns the open connection, or opens one. If the node is down, the next call tries another. */
     public TidemarkConnection open() throws UnavailableException {
         TidemarkConnection present = connection;
         if (present != null) {
@@ -42,7 +42,7 @@ public final class RoamingConnection implements AutoCloseable {
     /** Closes the connection; the next one goes to any node. */
     public void leave() {
         close();
-        List<ClusterNode> present = nodes.get(); // some come later, some go
+        List<ClusterNode> present = nodes.get(); // the members may have changed
         node = present.get(random.nextInt(present.size()));
     }
 

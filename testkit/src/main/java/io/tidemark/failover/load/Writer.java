@@ -9,12 +9,12 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * Commits to positions that are its own: offsets that grow, each one once, one commit at a time, some of them as batches.
- * One thread owns it.
+ * Commits growing offsets to its own positions: each offset once, one commit at a time, and some commits as batches. One
+ * thread owns it.
  */
 final class Writer implements AutoCloseable {
 
-    /** One commit in so many is a batch. */
+    /** One of this many commits is a batch. */
     private static final int BATCH_ONE_IN = 8;
 
     private static final int STEP_MAX = 100;

@@ -7,25 +7,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** What the results of a run depend on besides the run: the tree and the machine. */
+/** Describes the source tree and the machine, on which a run's results depend. */
 public final class Machine {
 
     private static final String UNKNOWN = "unknown";
 
     private Machine() {}
 
-    /** The tree's top folder, as the script says. */
+    /** Returns the tree's top directory, which the script passes in. */
     public static Path tree() {
         return Path.of(System.getProperty("tidemark.tree", "")).toAbsolutePath();
     }
 
-    /** The tree's commit; with a plus when files differ from it. */
+    /** Returns the tree's commit, with a plus sign if files differ from it. */
     public static String commit() {
         String commit = said("git", "-C", tree().toString(), "describe", "--always", "--dirty=+");
         return commit.isEmpty() ? UNKNOWN : commit;
     }
 
-    /** One line. */
+    /** Describes the machine in one line. */
     public static String description() throws IOException {
         Path memory = Path.of("/proc/meminfo");
         long kibibytes = Files.exists(memory)

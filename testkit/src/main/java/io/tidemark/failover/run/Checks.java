@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** What must hold after every round, whatever was done in it. */
+/** The checks that follow every round, whatever its fault. */
 public final class Checks {
 
-    /** Fewer answered commits or linearizable queries than this say nothing. */
+    /** A round with fewer successful commits or linearizable queries proves nothing. */
     public static final long COMPLETED_MIN = 100;
 
     private static final List<HistoryChecker> CHECKERS = List.of(
@@ -24,14 +24,14 @@ public final class Checks {
 
     private Checks() {}
 
-    /** What the checkers have against the history, and the watcher of its observations; empty when it is valid for all. */
+    /** Returns the findings of all checkers, including the running check. The list is empty if the history is valid. */
     public static List<String> judge(History history, Observations observations) {
         List<String> failures = new ArrayList<>(judge(history));
         failures.addAll(failure(observations.monotone().verdict(history, COMPLETED_MIN)));
         return failures;
     }
 
-    /** What the checkers have against a history that nobody watched; empty when it is valid for all. */
+    /** Returns the findings for a history without a running check. The list is empty if the history is valid. */
     public static List<String> judge(History history) {
         return CHECKERS.stream()
                 .flatMap(checker -> failure(checker.check(history)).stream())
@@ -42,7 +42,7 @@ public final class Checks {
         return verdict instanceof Verdict.Valid ? List.of() : List.of(verdict.text());
     }
 
-    /** Waits until every node runs and knows the leader; a node that has ended by itself is told of. */
+    /** Waits until every node runs and knows the leader, and reports a node that has exited by itself. */
     public static void requireAllServe(LocalCluster cluster) {
         String ended = cluster.nodes().stream()
                 .filter(node -> !node.isRunning())

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** What a fault needs of the machine. */
+/** A capability of the machine that a fault needs. */
 public enum Requirement {
     /** A network of its own for each node. */
     NETWORK("root and iproute2, for networks of the nodes' own"),
@@ -36,7 +36,7 @@ public enum Requirement {
     /** Packets that are held back between nodes. */
     TRAFFIC_CONTROL("root, iproute2, nftables and a kernel with HTB, to hold packets back");
 
-    /** Of this process: each is tried once, which takes a moment, and stays as it is. */
+    /** Caches the results, because each probe takes a moment. */
     private static final Map<Requirement, Boolean> TRIED = new ConcurrentHashMap<>();
 
     private final String what;
@@ -45,12 +45,12 @@ public enum Requirement {
         this.what = what;
     }
 
-    /** For people: what is needed, and what for. */
+    /** Describes what is needed, and for what. */
     public String what() {
         return what;
     }
 
-    /** Whether this machine has it, and lets us use it. */
+    /** Returns whether this machine has the capability and permits its use. */
     public boolean isMet() {
         return TRIED.computeIfAbsent(this, Requirement::isThere);
     }
@@ -70,7 +70,7 @@ public enum Requirement {
         };
     }
 
-    /** Whether this process may do everything. */
+    /** Returns whether this process runs as root. */
     public static boolean isRoot() {
         return "root".equals(System.getProperty("user.name"));
     }

@@ -8,13 +8,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A good frame with a request that is beyond the bounds, and has to be refused before anything comes into the log.
+ * A well-formed frame whose request exceeds a limit. The node must reject it before anything enters the log.
  *
- * @param field what the refusal has to name
+ * @param field the field that the rejection must name
  */
 public record BadRequest(RemotingCommand request, String field) {
 
-    /** Of a name that is too long, a separator of names in a name, a queue id or a batch beyond its bound. */
+    /**
+     * Returns requests with a name that is too long or contains a separator, and with a queue id or batch beyond its limit.
+     */
     public static List<BadRequest> all(WireRequests requests) {
         String endless = "a".repeat(65_536);
         String separated = "a@b";
@@ -50,7 +52,7 @@ public record BadRequest(RemotingCommand request, String field) {
         return requests.request(RequestCode.UPDATE_CONSUMER_OFFSET, fields.build());
     }
 
-    /** Each of some topics with each of some groups: short on the wire, and rows of 1.5 MB in the log. */
+    /** Combines several topics with several groups, which is short on the wire but makes 1.5 MB of rows in the log. */
     private static byte[] manyLongRows() {
         CommitOffsetsBody.Builder batch = CommitOffsetsBody.builder();
         for (int topic = 100; topic < 200; topic++) {
@@ -61,7 +63,7 @@ public record BadRequest(RemotingCommand request, String field) {
         return batch.build().encode();
     }
 
-    /** Two positions, of which the second is bad: the first may not be applied either. */
+    /** Returns a batch of two positions whose second is invalid. The first must not be applied either. */
     private static RemotingCommand batch(WireRequests requests, String topic, String group, int queueId) {
         return requests.request(
                 RequestCode.COMMIT_OFFSETS,

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Issues certificates for nodes and clients as an operator would, with openssl, and keeps them in a directory. What it
- * issues is good for a month.
+ * A certificate authority (CA) that issues certificates with openssl, as an operator would, and keeps them in a directory.
+ * They are valid for a month.
  */
 public final class CertificateAuthority {
 
@@ -26,7 +26,7 @@ public final class CertificateAuthority {
         this.directory = directory;
     }
 
-    /** Founds one in a new directory. */
+    /** Creates a CA in a new directory. */
     public static CertificateAuthority create(Path directory) throws IOException {
         CertificateAuthority authority = new CertificateAuthority(Files.createDirectories(directory));
         List<String> request =
@@ -37,16 +37,16 @@ public final class CertificateAuthority {
         return authority;
     }
 
-    /** Its own certificate, by which others trust those that it issues. */
+    /** Returns the CA's own certificate. */
     public Path certificate() {
         return directory.resolve("ca.crt");
     }
 
     /**
-     * Issues a certificate in NAME.crt with its key in NAME.key, in the place of an earlier one.
+     * Issues a certificate in NAME.crt with its key in NAME.key, and replaces an earlier one.
      *
-     * @param hosts what it is good for, as "DNS:name" or "IP:address"
-     * @return the two files, and trust in this authority
+     * @param hosts its subject alternative names, as "DNS:name" or "IP:address"
+     * @return the two files and this CA's certificate
      */
     public TlsFiles issue(String name, String... hosts) throws IOException {
         request(name, hosts);

@@ -7,7 +7,7 @@ public final class CountedBatch {
 
     private CountedBatch() {}
 
-    /** All positions are of topic t and group g, their queue ids below 128, their offsets 1. */
+    /** All positions have topic t, group g, a queue id below 128 and offset 1. */
     public static byte[] of(int positions) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         body.writeBytes(new byte[] {1, 3, 0, 1, 't', 1, 'g', 1, 0, 1, 2});

@@ -10,21 +10,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Very many connections at once, over which nothing is sent. One thread owns them. */
+/** Many simultaneous connections that send nothing. One thread owns them. */
 public final class Flood implements AutoCloseable {
 
     private final List<SocketChannel> connections = new ArrayList<>();
 
     private Flood() {}
 
-    /** Opens and closes connections for so long; how many. */
+    /** Opens and closes connections for the given time, and returns their number. */
     public static long connectAndClose(ClusterNode node, Duration time) throws IOException {
         InetSocketAddress address = address(node);
         long until = System.nanoTime() + time.toNanos();
         long count = 0;
         while (System.nanoTime() < until) {
             try (SocketChannel connection = SocketChannel.open()) {
-                // A reset, so that the ports of this side are free again at once.
+                // Close with a reset, so that the local ports are free again at once.
                 connection.setOption(StandardSocketOptions.SO_LINGER, 0);
                 connection.connect(address);
                 count++;
@@ -33,7 +33,7 @@ public final class Flood implements AutoCloseable {
         return count;
     }
 
-    /** Begins to open so many connections at once, and waits for none. */
+    /** Starts to open {@code count} connections at once, without waiting for them. */
     public static Flood open(ClusterNode node, int count) throws IOException {
         Flood flood = new Flood();
         try {
@@ -51,7 +51,7 @@ public final class Flood implements AutoCloseable {
         return flood;
     }
 
-    /** How many of them the node has closed, or not let in. */
+    /** Returns the number of connections that the node has closed or not accepted. */
     public int closedByNode() {
         int closed = 0;
         for (SocketChannel connection : connections) {

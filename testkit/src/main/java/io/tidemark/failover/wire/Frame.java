@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/** A frame with a binary header as it stands on the wire. Immutable. */
+/** The bytes of a frame with a binary header. Immutable. */
 public final class Frame {
 
     private static final int WORD_BYTES = 4;
@@ -27,9 +27,9 @@ public final class Frame {
     }
 
     /**
-     * Reads the next one.
+     * Reads the next frame.
      *
-     * @throws IOException when the stream has ended, or what comes is no frame
+     * @throws IOException if the stream has ended, or does not contain a frame
      */
     static Frame read(DataInputStream in) throws IOException {
         int length = in.readInt();
@@ -57,7 +57,7 @@ public final class Frame {
         return new Frame(copy);
     }
 
-    /** What it says. */
+    /** Decodes the frame. */
     public RemotingCommand command() {
         try {
             return RemotingFrameCodec.decode(ByteBuffer.wrap(bytes, WORD_BYTES, bytes.length - WORD_BYTES));

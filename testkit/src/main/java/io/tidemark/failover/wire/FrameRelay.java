@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Where clients connect instead of to one node: it hands on requests and answers, and does to them what the {@link
- * Mischief} says. A thread accepts, and each connection has one.
+ * A proxy for one node that forwards requests and responses, and injects the faults that a {@link Mischief} chooses. One
+ * thread accepts, and each connection has its own thread.
  */
 public final class FrameRelay implements Closeable {
 
@@ -59,7 +59,7 @@ public final class FrameRelay implements Closeable {
                     connections.remove(connection);
                 });
             } catch (IOException e) {
-                // The listener was closed, or a client has gone before it was there.
+                // The listener was closed, or a client disconnected at once.
             }
         }
     }

@@ -10,9 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-/**
- * Bytes that are no frame, for which a node has to close the connection as soon as it sees them.
- */
+/** Bytes that are not a valid frame. A node must close the connection as soon as it sees them. */
 public final class MalformedFrame {
 
     private static final int FRAME_BYTES_MAX = 16 << 20;
@@ -30,12 +28,12 @@ public final class MalformedFrame {
         return what;
     }
 
-    /** All of them; not to be changed. */
+    /** Returns the bytes, which the caller must not modify. */
     public byte[] bytes() {
         return bytes;
     }
 
-    /** All that are known: each of these once was a way to take a server's memory, or to make it guess. */
+    /** Returns all known cases. Each one targets a server's memory, or an ambiguity in its parser. */
     public static List<MalformedFrame> all() {
         List<MalformedFrame> all = new ArrayList<>();
         for (int length : new int[] {0, 3, -1, Integer.MIN_VALUE, Integer.MAX_VALUE, FRAME_BYTES_MAX - 3}) {
@@ -55,7 +53,7 @@ public final class MalformedFrame {
         return all;
     }
 
-    /** A frame once for each of its bytes, each time with that byte changed to another one by chance. */
+    /** Returns one copy of the frame per byte, with that byte changed at random. */
     public static List<byte[]> mutationsOf(RemotingCommand command, Random random) {
         byte[] frame = RemotingFrameCodec.encode(command);
         List<byte[]> mutations = new ArrayList<>();

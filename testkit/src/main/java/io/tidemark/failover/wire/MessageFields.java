@@ -4,8 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
 /**
- * The fields of a message between nodes, written as they write it but without its class: the name and the value of one after the
- * other, as plain values of Hessian 2.
+ * The fields of a message between nodes, in the wire format but without the message's class: each name and value in turn, as plain values of Hessian 2.
  *
  * <pre>
  * string 'S' length:2 ASCII; long 'L' 8 bytes; bytes 'B' length:2 bytes

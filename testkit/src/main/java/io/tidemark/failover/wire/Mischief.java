@@ -3,7 +3,7 @@ package io.tidemark.failover.wire;
 import java.time.Duration;
 import java.util.Random;
 
-/** What becomes of requests on their way, and how often each thing did. Any thread may ask. */
+/** Chooses the faults for requests in transit, and counts them. Thread-safe. */
 public final class Mischief {
 
     private static final int DELAYED_ONE_IN = 4;
@@ -12,10 +12,10 @@ public final class Mischief {
     private static final int COPIES_MAX = 3;
     private static final int RESPONSE_LOST_ONE_IN = 60;
 
-    /** A client that hears nothing waits for seconds, one whose connection breaks goes on. */
+    /** A lost response stalls a client for seconds, whereas a client continues at once after a broken connection. */
     private static final int SILENT_ONE_IN = 8;
 
-    /** Guarded by this, as all below. */
+    /** Guarded by this, like the fields below. */
     private Random random = new Random(0);
 
     private boolean active;
@@ -28,19 +28,19 @@ public final class Mischief {
     private int responsesLost;
     private int missingResponses;
 
-    /** What becomes of an answer. */
+    /** What happens to a response. */
     enum ResponseFate {
         PASSED_ON,
-        /** The client's connection stays, and it hears nothing. */
+        /** The client's connection stays open, but gets no response. */
         SWALLOWED,
         /** The client's connection ends instead. */
         CONNECTION_ENDED
     }
 
     /**
-     * Of one request.
+     * The faults for one request.
      *
-     * @param copies how often it reaches nodes
+     * @param copies how many times it reaches a node
      * @param elsewhere whether all copies but the first go to other nodes
      */
     record Fate(Duration delay, int copies, boolean elsewhere, ResponseFate response) {
@@ -52,7 +52,7 @@ public final class Mischief {
         }
     }
 
-    /** From now on, by chance from this seed; counts begin at 0. */
+    /** Starts to inject random faults from this seed, and resets the counts. */
     public synchronized void begin(long seed) {
         active = true;
         random = new Random(seed);
@@ -64,12 +64,12 @@ public final class Mischief {
         missingResponses = 0;
     }
 
-    /** No request that comes from now on meets anything. */
+    /** Stops injecting faults into new requests. */
     public synchronized void end() {
         active = false;
     }
 
-    /** Requests of which one that came later, of any client, reached its node earlier. */
+    /** Returns the number of requests that a later request, of any client, overtook. */
     public synchronized int overtaken() {
         return overtaken;
     }
@@ -79,17 +79,17 @@ public final class Mischief {
         return repeated;
     }
 
-    /** Answers that came from a node and never reached their client. */
+    /** Returns the number of responses that a node sent and its client never received. */
     public synchronized int responsesLost() {
         return responsesLost;
     }
 
-    /** Copies that no node has answered in the time in which it must. */
+    /** Returns the number of copies that got no response within the node's deadline. */
     public synchronized int missingResponses() {
         return missingResponses;
     }
 
-    /** For people: all that was done. */
+    /** Describes all faults that were injected. */
     @Override
     public synchronized String toString() {
         return "%d requests delayed, %d overtaken, %d repeated, %d of them through another node, %d answers lost"
@@ -120,7 +120,7 @@ public final class Mischief {
         return ++arrived;
     }
 
-    /** A request goes on to its node. */
+    /** Records that a request is forwarded to its node. */
     synchronized void handedOn(long number) {
         overtaken += number < newestHandedOn ? 1 : 0;
         newestHandedOn = Math.max(newestHandedOn, number);

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients that send a request over and over, as long as the node takes it, and never read an answer. A thread of their own
- * sends; one that the node cuts off stays so.
+ * Clients that repeat a request for as long as the node accepts data, and never read a response. A separate thread sends. A
+ * client that the node disconnects does not reconnect.
  */
 public final class NeverReading implements AutoCloseable {
 
-    /** What the kernel keeps for this side, so that most of what waits is at the node's. */
+    /** A small local receive buffer, so that most pending data waits in the node. */
     private static final int RECEIVE_BUFFER_BYTES = 1 << 16;
 
-    /** Nothing taken for so long is taken for nothing more. */
+    /** A node that has accepted no data for this long has stopped reading. */
     private static final Duration STALLED = Duration.ofSeconds(1);
 
     private final ByteBuffer frame;
@@ -30,7 +30,7 @@ public final class NeverReading implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "never-reading");
     private volatile boolean closed;
 
-    /** The thread's alone, but for reading. */
+    /** Written only by the sending thread. */
     private final AtomicLong bytesTaken = new AtomicLong();
 
     /** One connection, and how far its present frame is sent. */
@@ -50,12 +50,12 @@ public final class NeverReading implements AutoCloseable {
         thread.start();
     }
 
-    /** What the node, and the kernel for it, has taken of all of them so far. */
+    /** Returns the number of bytes that the node and its kernel have accepted from all clients. */
     public long bytesTaken() {
         return bytesTaken.get();
     }
 
-    /** Waits until the node takes no more of any of them. */
+    /** Waits until the node has stopped reading from all clients. */
     public void awaitStalled() {
         long[] before = {-1};
         await("clients that never read are not read either")
@@ -79,7 +79,7 @@ public final class NeverReading implements AutoCloseable {
         }
     }
 
-    /** Sends as much as goes; false when the node has cut it off. */
+    /** Sends as much as possible. Returns false if the node has closed the connection. */
     private boolean send(Client client) {
         try {
             long sent = client.connection().write(client.pending());

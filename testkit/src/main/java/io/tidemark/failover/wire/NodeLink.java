@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A connection to one node on which requests find their answers, whatever opaques their senders gave them: also when the
- * same frame is sent twice. Any thread may send; a thread of its own reads.
+ * A connection to one node that matches responses to requests, whatever opaques their senders chose, even if a frame is sent
+ * twice. Any thread may send; a separate thread reads.
  */
 public final class NodeLink implements Closeable {
 
@@ -38,7 +38,7 @@ public final class NodeLink implements Closeable {
         return link;
     }
 
-    /** Sends a request behind those that were sent before. Its answer fails when the connection ends first. */
+    /** Sends a request after the earlier ones. The future fails if the connection ends first. */
     public CompletableFuture<Frame> send(Frame request) {
         int opaque = opaques.incrementAndGet();
         CompletableFuture<Frame> response = new CompletableFuture<>();
@@ -51,7 +51,7 @@ public final class NodeLink implements Closeable {
             response.completeExceptionally(e);
         }
         if (ended) {
-            failAll(); // it may have ended before this request waited
+            failAll(); // the connection may have ended before this request was registered
         }
         return response;
     }

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Connections over which batches are committed as fast as the kernel takes them, whatever was answered to those before.
- * Each has a thread that sends and one that counts answers; the thread that made it ends it.
+ * Connections that commit batches as fast as the kernel accepts them, whatever the responses are. Each has one thread that
+ * sends and one that counts responses. The thread that created this object closes it.
  */
 public final class PipelinedCommits implements AutoCloseable {
 
@@ -23,12 +23,12 @@ public final class PipelinedCommits implements AutoCloseable {
     private final List<RawClient> clients = new ArrayList<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Guarded by this: how often each code was answered. */
+    /** The number of responses with each code. Guarded by this. */
     private final Map<Integer, Long> responses = new TreeMap<>();
 
     private volatile boolean closed;
 
-    /** Begins at once, on so many connections to these nodes in turn. */
+    /** Starts at once, with the connections spread over these nodes. */
     public PipelinedCommits(List<ClusterNode> nodes, int connections) throws IOException {
         for (int i = 0; i < connections; i++) {
             RawClient client = WireRequests.connect(nodes.get(i % nodes.size()));
@@ -39,12 +39,12 @@ public final class PipelinedCommits implements AutoCloseable {
         }
     }
 
-    /** How often each code was answered so far. */
+    /** Returns the number of responses with each code so far. */
     public synchronized Map<Integer, Long> responses() {
         return new TreeMap<>(responses);
     }
 
-    /** How many batches were answered with this code so far. */
+    /** Returns the number of responses with this code so far. */
     public synchronized long responses(int code) {
         return responses.getOrDefault(code, 0L);
     }
@@ -67,7 +67,7 @@ public final class PipelinedCommits implements AutoCloseable {
                         RequestCode.COMMIT_OFFSETS, batch.build().encode())));
             }
         } catch (IOException e) {
-            // closed, by this side or by the node; the answers tell how far it came
+            // closed by either side; the counts show how far it got
         }
     }
 

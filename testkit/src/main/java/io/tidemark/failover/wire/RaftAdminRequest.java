@@ -7,10 +7,10 @@ import java.io.ByteArrayOutputStream;
 import java.util.List;
 
 /**
- * A request of JRaft's administration, as its CliService sends it to a node's raft port.
+ * A JRaft admin request, as its CliService sends it to a node's Raft port.
  *
- * @param what it asks for, for people
- * @param className chooses its processor
+ * @param what a description for reports
+ * @param className selects the request's processor
  * @param fields the message's fields 1, 2, ..., each a string
  */
 public record RaftAdminRequest(String what, String className, List<String> fields) {
@@ -21,7 +21,7 @@ public record RaftAdminRequest(String what, String className, List<String> field
 
     private static final String CLASSES = "com.alipay.sofa.jraft.rpc.CliRequests$";
 
-    /** All that there are, to a node of this group; {@code other} is whom they are about. */
+    /** Returns all admin requests for a node of this group. They concern the node {@code other}. */
     public static List<RaftAdminRequest> all(String group, ClusterNode asked, ClusterNode other) {
         String self = asked.raftAddress();
         String peer = other.raftAddress();

@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A stranger at the port between nodes, with nothing but bytes: frames of bolt's second protocol in its first version.
+ * An unauthenticated client of the Raft port. It writes raw frames of bolt's protocol 2, version 1.
  *
  * <pre>
  * request   2  1  type  code:2  1  id:4  codec  0  timeout:4  classLength:2  headerLength:2  contentLength:4  class  content
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class RaftPortClient implements AutoCloseable {
 
-    /** How bolt calls Hessian, its only serialization; a class of its own choice overrides it. */
+    /** Bolt's id for Hessian, its only built-in serialization. A custom serializer for a class overrides it. */
     public static final int HESSIAN = 1;
 
     private static final int REQUEST_HEADER_BYTES = 24;
@@ -35,11 +35,11 @@ public final class RaftPortClient implements AutoCloseable {
     private final DataInputStream in;
 
     /**
-     * What a request was answered with.
+     * The response to a request.
      *
-     * @param status 0 when a processor answered
-     * @param className of what it answered
-     * @param content its bytes, one as a character
+     * @param status 0 if a processor responded
+     * @param className the response's class
+     * @param content its bytes, one per character
      */
     public record Answer(int status, String className, String content) {
 
@@ -65,11 +65,11 @@ public final class RaftPortClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request and waits for its answer.
+     * Sends a request and waits for its response.
      *
-     * @param className of the request; it chooses who processes it
-     * @param content whatever it is said to be
-     * @throws java.io.EOFException the node has closed the connection instead
+     * @param className the request's class, which selects its processor
+     * @param content any bytes, whatever the class is
+     * @throws java.io.EOFException if the node closes the connection instead
      */
     public Answer call(String className, int codec, byte[] content) throws IOException {
         byte[] name = className.getBytes(UTF_8);

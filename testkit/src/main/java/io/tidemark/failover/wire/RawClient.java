@@ -12,7 +12,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 
-/** A blocking socket that speaks frames, or whatever bytes a test wants. */
+/** A blocking socket that sends frames or arbitrary bytes. */
 public final class RawClient implements AutoCloseable {
 
     private static final int RESPONSE_MILLIS_MAX = 20_000;
@@ -30,7 +30,7 @@ public final class RawClient implements AutoCloseable {
         return over(socket);
     }
 
-    /** Over a connection that stands; it is closed with the client. */
+    /** Wraps an open connection, which is closed with the client. */
     public static RawClient over(Socket socket) throws IOException {
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(RESPONSE_MILLIS_MAX);
@@ -66,7 +66,7 @@ public final class RawClient implements AutoCloseable {
         socket.shutdownOutput();
     }
 
-    /** Takes and forgets what comes, until the server ends the connection; how many bytes came. */
+    /** Discards input until the server closes the connection, and returns the number of bytes. */
     public long awaitClosed() throws IOException {
         long bytes = 0;
         try {

@@ -14,12 +14,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's connection, and those to nodes on which its requests go on. An answer is passed on when all copies of its
- * request were answered: a copy that came later than what the client does next would be a commit of its own, behind it.
+ * One client's connection, and the connections that forward its requests to nodes. A response is forwarded only when all
+ * copies of its request have a response. A copy that arrived after the client's next request would be a separate, later
+ * commit.
  */
 final class RelayedConnection implements Closeable {
 
-    /** Longer than the 3 s in which a node answers everything. */
+    /** Longer than the 3 s within which a node responds to every request. */
     private static final long RESPONSE_SECONDS = 20;
 
     private final Socket client;
@@ -37,7 +38,7 @@ final class RelayedConnection implements Closeable {
         this.mischief = mischief;
     }
 
-    /** Hands on requests until the client or its node ends the connection. */
+    /** Forwards requests until the client or its node closes the connection. */
     void relay() {
         try (DataInputStream in = new DataInputStream(new BufferedInputStream(client.getInputStream()))) {
             openLinks();
@@ -54,7 +55,7 @@ final class RelayedConnection implements Closeable {
                 }
             }
         } catch (IOException e) {
-            close(); // the client has gone, or its node is not there
+            close(); // the client has disconnected, or its node is down
         }
     }
 
@@ -129,7 +130,7 @@ final class RelayedConnection implements Closeable {
         try {
             closeable.close();
         } catch (IOException e) {
-            // It is gone, as it should be.
+            // The connection is closed, as intended.
         }
     }
 }

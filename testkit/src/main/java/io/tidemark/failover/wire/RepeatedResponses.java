@@ -6,10 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The answers to all copies of one request, and which of them says of all copies what is true of one request.
+ * Combines the responses to all copies of one request into the response that describes them as one request.
  *
- * <p>When one outcome is unknown, nobody knows the whole. Otherwise the request was carried out for the first time at
- * the least revision, and each copy after that changed nothing; and if all were refused, nothing was done.
+ * <p>If any outcome is unknown, so is the whole. Otherwise the request first took effect at the least revision, and later
+ * copies changed nothing. If all copies were rejected, nothing was done.
  */
 final class RepeatedResponses {
 

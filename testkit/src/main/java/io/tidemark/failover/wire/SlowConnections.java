@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Connections that send one byte of a good frame each second, beginning again at its end, until the node cuts them off.
- * A thread of their own sends; the thread that made them opens and closes them.
+ * Connections that send one byte of a valid frame per second, and repeat the frame until the node disconnects them. A
+ * separate thread sends. The thread that created this object opens and closes them.
  */
 public final class SlowConnections implements AutoCloseable {
 
@@ -27,14 +27,14 @@ public final class SlowConnections implements AutoCloseable {
     private long bytesSent;
     private boolean closed;
 
-    /** @param request never comes to its end before a node that cuts slow frames off is tired of it */
+    /** @param request so long that the node's timeout for slow frames ends before it is complete */
     public SlowConnections(RemotingCommand request) {
         this.frame = RemotingFrameCodec.encode(request);
         thread.setDaemon(true);
         thread.start();
     }
 
-    /** Opens so many more, to these nodes in turn. */
+    /** Opens {@code count} more connections, spread over these nodes. */
     public void open(List<ClusterNode> nodes, int count) throws IOException {
         for (int i = 0; i < count; i++) {
             ClusterNode node = nodes.get(i % nodes.size());
@@ -47,7 +47,7 @@ public final class SlowConnections implements AutoCloseable {
         }
     }
 
-    /** Waits until the nodes have cut all off, or the time is up. */
+    /** Waits until the nodes have closed all connections, or the timeout ends. */
     public synchronized void awaitCutOff(Duration atMost) throws InterruptedException {
         long until = System.nanoTime() + atMost.toNanos();
         while (!open.isEmpty() && System.nanoTime() < until) {
@@ -55,7 +55,7 @@ public final class SlowConnections implements AutoCloseable {
         }
     }
 
-    /** How many the nodes have cut off so far. */
+    /** Returns the number of connections that the nodes have closed. */
     public synchronized int cutOff() {
         return cutOff;
     }
@@ -90,7 +90,7 @@ public final class SlowConnections implements AutoCloseable {
                     return false;
                 }
             } catch (IOException e) {
-                // reset by the node, which is a way to cut it off
+                // a reset by the node also counts as a disconnection
             }
             cutOff++;
             close(connection);

@@ -21,7 +21,7 @@ public final class WireRequests {
 
     private final AtomicInteger opaques = new AtomicInteger();
 
-    /** A new connection that speaks frames, or whatever bytes; the caller closes it. */
+    /** Opens a raw connection to the node. The caller closes it. */
     public static RawClient connect(ClusterNode node) throws IOException {
         return RawClient.connect(
                 new InetSocketAddress(node.address().host(), node.address().port()));
@@ -56,7 +56,7 @@ public final class WireRequests {
                         .encode());
     }
 
-    /** A linearizable one. */
+    /** Returns a linearizable query. */
     public RemotingCommand query(PositionKey key) {
         return query(key, Consistency.LINEARIZABLE);
     }
@@ -70,7 +70,7 @@ public final class WireRequests {
                         .toFields());
     }
 
-    /** A linearizable one. */
+    /** Returns a linearizable batch query. */
     public RemotingCommand queryBatch(PositionKey... keys) {
         QueryOffsetsBody.Builder body = QueryOffsetsBody.builder();
         for (PositionKey key : keys) {
