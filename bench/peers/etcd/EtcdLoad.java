@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
 /**
- * Puts of etcd by jetcd, each to one of 8,000 keys. Arguments: puts under way, seconds of warm-up, seconds that count,
- * the leader's endpoint.
+ * Sends puts to etcd through jetcd, each to one of 8,000 keys. Arguments: puts in flight, seconds of warm-up, seconds to
+ * measure, the leader's endpoint.
  */
 public final class EtcdLoad {
 

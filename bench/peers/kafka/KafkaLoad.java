@@ -19,8 +19,8 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Consumers of Kafka that commit an offset each, again and again, with commitSync: one OffsetCommit under way on each
- * connection. Arguments: consumers, seconds of warm-up, seconds that count, brokers.
+ * Kafka consumers that each repeat commitSync of one offset, so each connection has one OffsetCommit in flight. Arguments:
+ * consumers, seconds of warm-up, seconds to measure, brokers.
  */
 public final class KafkaLoad {
 
@@ -69,7 +69,7 @@ public final class KafkaLoad {
         }
     }
 
-    /** A consumer may be used by one thread only, and so has one. */
+    /** A Kafka consumer is not thread-safe, so each has its own thread. */
     private static final class Consumer {
 
         private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Puts of RheaKV by its own client, which batches them, each to one of 8,000 keys. Arguments: puts under way, seconds of
- * warm-up, seconds that count, addresses.
+ * Sends puts to RheaKV through its own client, which batches them, each to one of 8,000 keys. Arguments: puts in flight,
+ * seconds of warm-up, seconds to measure, addresses.
  */
 public final class RheaKvLoad {
 

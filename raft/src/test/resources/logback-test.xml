@@ -4,7 +4,7 @@
             <pattern>%d{HH:mm:ss.SSS} %-5level [%thread] %logger{20} %msg%n%ex{3}</pattern>
         </encoder>
     </appender>
-    <!-- Tests injure what they test; what the classes say about it is expected. -->
+    <!-- Tests inject faults, so the warnings about them are expected. -->
     <root level="OFF">
         <appender-ref ref="console"/>
     </root>

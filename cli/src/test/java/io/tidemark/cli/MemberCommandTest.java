@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code member} and {@code leader}, with nodes that answer as they are told. */
+/** Tests {@code member} and {@code leader} with scripted nodes. */
 class MemberCommandTest {
 
     private final Leader leader = new Leader();
@@ -244,7 +244,7 @@ class MemberCommandTest {
         assertThat(leader.changes()).hasSize(1);
     }
 
-    /** Says that it leads, and answers every other request than that for its status with the next step. */
+    /** Reports being leader, and responds to every request other than status with the next step. */
     private static final class Leader implements AutoCloseable {
 
         private final Queue<Behaviour> steps = new ArrayDeque<>();

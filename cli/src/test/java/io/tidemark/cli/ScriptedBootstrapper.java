@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Founds nothing: the settings file is called as what its node's directory holds, {@code empty}, {@code used} or {@code
- * founded}, {@code opposed} when something speaks against it, or {@code finished} when an earlier founding had been
- * interrupted there. The new cluster is called after what it was founded with, and after the reason.
+ * A fake bootstrapper. The settings file's name selects the state of the node's directory: {@code empty}, {@code used},
+ * {@code founded}, {@code opposed} (there is an objection) or {@code finished} (an earlier bootstrap was interrupted). The
+ * new cluster is named after its source and the reason.
  */
 public final class ScriptedBootstrapper implements ClusterFounder {
 

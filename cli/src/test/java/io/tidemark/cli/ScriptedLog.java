@@ -7,7 +7,7 @@ import io.tidemark.core.offset.ChangeKind;
 import java.io.IOException;
 import java.util.List;
 
-/** A log of three entries, the second of them damaged, in the directory {@code good} or {@code damaged}; none elsewhere. */
+/** A log of three entries in the directories {@code good} and {@code damaged}; in the latter the second entry is corrupt. */
 public final class ScriptedLog implements StoppedLog {
 
     @Override

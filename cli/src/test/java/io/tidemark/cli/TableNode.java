@@ -142,13 +142,13 @@ public final class TableNode implements AutoCloseable {
         afterCommit = event;
     }
 
-    /** What happens right before a read of named positions is answered, the one after so many others. */
+    /** Runs an event just before the response to a read of named positions, after {@code reads} other reads. */
     synchronized void beforeRead(int reads, Runnable event) {
         readsBefore = reads;
         beforeRead = event;
     }
 
-    /** After so many successes requests with this code fail. */
+    /** Makes requests with this code fail after the given number of successes. */
     synchronized void fail(int code, int successes, ErrorKind kind) {
         failingCode = code;
         successesBefore = successes;

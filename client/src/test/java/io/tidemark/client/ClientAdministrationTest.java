@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Reads and administrative requests, as they are sent and answered. */
+/** Tests the requests and responses of reads and administration. */
 @Timeout(60)
 class ClientAdministrationTest {
 
@@ -345,7 +345,7 @@ class ClientAdministrationTest {
         }
     }
 
-    /** As request 15 is answered, and as the client's own frames are. */
+    /** Covers the response to request 15, and to the client's own requests. */
     @ParameterizedTest
     @CsvSource({"0", "1"})
     void heldPositionFailsTheCommitWhateverTheResponseCode(int code) throws Exception {

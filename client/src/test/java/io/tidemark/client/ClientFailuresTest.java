@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a client makes of refusals, lost answers and silence: what it tries again, and what it tells. */
+/** Tests what the client retries and what it reports after rejections, lost responses and timeouts. */
 @Timeout(60)
 class ClientFailuresTest {
 

@@ -232,7 +232,7 @@ class ClientRoutingTest {
         }
     }
 
-    /** An address that answers to no attempt to connect, as that of a host without power. */
+    /** An address that never responds to a connection attempt, like a host without power. */
     private static final class SwitchedOff implements AutoCloseable {
 
         /** More than a listener with the shortest queue takes; to all others it is silent. */
@@ -263,7 +263,7 @@ class ClientRoutingTest {
         }
     }
 
-    /** A leader that answers for its status once, and then nothing more. */
+    /** A leader that responds to one status request, and then to nothing. */
     private static final class FallingSilent implements AutoCloseable {
 
         private final ScriptedMember status = new ScriptedMember("n1");

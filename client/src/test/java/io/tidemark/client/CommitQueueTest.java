@@ -292,8 +292,8 @@ class CommitQueueTest {
     }
 
     /**
-     * Whatever is refused, lost and sent again: a table that applies what arrives never sees an older value later, nor one
-     * whose caller was told that it will not be committed.
+     * Whatever is rejected, lost and resent, a table that applies what arrives never sees an older value later, nor a value
+     * whose caller received a definite error.
      */
     @Test
     void noPositionMovesBackWhateverTheFrameOutcomes() {
@@ -472,7 +472,7 @@ class CommitQueueTest {
         return waiter;
     }
 
-    /** A commit that is under way, as are all that waited. */
+    /** Returns a commit that is in flight, as are all that waited. */
     private CommitFrame frame(String position, RemotingChannel connection) {
         add(position);
         return taken(connection, 0);

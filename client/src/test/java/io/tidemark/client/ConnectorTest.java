@@ -31,7 +31,7 @@ class ConnectorTest {
         }
     }
 
-    /** Asks a name server that never answers. */
+    /** A resolver whose name server never responds. */
     private static final class SilentNames extends AddressResolverGroup<InetSocketAddress> {
 
         @Override

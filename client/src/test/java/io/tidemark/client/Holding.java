@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** A member that keeps its answers to itself until it is told to give them. */
+/** A member that withholds its responses until it is released. */
 final class Holding {
 
     private record Held(RemotingCommand request, Peer peer) {}
@@ -27,7 +27,7 @@ final class Holding {
         await(requests + " requests").until(() -> held.size() >= requests);
     }
 
-    /** Commits all, and everything from now on, unless the test has told the member otherwise meanwhile. */
+    /** Commits everything from now on, unless the test has changed the member's behavior meanwhile. */
     void release() throws IOException {
         member.doesInsteadOf(holding, member::commit);
         for (Held next = held.poll(); next != null; next = held.poll()) {

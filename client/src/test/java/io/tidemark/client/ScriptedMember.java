@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** A member of a cluster on loopback: says who leads, and does with all else what the test wants. */
+/** A cluster member on loopback that reports the leader, and handles all other requests as the test scripts. */
 final class ScriptedMember implements AutoCloseable {
 
     private final String name;
@@ -67,7 +67,7 @@ final class ScriptedMember implements AutoCloseable {
         behaviour = next;
     }
 
-    /** Does the next thing, unless it was told to do something else than {@code before}. */
+    /** Switches to the next behavior, if the current one is still {@code before}. */
     synchronized void doesInsteadOf(Behaviour before, Behaviour next) {
         if (behaviour == before) {
             behaviour = next;

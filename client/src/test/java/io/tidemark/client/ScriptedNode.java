@@ -17,7 +17,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A node on loopback that answers as a test wants; one thread for each connection. */
+/** A node on loopback with scripted responses, and one thread per connection. */
 public final class ScriptedNode implements AutoCloseable {
 
     /** What the node does with a request. */
@@ -40,7 +40,7 @@ public final class ScriptedNode implements AutoCloseable {
         start("accept", this::accept);
     }
 
-    /** A node that answers every request with this error. */
+    /** Returns a node that responds to every request with this error. */
     public static ScriptedNode failing(ErrorKind kind, String remark) {
         return new ScriptedNode((request, peer) -> peer.send(RemotingCommand.response(
                 request, kind.code(), remark, AnswerHeader.error(kind).toFields())));

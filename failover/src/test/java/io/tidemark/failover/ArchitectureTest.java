@@ -11,7 +11,7 @@ import com.tngtech.archunit.lang.ArchRule;
 @AnalyzeClasses(packages = "io.tidemark.failover", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 
-    /** A saved history is judged without a cluster, a network or a client. */
+    /** A saved history is checked without a cluster, a network or a client. */
     @ArchTest
     static final ArchRule historyDependsOnlyOnCore = classes()
             .that()

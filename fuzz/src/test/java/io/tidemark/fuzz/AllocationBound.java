@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Holds what reading some bytes allocates against a bound, so that no few bytes can take a node's memory. */
 public final class AllocationBound {
 
-    /** Ten times what refusing a bad input takes under Jazzer, whose hooks allocate too. */
+    /** Ten times what rejecting a bad input allocates under Jazzer, whose hooks allocate too. */
     private static final long BYTES_FIXED = 1 << 20;
 
     private static final long BYTES_PER_INPUT_BYTE = 256;
@@ -20,7 +20,7 @@ public final class AllocationBound {
     /**
      * Reads an input.
      *
-     * @param reading is done anew when it allocates too much, since the first time may load classes
+     * @param reading is repeated if it allocates too much, because the first run may load classes
      */
     public static <T extends @Nullable Object> T hold(byte[] input, Supplier<T> reading) {
         long bytesMax = BYTES_FIXED + BYTES_PER_INPUT_BYTE * input.length;

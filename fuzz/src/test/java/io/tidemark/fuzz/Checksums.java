@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/** Gives inputs the checksum that they need, without which a fuzzer would see little but the refusal of a wrong one. */
+/** Gives inputs a correct checksum. Otherwise a fuzzer would rarely get past the checksum's verification. */
 public final class Checksums {
 
     private Checksums() {}

@@ -13,7 +13,7 @@ final class BillingConsumer {
     static final MessageQueue Q1 = new MessageQueue("orders", "broker-a", 1);
     static final PositionKey KEY0 = PositionKey.of("broker-a", "orders", "billing", 0);
 
-    /** What {@link ScriptedOffsets} tells of a commit, but for the offset at its end. */
+    /** What {@link ScriptedOffsets} records for a commit, without the offset at its end. */
     static final String COMMIT0 = "commit orders@billing@broker-a 0 = ";
 
     static final String COMMIT1 = "commit orders@billing@broker-a 1 = ";

@@ -33,7 +33,7 @@ final class Consumed {
         return bodies.stream().collect(Collectors.toSet());
     }
 
-    /** Waits until there are so many. */
+    /** Waits until there are {@code count} messages. */
     void await(int count) {
         Awaitility.await("consumed " + count).atMost(ClusterNode.PATIENCE).until(() -> bodies.size() >= count);
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsumerShutdownTest {
 
-    /** A consumer whose methods look who calls. */
+    /** A consumer whose methods record their caller. */
     private static final class Looking extends DefaultLitePullConsumerImpl {
 
         private boolean seen;

@@ -57,7 +57,7 @@ class PersistTest {
         assertThat(cluster.takeAsked()).containsExactly(COMMIT1 + 20);
     }
 
-    /** One that assigns queues to itself tells nobody which it gives up, and has to ask when it takes one again. */
+    /** A consumer that assigns its own queues does not report giving one up, and must query when it takes one again. */
     @Test
     void aQueueThatIsNoLongerNamedIsForgottenOnceTheClusterHasItsOffset() {
         store.updateOffset(Q1, 20, false);

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /**
- * Threads that consume, and one that persists, while the cluster refuses at random: offsets never go back, and in the end
- * the cluster has the last of each queue. Replay with {@code -Dtidemark.test.seed=N}, as far as threads allow.
+ * Several threads consume and one persists, while the cluster rejects commits at random. Offsets must never go back, and the
+ * cluster must end with the last offset of each queue. Replay with {@code -Dtidemark.test.seed=N}, as far as threads allow.
  */
 class RandomOffsetsTest {
 
@@ -42,7 +42,7 @@ class RandomOffsetsTest {
     private static final int CONSUMERS = 3;
     private static final int PERSISTS = 300;
 
-    /** Answers in order, as the client does for one position, on a thread of its own. */
+    /** Responds in order, as the client does for one position, on its own thread. */
     private static final class FickleOffsets implements ClusterOffsets {
 
         private final Map<PositionKey, Long> table = new ConcurrentHashMap<>();
@@ -130,7 +130,7 @@ class RandomOffsetsTest {
             }
             for (int i = 0; i < PERSISTS; i++) {
                 store.persistAll(mqs);
-                // As far apart as the answers are late.
+                // Paces the commits by the delay of the responses.
                 cluster.network.submit(() -> {}).get();
             }
             persisted.set(true);

@@ -320,7 +320,7 @@ class RealConsumersTest {
         consumer.getDefaultMQPushConsumerImpl().persistConsumerOffset();
     }
 
-    /** Sends so many messages with different bodies, to all queues in turn. */
+    /** Sends {@code count} messages with different bodies, to all queues in turn. */
     private static List<String> send(String topic, String prefix, int count) throws Exception {
         DefaultMQProducer producer = new DefaultMQProducer("producer");
         producer.setNamesrvAddr(rocketMq.nameServerAddress());

@@ -14,10 +14,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster that answers as a test says: at once, unless it is to keep commits waiting. */
+/** A scripted cluster. It responds at once, unless the test keeps commits waiting. */
 final class ScriptedOffsets implements ClusterOffsets {
 
-    /** A commit without an answer. */
+    /** A commit in flight. */
     record Waiting(Position position, CompletableFuture<Long> result) {}
 
     final Map<PositionKey, Long> table = new ConcurrentHashMap<>();
@@ -92,17 +92,17 @@ final class ScriptedOffsets implements ClusterOffsets {
         return offset;
     }
 
-    /** Refuses the next commits at once, one each; what no cluster answers is thrown. */
+    /** Rejects the next commits at once, one per exception. An exception that no cluster would return is thrown. */
     synchronized void reject(Exception... why) {
         rejections.addAll(List.of(why));
     }
 
-    /** Answers no commit until it is told. */
+    /** Withholds the responses to commits until further notice. */
     synchronized void keepWaiting() {
         keepWaiting = true;
     }
 
-    /** Answers the commits that wait, and those to come. */
+    /** Acknowledges the waiting commits and all later ones. */
     void respond() {
         for (Waiting each : release()) {
             table.put(each.position().key(), each.position().offset());
@@ -110,12 +110,12 @@ final class ScriptedOffsets implements ClusterOffsets {
         }
     }
 
-    /** Refuses the commits that wait, and takes those to come. */
+    /** Rejects the waiting commits, and accepts later ones. */
     void respond(TidemarkException rejection) {
         release().forEach(each -> each.result().completeExceptionally(rejection));
     }
 
-    /** Refuses the commit that has waited for longest; the others wait on. */
+    /** Rejects the oldest waiting commit. The others keep waiting. */
     void respondToFirst(TidemarkException rejection) {
         takeFirst().result().completeExceptionally(rejection);
     }

@@ -210,7 +210,7 @@ class TidemarkOffsetStoreTest {
     void nothingIsSentWhileThePositionIsTakenOver() {
         cluster.table.put(KEY0, 4L);
         store.updateOffset(Q0, 90, false);
-        // The cluster has let the reset go, but its answer is still on its way.
+        // The cluster has released the reset, but its response is still in flight.
         cluster.duringRead(() -> {
             store.persist(Q0);
             store.persistAll(Set.of(Q0));

@@ -2,7 +2,7 @@ package io.tidemark.server;
 
 import io.tidemark.server.StoreFactory.OpenStore;
 
-/** A process like a node's, with a store that does nothing; tells what happens to it on its standard output. */
+/** A process like a node's, with a store that does nothing. It prints its events to standard output. */
 final class SignalledNode {
 
     private SignalledNode() {}

@@ -4,7 +4,7 @@ import io.tidemark.client.ServerAddress;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** A server as the command line names it. */
+/** Parses a server address on the command line. */
 final class AddressConverter implements ITypeConverter<ServerAddress> {
 
     @Override

@@ -20,8 +20,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The load's threads, and connections that they serve, with TLS or without: epoll where there is Linux, else the JDK's
- * selectors.
+ * The load's event loops and their connections, with or without TLS. Uses epoll on Linux, and the JDK's selectors elsewhere.
  */
 final class ClientLoops implements AutoCloseable {
 
@@ -40,9 +39,9 @@ final class ClientLoops implements AutoCloseable {
     }
 
     /**
-     * Connects.
+     * Connects to a server.
      *
-     * @throws IOException when nobody listens there
+     * @throws IOException if the connection fails
      */
     Channel connect(ServerAddress server, ChannelHandler handler) throws IOException, InterruptedException {
         var connecting = new Bootstrap()

@@ -10,10 +10,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.Recorder;
 
-/**
- * How long answers took, in microseconds, and which were errors. Any thread records, and never waits for the one that
- * takes.
- */
+/** Records response times in microseconds, and errors. Thread-safe; recording never waits for a reader. */
 final class Latencies {
 
     private static final long MICROS_MAX = 600_000_000;
@@ -34,22 +31,22 @@ final class Latencies {
         return new Histogram(MICROS_MAX, DIGITS);
     }
 
-    /** An answer as it was hoped for. */
+    /** Records a successful response. */
     void completed(RequestKind kind, long nanos) {
         recorderOf(kind).recordValue(Math.min(MICROS_MAX, Math.max(0, nanos / NANOS_OF_MICRO)));
     }
 
-    /** An answer with another code. */
+    /** Records an error response. */
     void failed(int code) {
         errors.computeIfAbsent(code, unused -> new LongAdder()).increment();
     }
 
-    /** What was recorded of a kind since it was last taken. */
+    /** Returns the latencies of one kind since the previous call. */
     Histogram take(RequestKind kind) {
         return recorderOf(kind).getIntervalHistogram();
     }
 
-    /** How many answers had which code. */
+    /** Returns the number of error responses with each code. */
     SortedMap<Integer, Long> errors() {
         SortedMap<Integer, Long> sums = new TreeMap<>();
         errors.forEach((code, count) -> sums.put(code, count.sum()));

@@ -56,7 +56,7 @@ final class LoadCommand implements Callable<Integer> {
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The property by which the script says that a person watches. */
+    /** The property that the script sets if the output is a terminal. */
     private static final String TERMINAL = "tidemark.terminal";
 
     /** Which nodes the load goes through. */
@@ -197,7 +197,7 @@ final class LoadCommand implements Callable<Integer> {
                 .setExecutionExceptionHandler(LoadCommand::tell);
     }
 
-    /** A server that is not there or breaks is no bug; whatever else escapes is one, and ends with its stack trace. */
+    /** Reports an unreachable or failing server as an error. Any other exception is a bug, and gets a stack trace. */
     private static int tell(Exception failure, CommandLine command, ParseResult parsed) throws Exception {
         if (failure instanceof IOException || failure instanceof TidemarkException) {
             String cause = failure.getCause() == null ? "" : " (" + failure.getCause() + ")";

@@ -15,15 +15,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One connection: keeps so many requests in flight, or sends them at their times, and takes the time of each answer. Its
- * event loop owns it; what others ask of it is done there.
+ * One connection, which keeps a fixed number of requests in flight or sends them on a schedule, and times each response. Its
+ * event loop owns it, and runs the calls of other threads.
  *
- * <p>A request's opaque is the number of the slot that it takes among those in flight. In an open loop its time begins when it
- * was due, not when there was a slot for it.
+ * <p>A request's opaque is the number of its slot among the requests in flight. In an open loop its latency starts when it
+ * was due, not when a slot became free.
  */
 final class LoadConnection extends ByteToMessageDecoder {
 
-    /** Where things stand in an answer with a binary header. */
+    /** Field offsets in a response with a binary header. */
     private static final int TYPE_AT = 4;
 
     private static final int CODE_AT = 8;
@@ -94,7 +94,7 @@ final class LoadConnection extends ByteToMessageDecoder {
         return ended;
     }
 
-    /** Begins with what the plan says. */
+    /** Starts the planned load. */
     void begin() {
         inLoop(() -> {
             phase = Phase.RUNNING;
@@ -237,7 +237,7 @@ final class LoadConnection extends ByteToMessageDecoder {
         }
     }
 
-    /** Those that were due and found no slot have waited so long at least. */
+    /** Records how long the requests that were due and found no slot have waited at least. */
     private void tellUnsent() {
         long now = System.nanoTime();
         for (; plan.intervalNanos() > 0 && dueNanos - now <= 0; dueNanos += plan.intervalNanos()) {

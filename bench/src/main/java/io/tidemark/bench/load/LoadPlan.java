@@ -1,19 +1,18 @@
 package io.tidemark.bench.load;
 
 /**
- * What a load does.
+ * The parameters of a load.
  *
- * @param connections how many, spread over the servers
- * @param inFlight requests that wait for their answer, on each connection, at most
- * @param rate requests a second in sum, whether or not earlier ones were answered (an open loop); 0 sends one whenever
- *     one was answered (a closed loop)
- * @param batchPositions how many positions a batch has
+ * @param connections the number of connections, spread over the servers
+ * @param inFlight the most requests in flight on each connection
+ * @param rate total requests/s regardless of responses (an open loop); 0 sends a request after each response (a closed loop)
+ * @param batchPositions the positions per batch
  * @param groups consumer groups; each belongs to one connection
- * @param queues positions of each group
- * @param consistency of queries, as the wire names it
- * @param warmUpSeconds before anything counts
- * @param seconds that count
- * @param threads of the load itself
+ * @param queues the positions of each group
+ * @param consistency the wire name of the queries' consistency
+ * @param warmUpSeconds the time before the measurement
+ * @param seconds the time to measure
+ * @param threads the load generator's threads
  */
 record LoadPlan(
         int connections,

@@ -14,13 +14,13 @@ import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
 
 /**
- * What a load measured, as its JSON file holds it.
+ * The result of a load, as stored in its JSON file.
  *
- * @param tls whether the servers were spoken to with TLS
+ * @param tls whether the connections used TLS
  * @param begun date and time, UTC
- * @param seconds that counted
- * @param operations by kind, those that were answered in that time
- * @param errors how many answers had which code other than success, warm-up included
+ * @param seconds the measured time
+ * @param operations the operations that completed in that time, by kind
+ * @param errors the number of error responses with each code, including the warm-up
  */
 record LoadResult(
         LoadPlan plan,
@@ -39,11 +39,11 @@ record LoadResult(
     /**
      * Operations of one kind.
      *
-     * @param count how many were answered in the time that counted
-     * @param latency of those, and of all that waited for an answer when it ended, from when a request was due to its answer: in a closed loop it is due when it is sent
-     * @param corrected the same, with what a closed loop leaves out: where an answer took longer than the median, the
-     *     requests that would have been sent meanwhile count as well (HdrHistogram's correction of coordinated omission).
-     *     In an open loop nothing is left out, and it is the same
+     * @param count the number that completed in the measured time
+     * @param latency from when a request was due to its response, including the requests still in flight at the end; in a
+     *     closed loop a request is due when it is sent
+     * @param corrected the same with HdrHistogram's correction for coordinated omission: if a response took longer than the
+     *     median, the requests that would have been sent meanwhile count too. In an open loop it equals {@code latency}
      */
     record Operations(long count, double perSecond, Percentiles latency, Percentiles corrected) {}
 
@@ -93,7 +93,7 @@ record LoadResult(
         return new Operations(count, count / seconds, measured, corrected);
     }
 
-    /** Whether something was answered, and nothing with an error. */
+    /** Returns whether there were responses, and none was an error. */
     boolean isGood() {
         return errors.isEmpty() && operations.values().stream().anyMatch(some -> some.count() > 0);
     }
@@ -102,7 +102,7 @@ record LoadResult(
         JSON.writeValue(file.toFile(), this);
     }
 
-    /** For people, a line each. */
+    /** Returns the result as lines of text. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         operations.forEach((kind, some) -> lines.add(String.format(

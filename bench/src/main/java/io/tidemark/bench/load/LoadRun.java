@@ -18,16 +18,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.HdrHistogram.Histogram;
 
-/**
- * Runs a load: each position is committed once, then a warm-up, which does not count, then what counts. The thread that
- * runs it waits.
- */
+/** Runs a load: commits each position once, warms up, and then measures. It blocks the calling thread. */
 final class LoadRun {
 
-    /** In which the answers to all that is in flight come in, or never. */
+    /** The timeout for the responses to the last requests. */
     private static final int DRAIN_SECONDS_MAX = 30;
 
-    /** In which the positions are made. */
+    /** The timeout for creating the positions. */
     private static final int PREPARE_SECONDS_MAX = 600;
 
     private final LoadPlan plan;
@@ -36,7 +33,7 @@ final class LoadRun {
     private final ProgressLine progress;
     private final Latencies latencies = new Latencies();
 
-    /** @param tls what the connections speak TLS with; empty for connections without it */
+    /** @param tls the connections' TLS context; empty for plain connections */
     LoadRun(LoadPlan plan, List<ServerAddress> servers, Optional<SslContext> tls, ProgressLine progress) {
         this.plan = plan;
         this.servers = List.copyOf(servers);
@@ -73,13 +70,13 @@ final class LoadRun {
             totals.forEach((kind, histogram) -> counts.put(kind, histogram.getTotalCount()));
             connections.forEach(LoadConnection::end);
             await("the last responses are pending", connections, LoadConnection::ended, DRAIN_SECONDS_MAX);
-            add(totals); // those that were not answered in time would otherwise be missing where they matter most
+            add(totals); // the slowest requests would otherwise be missing from the percentiles
             channels.forEach(channel -> channel.close().awaitUninterruptibly());
             return LoadResult.of(plan, servers, tls.isPresent(), begun, seconds, counts, totals, latencies.errors());
         }
     }
 
-    /** Lets so many seconds pass, and adds what each of them brought. */
+    /** Waits for the given seconds, and adds each second's results. */
     private void pass(String phase, int seconds, List<LoadConnection> connections, Map<RequestKind, Histogram> totals)
             throws IOException, InterruptedException {
         for (int second = 1; second <= seconds; second++) {

@@ -1,7 +1,7 @@
 package io.tidemark.bench.load;
 
 /**
- * How many of a hundred requests ask for what; the others are single commits.
+ * The percentages of request kinds. The rest are single commits.
  *
  * @param queriesPercent queries of one position
  * @param batchesPercent commits of several positions

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.SortedMap;
 import org.HdrHistogram.Histogram;
 
-/** What a person sees while the load runs: one line, written over on a terminal, and a line a second elsewhere. */
+/** Shows progress: one line that is overwritten on a terminal, and one line per second elsewhere. */
 final class ProgressLine {
 
     private static final double MICROS_OF_MILLI = 1e3;
@@ -18,7 +18,7 @@ final class ProgressLine {
         this.terminal = terminal;
     }
 
-    /** Shows what one second brought. */
+    /** Shows one second's results. */
     void show(String phase, int second, int seconds, Histogram latencies, SortedMap<Integer, Long> errors) {
         out.printf(
                 Locale.ROOT,

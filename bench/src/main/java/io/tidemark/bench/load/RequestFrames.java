@@ -15,14 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The requests of one connection as frames with binary headers, encoded beforehand, so that what is measured is the
- * server and not the load: only opaque and offset are written into a copy. One thread uses it.
+ * One connection's requests as frames with binary headers. They are encoded in advance so that the server is measured, not
+ * the load generator: only the opaque and the offset are written into a copy. Not thread-safe.
  */
 final class RequestFrames {
 
     private static final String TOPIC = "load";
 
-    /** Offsets grow from here and keep their number of digits, and so a frame its length. */
+    /** Offsets grow from here and keep their number of digits, so frames keep their length. */
     private static final long OFFSET_FIRST = 1_000_000_000L;
 
     private static final long OFFSET_BEYOND = 10 * OFFSET_FIRST;

@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Where benchmarks keep files: in the tree, since the system's temporary directory may be memory, where fsync is free. */
+/**
+ * Benchmarks keep their files in the tree, because the system's temporary directory may be in memory, where fsync is free.
+ */
 final class BenchmarkDirectory {
 
     private BenchmarkDirectory() {}
 
-    /** Makes one of this name; the caller removes it. */
+    /** Creates a directory with this name. The caller deletes it. */
     static Path make(String name) throws IOException {
         Path parent = Machine.tree().resolve("bench").resolve("target");
         return Files.createTempDirectory(Files.createDirectories(parent), name);

@@ -29,8 +29,8 @@ import org.openjdk.jmh.annotations.Threads;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Commits through three processes, which are started by {@code scripts/server}: one connection to the leader, and a
- * thread for each commit in flight. The property {@code tidemark.tree} says where the tree is that was built.
+ * Commits through three nodes started by {@code scripts/server}, with one connection to the leader and one thread per commit
+ * in flight. The property {@code tidemark.tree} names the built tree.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)

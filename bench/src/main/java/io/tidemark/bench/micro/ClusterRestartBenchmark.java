@@ -32,8 +32,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * How long a follower takes from its start until it answers a linearizable query, when it was stopped in order and the
- * others run; and what memory it has then.
+ * Measures how long a cleanly stopped follower takes from its start until it serves a linearizable query, while the other
+ * nodes run, and its memory use then.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -54,7 +54,7 @@ public class ClusterRestartBenchmark {
     @Param({"1000000", "10000000"})
     public int positions = 1;
 
-    /** Of each node, as the JVM takes it. */
+    /** Each node's heap size, as {@code -Xmx} takes it. */
     @Param("1g")
     public String heap = "1g";
 
@@ -63,11 +63,11 @@ public class ClusterRestartBenchmark {
     private @Nullable ClusterNode follower;
     private PositionKey key = new PositionSet(1).keys()[0];
 
-    /** What is told besides the time. */
+    /** Results other than the time. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Memory {
-        /** Of the process that answers, in MiB. */
+        /** The restarted node's resident memory, in MiB. */
         public double residentMebibytes;
     }
 
@@ -119,14 +119,14 @@ public class ClusterRestartBenchmark {
         while (true) {
             try (TidemarkConnection connection = follower().connect()) {
                 long revision = connection.query(key, Consistency.LINEARIZABLE).revision();
-                // JMH adds up what the iterations tell.
+                // JMH sums the values of all iterations.
                 memory.residentMebibytes = follower().residentBytes() / MEBIBYTE / RESTARTS;
                 return revision;
             } catch (TidemarkException e) {
                 if (!follower().isRunning()) {
                     throw new IllegalStateException(follower() + " has ended instead of answering", e);
                 }
-                Thread.sleep(POLL_MILLIS); // not there, or not ready
+                Thread.sleep(POLL_MILLIS); // the node is down or not ready
             }
         }
     }

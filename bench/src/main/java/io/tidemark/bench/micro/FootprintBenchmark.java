@@ -33,7 +33,7 @@ public class FootprintBenchmark {
     @Param({"1000000", "10000000"})
     public int positions = 1;
 
-    /** What is told besides the time. */
+    /** Results other than the time. */
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Footprint {
@@ -43,7 +43,7 @@ public class FootprintBenchmark {
 
     @Benchmark
     public void build(Footprint footprint) {
-        // JMH adds up what the iterations tell.
+        // JMH sums the values of all iterations.
         footprint.bytesPerPosition = bytesPerPosition(positions) / TABLES;
     }
 

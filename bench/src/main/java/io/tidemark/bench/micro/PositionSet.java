@@ -4,7 +4,7 @@ import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowKey;
 
-/** So many positions in rows of eight queues each, numbered from 0. */
+/** A number of positions in rows of eight queues each, numbered from 0. */
 final class PositionSet {
 
     private static final int QUEUES = 8;

@@ -62,7 +62,7 @@ public class SnapshotBenchmark {
         Files.deleteIfExists(directory);
     }
 
-    /** For as long as this takes nothing is applied. */
+    /** No entry is applied while this runs. */
     @Benchmark
     public FrozenOffsets freeze() {
         return table.freeze();

@@ -12,8 +12,8 @@ import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps so many operations under way and takes the time of each, for clients of peers. It stands on nothing but HdrHistogram,
- * so that it fits into any class path. The thread that runs it starts the operations; any thread may complete them.
+ * Keeps a fixed number of operations in flight and times each, for the clients of other systems. It depends only on
+ * HdrHistogram, so that it fits any class path. The calling thread starts the operations; any thread may complete them.
  */
 public final class ClosedLoop {
 
@@ -27,7 +27,7 @@ public final class ClosedLoop {
     private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     private volatile Histogram histogram = histogram();
 
-    /** @param operation begins one, given the number of its slot, of which no other one is under way */
+    /** @param operation starts an operation in the given slot, which has no other operation in flight */
     private ClosedLoop(int inFlight, IntFunction<CompletableFuture<?>> operation) {
         this.inFlight = inFlight;
         this.operation = operation;
@@ -38,11 +38,11 @@ public final class ClosedLoop {
     }
 
     /**
-     * Runs operations for so long before anything counts, and then for so long.
+     * Runs operations for the warm-up, and then for the measured time.
      *
-     * @param inFlight how many are under way
-     * @param operation begins one, given its slot's number from 0 on, of which no other one is under way
-     * @throws IllegalStateException when one failed, or got no response
+     * @param inFlight the number of operations in flight
+     * @param operation starts an operation in the given slot (numbered from 0), which has no other operation in flight
+     * @throws IllegalStateException if an operation failed, or got no response
      */
     public static Speed run(
             int inFlight, Duration warmUp, Duration counted, IntFunction<CompletableFuture<?>> operation)

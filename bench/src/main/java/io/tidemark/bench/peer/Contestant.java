@@ -3,10 +3,10 @@ package io.tidemark.bench.peer;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Something that stores offsets, or does a part of that. One thread uses it: it is started, asked, and closed. */
+/** A system under test: an offset store, or one layer of it. One thread starts, measures and closes it. */
 interface Contestant {
 
-    /** The {@link #durability} of what keeps no commit. */
+    /** The {@link #durability} of a system that stores no commits. */
     String NOTHING_STORED = "nothing is stored";
 
     /** Its name and version, as a table has it. */
@@ -21,21 +21,21 @@ interface Contestant {
     }
 
     /**
-     * Starts all its processes; some take commits a little later, and their loads wait for that.
+     * Starts all its processes. Some systems accept commits only a little later, and their loads wait for that.
      *
-     * @param directory of this start alone
-     * @throws MissingException when it cannot be had here
+     * @param directory used by this start alone
+     * @throws MissingException if the system is not installed
      */
     Running start(Path directory) throws Exception;
 
     /** Measures a started system. */
     interface Load {
 
-        /** Runs the workload for the warm-up, and then for the time that counts. */
+        /** Runs the workload for the warm-up, and then for the measured time. */
         Speed measure(Work work, Duration warmUp, Duration counted) throws Exception;
     }
 
-    /** A started one. */
+    /** A running system. */
     interface Running extends Load, AutoCloseable {
 
         /** Ends all its processes. */

@@ -17,8 +17,8 @@ import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 
 /**
- * Takes frames apart and sends each back as it came, with the code of success: what Netty and this machine can do, and so the
- * limit of whatever answers such frames. Arguments: host and port.
+ * Splits the input into frames and returns each with the success code. That is the upper limit for any Netty server of such
+ * frames on this machine. Arguments: host and port.
  */
 public final class EchoServer {
 

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Three processes of etcd with their default settings, and jetcd, which sends all puts to the leader as our load does. */
+/** Three etcd processes with default settings, and jetcd, which sends all puts to the leader as Tidemark's load does. */
 final class EtcdContestant implements Contestant {
 
     private static final int NODES = 3;

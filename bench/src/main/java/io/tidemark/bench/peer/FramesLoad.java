@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** The load generator in a process of its own, so that all whom it asks meet it alike. */
+/** Runs the load generator in its own process, so that every system gets the same load. */
 public final class FramesLoad {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -23,7 +23,7 @@ public final class FramesLoad {
 
     private FramesLoad() {}
 
-    /** Asks a server that takes RocketMQ's frames. */
+    /** Measures a server that accepts RocketMQ's frames. */
     public static Speed measure(ServerAddress server, Path directory, Work work, Duration warmUp, Duration counted)
             throws IOException, InterruptedException {
         Path json = directory.resolve("load.json");

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What {@code scripts/peers} brought of one peer: a directory of its jars, with all that they need and nothing of Tidemark's.
+ * The jars that {@code scripts/peers} has downloaded for one system, with their dependencies and nothing of Tidemark's.
  *
  * @param directory may be missing
- * @param artifact whose version is the peer's
+ * @param artifact the artifact that has the system's version
  */
 record JarsOfPeer(Path directory, String artifact) {
 
@@ -36,7 +36,7 @@ record JarsOfPeer(Path directory, String artifact) {
         return directory + "/*";
     }
 
-    /** The same, with what the loads of peers stand on: {@link ClosedLoop}, and HdrHistogram. */
+    /** The same, with the loads' dependencies: {@link ClosedLoop} and HdrHistogram. */
     String classPathOfLoad() throws MissingException {
         String ours = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
                 .flatMap(JarsOfPeer::expanded)

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Three of Kafka's brokers, which are controllers too. A consumer has one OffsetCommit under way on its connection, so there are as
- * many consumers as commits under way, each with a group of its own.
+ * Three Kafka brokers, which are also controllers. A consumer has one OffsetCommit in flight on its connection, so there is
+ * one consumer, with its own group, per commit in flight.
  */
 final class KafkaContestant implements Contestant {
 

@@ -2,7 +2,7 @@ package io.tidemark.bench.peer;
 
 import java.io.Serial;
 
-/** A contestant is not on this machine. The message says what is missing. */
+/** A system under test is not installed. The message says what is missing. */
 final class MissingException extends Exception {
 
     @Serial

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Commits in a second as bars, a panel for each work. Each panel has its own scale, on which the fastest that keeps commits is as
- * long as the panel is wide; the bar of what keeps none is cut off there.
+ * Charts commits/s as bars, with one panel per workload. Each panel is scaled to the fastest system that stores commits;
+ * longer bars are cut off.
  */
 final class PeersChart {
 

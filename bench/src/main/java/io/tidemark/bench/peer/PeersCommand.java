@@ -171,7 +171,7 @@ final class PeersCommand implements Callable<Integer> {
         return new TidemarkContestant(tree, "baseline " + tree.getFileName(), out);
     }
 
-    /** What is kept is not replaced by a part of it, or a first look. */
+    /** A partial or quick run does not replace the results of a full one. */
     private Path defaultDirectory() {
         boolean whole = !quick && only.isEmpty() && workNames.isEmpty() && baseline.isEmpty();
         return whole

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How much a comparison does.
+ * The parameters of a comparison.
  *
- * @param rounds in which each contestant is started and measured
- * @param warmUp under the greatest load after a start, before anything counts
- * @param counted of each work
- * @param works in their order
+ * @param rounds how often each system is started and measured
+ * @param warmUp the time under the heaviest load after a start, before any measurement
+ * @param counted the measured time of each workload
+ * @param works the workloads, in order
  */
 record PeersPlan(int rounds, Duration warmUp, Duration counted, List<Work> works) {
 

@@ -21,11 +21,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What all contestants of one run did, as peers.json holds it.
+ * The results of one run, as stored in peers.json.
  *
- * @param command what was run
- * @param commit of the tree
- * @param machine processors, memory, kernel, Java
+ * @param command the command that was run
+ * @param commit the tree's commit
+ * @param machine CPUs, memory, kernel and Java
  * @param ended date and time, UTC
  */
 record PeersResults(String command, String commit, String machine, String ended, List<Row> rows) {
@@ -53,7 +53,7 @@ record PeersResults(String command, String commit, String machine, String ended,
             return title.startsWith("Tidemark");
         }
 
-        /** Whether it keeps what is committed; the limit of those that do does not. */
+        /** Returns whether the system stores commits. The echo server does not. */
         boolean keepsCommits() {
             return !durability.equals(Contestant.NOTHING_STORED);
         }
@@ -136,7 +136,10 @@ record PeersResults(String command, String commit, String machine, String ended,
         lines.addAll(table.markdown());
     }
 
-    /** Each round is compared with itself: what the machine did meanwhile, it did to both. Of two in the middle, the worse for us counts. */
+    /**
+     * Compares within each round, so that the machine's drift affects both systems alike. Of two medians it takes the one
+     * that is worse for Tidemark.
+     */
     private static String ratio(Row us, Row them, Work work) {
         double[] speeds = ratios(us, them, work, Speed::perSecond);
         double[] latencies = ratios(us, them, work, Speed::p50Millis);

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** One comparison: each contestant in each round, one at a time, and what they did so far written after each. */
+/** One comparison. It measures each system in each round, one at a time, and writes the results after each. */
 final class PeersRun {
 
     private final PeersPlan plan;
@@ -52,7 +52,7 @@ final class PeersRun {
         this.out = out;
     }
 
-    /** Runs it; returns whether all that are there could be measured. */
+    /** Runs the comparison, and returns whether all installed systems could be measured. */
     boolean run() throws IOException, InterruptedException {
         for (int round = 1; round <= plan.rounds(); round++) {
             for (Contestant contestant : contestants) {
@@ -117,7 +117,7 @@ final class PeersRun {
                 speed.p99Millis());
     }
 
-    /** What gets the JIT done with a contestant soonest, whether it is among the works asked for or not. */
+    /** Returns the workload that warms up the system's JIT fastest, whether or not it was requested. */
     private static Work heaviest(Contestant contestant) {
         return Work.WARM.stream()
                 .filter(contestant::takes)

@@ -21,9 +21,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * One node of JRaft without anything of Tidemark: entries of 40 bytes and a state machine that does nothing, with JRaft's own log
- * storage, fsynced. It reads lines from its console, each with the number of entries under way, seconds of warm-up and seconds
- * that count; when it leads, it does that and prints how fast it was. Arguments: directory, address, all addresses.
+ * One JRaft node without Tidemark: entries of 40 bytes, a state machine that does nothing, and JRaft's own log storage with
+ * fsync. Each line of its standard input has the entries in flight, the seconds of warm-up and the seconds to measure. The
+ * leader runs that workload and prints its speed. Arguments: directory, address, all addresses.
  */
 public final class RawApplyNode extends StateMachineAdapter {
 

@@ -3,11 +3,11 @@ package io.tidemark.bench.peer;
 import java.util.Locale;
 
 /**
- * What was measured of one work.
+ * The result of one workload.
  *
- * @param perSecond commits that were answered in a second
- * @param p50Millis of the time from a commit to its answer
- * @param p99Millis the same
+ * @param perSecond acknowledged commits/s
+ * @param p50Millis the median time from a commit to its response
+ * @param p99Millis the 99th percentile of that time
  */
 public record Speed(double perSecond, double p50Millis, double p99Millis) {
 

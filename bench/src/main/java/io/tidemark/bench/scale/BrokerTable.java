@@ -22,7 +22,7 @@ final class BrokerTable {
 
     private static final int GROUPS_PER_TOPIC = 4;
 
-    /** The groups of one topic in so many have lag. */
+    /** The groups of one in this many topics have lag. */
     private static final int TOPICS_PER_LAGGING = 20;
 
     private static final int LAG = 100;

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 /** The broker plug-in's workload in {@code scripts/peers}: simulated brokers that write without a pause. */
 public final class BrokerWrites {
 
-    /** One position in so many moves with each write. */
+    /** One in this many positions moves with each write. */
     private static final int POSITIONS_PER_MOVE = 16;
 
     private BrokerWrites() {}

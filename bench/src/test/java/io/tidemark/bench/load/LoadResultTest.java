@@ -73,7 +73,7 @@ class LoadResultTest {
                 new TreeMap<>());
     }
 
-    /** Answers after a millisecond each, but for one that took a second. */
+    /** Returns latencies of a millisecond each, except for one of a second. */
     private static Histogram stalled() {
         Histogram histogram = Latencies.histogram();
         histogram.recordValueWithCount(1000, 999);

@@ -123,7 +123,9 @@ class LeaderSearchTest {
         assertThat(questions).hasValue(2);
     }
 
-    /** Connects, and makes the node that is so many places after the connected one the leader. Returns the former. */
+    /**
+     * Connects, and makes the node {@code distance} places after the connected one the leader. Returns the connected node.
+     */
     private int startAtAFollower(int distance) throws IOException {
         tidemark.describeClaim();
         int first = connected();

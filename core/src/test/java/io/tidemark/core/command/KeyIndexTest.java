@@ -10,7 +10,7 @@ class KeyIndexTest {
     /** The inverse of 0x9e3779b97f4a7c15 modulo 2^64: multiples of it are next to each other once they are multiplied by that. */
     private static final long INVERSE_OF_GOLDEN_RATIO = 0xf1de83e19937733dL;
 
-    /** So many in one run of slots take minutes. */
+    /** This many keys in one run of slots would take minutes. */
     private static final int KEYS = 1 << 19;
 
     @Test

@@ -46,7 +46,7 @@ class MalformedFrameTest {
         RemotingFrameCodec.checkLength(length);
     }
 
-    /** Whoever is let in to send a header could otherwise fill the memory with names that nobody knows. */
+    /** Otherwise any client that may send a header could fill the memory with unknown names. */
     @Test
     void longNamesAreRejectedAndNotKept() {
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
@@ -124,7 +124,7 @@ class MalformedFrameTest {
         for (int round = 0; round < 20_000; round++) {
             byte[] payload = new byte[4 + random.nextInt(100)];
             random.nextBytes(payload);
-            // Without this nearly all would be refused for their type or their header's length.
+            // Without this, nearly all would be rejected for their type or their header's length.
             payload[0] = (byte) random.nextInt(2);
             payload[1] = 0;
             payload[2] = 0;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class RocketMqOffsetLoaderTest {
 
-    /** What the lines about refused entries begin with. */
+    /** The prefix of the lines about rejected entries. */
     private static final Path FILE = Path.of("f");
 
     private final RocketMqOffsetLoader loader = new RocketMqOffsetLoader();

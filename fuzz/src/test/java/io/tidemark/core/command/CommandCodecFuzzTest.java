@@ -128,7 +128,7 @@ class CommandCodecFuzzTest {
         }
     }
 
-    /** The table keeps count and hash up with each change; here they are computed anew. */
+    /** The table updates its count and hash with each change; this computes them from scratch. */
     private static void assertWhole(FrozenOffsets table) {
         long[] positionsAndHash = new long[2];
         table.<RuntimeException>forEachRow((row, offsets) -> {

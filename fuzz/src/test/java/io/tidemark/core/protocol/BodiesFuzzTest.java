@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The bodies of requests and answers; each input is taken for every kind of them. */
+/** Fuzzes the bodies of requests and responses. Each input is decoded as every kind of body. */
 class BodiesFuzzTest {
 
     private static final List<Kind<?>> KINDS = List.of(

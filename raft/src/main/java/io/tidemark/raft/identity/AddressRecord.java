@@ -11,10 +11,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Raft address at which a data directory was last a member. Raft's configuration holds only addresses, so without
- * this record a node cannot tell a changed address from a removal. A founder's first address is in its identity; any
- * other address is in a file that the first release does not write. The record is advisory, so a failure to read or
- * write it is only logged. One thread writes; any thread reads.
+ * The Raft address at which a data directory was last a member. Raft's configuration holds only addresses, so without this
+ * record a node cannot tell a changed address from a removal. A bootstrap member's first address is in its identity; any
+ * other address is in a file that the first release does not write. The record is advisory, so a failure to read or write it
+ * is only logged. One thread writes; any thread reads.
  */
 public final class AddressRecord {
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record BootstrapMember(String incarnation, Endpoint address) {
 
-    /** All founders in the form "n1=incarnation@host:port,n2=…", ordered by node id. */
+    /** Returns all bootstrap members in the form "n1=incarnation@host:port,n2=…", ordered by node id. */
     static String text(SortedMap<String, BootstrapMember> bootstrapMembers) {
         return bootstrapMembers.entrySet().stream()
                 .map(member -> member.getKey() + "=" + member.getValue().incarnation() + "@"

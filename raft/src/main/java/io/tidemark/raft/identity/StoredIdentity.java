@@ -32,7 +32,7 @@ record StoredIdentity(
         return Arrays.asList(replaced.split(",", -1)).contains(clusterId);
     }
 
-    /** Returns the initial configuration for an empty log: the founders, or none for a node that joined. */
+    /** Returns the initial configuration for an empty log: the bootstrap members, or none for a node that joined. */
     List<Endpoint> initialVoters() {
         return isBootstrapMember()
                 ? bootstrapMembers.values().stream()

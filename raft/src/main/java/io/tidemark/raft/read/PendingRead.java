@@ -97,7 +97,7 @@ public sealed interface PendingRead permits PendingRead.OfPositions, PendingRead
 
         @Override
         public void read(OffsetView view) {
-            // Nothing to read yet: answer() freezes the table. Freezing later is safe, because the table can only
+            // Nothing to read yet: respond() freezes the table. Freezing later is safe, because the table can only
             // become newer.
         }
 

@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group of nodes as its leader n1 sees it: the configuration, which changes as it is told, and the nodes, which answer
- * or do not. Node nX is at 127.0.0.1:X.
+ * A Raft group as its leader n1 sees it: a configuration that the test changes, and nodes that respond or do not. Node nX is
+ * at 127.0.0.1:X.
  */
 public final class FakeGroup implements GroupConfiguration {
 
@@ -104,13 +104,13 @@ public final class FakeGroup implements GroupConfiguration {
                         FormatLevel.OLDEST));
     }
 
-    /** The node answers nobody. */
+    /** Makes the node respond to nothing. */
     void isDown(int number) {
         responding.remove(peer(number));
         states.remove(peer(number));
     }
 
-    /** The node answers its leader's heartbeats, but no question. */
+    /** Makes the node respond to its leader's heartbeats, but not to queries. */
     void isSlow(int number) {
         states.remove(peer(number));
     }
@@ -132,7 +132,7 @@ public final class FakeGroup implements GroupConfiguration {
         failures.add(new Status(RaftError.ECATCHUP, "it was made to fail"));
     }
 
-    /** Nobody hears of the outcome of the change after {@code before} others, until it {@link #ends}. */
+    /** Keeps the change after {@code before} others pending until it {@link #ends}. */
     void lastsAfter(int before) {
         failsAfter(before);
         failures.removeLast();
@@ -145,7 +145,7 @@ public final class FakeGroup implements GroupConfiguration {
         pending = null;
     }
 
-    /** What {@code askPeer} is: an answer tells the node's name. */
+    /** Stands in for {@code askPeer}. A response has the node's name. */
     public Optional<PeerStateReply> ask(PeerId peer) {
         Optional<PeerStateReply> state = Optional.ofNullable(states.get(peer));
         state.ifPresent(result -> members.heard(peer, result.nodeId()));

@@ -80,7 +80,7 @@ class PeerConnectionsTest {
         assertThat(peers.refreshed).hasValueGreaterThanOrEqualTo(3);
     }
 
-    /** A connect to a host that is off takes a second, and who is not heard for three counts as silent. */
+    /** A connection attempt to a host that is off takes a second, and a peer counts as silent after three. */
     @Test
     void connectedPeerIsPolledAfterEachConnectToAnother() {
         ScriptedPeers peers = new ScriptedPeers(List.of(SECOND, THIRD, FOURTH), SECOND);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class PeerDirectoryTest {
 
-    /** An answer that its reader fails at, as at one that was damaged on its way. */
+    /** A response that fails to decode, like one that was corrupted in transit. */
     private static final class Unreadable {
 
         /** Is written as an int, and read as bytes: a message has no such fields. */
@@ -42,7 +42,7 @@ class PeerDirectoryTest {
                             "n1", asking.address().getIp(), asking.address().getPort())));
             PeerDirectory peers = new PeerDirectory("group", asking, members, () -> 0, Runnable::run);
 
-            // The first answer may come too late to be read: then the call has timed out.
+            // The first response may arrive after the call has timed out.
             for (int round = 0; round < 3; round++) {
                 assertThat(CompletableFuture.supplyAsync(() -> peers.ask(new PeerId(asked.address(), 0)))
                                 .orTimeout(20, TimeUnit.SECONDS)

@@ -37,8 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A follower and a leader with everything between them but the network, which loses connections and replies, and a log
- * that refuses entries and changes its term, all at random.
+ * A follower and a leader with all the code between them. A simulated network loses connections and responses, and a
+ * simulated log rejects entries and changes its term, all at random.
  */
 class ForwardedStreamTest {
 
@@ -134,7 +134,7 @@ class ForwardedStreamTest {
                         .as("seed=%d commit %d", seed, i)
                         .isGreaterThanOrEqualTo(i);
             } else {
-                // BUSY: refused for good, because a later commit may be in the log already.
+                // BUSY is a final rejection, because a later commit may be in the log already.
                 assertThat(result).as("seed=%d commit %d", seed, i).isIn("OUTCOME_UNKNOWN", "BUSY");
                 if (result.equals("BUSY")) {
                     assertThat(log).as("seed=%d commit %d was refused", seed, i).doesNotContain((long) i);

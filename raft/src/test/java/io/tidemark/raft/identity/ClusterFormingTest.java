@@ -79,7 +79,7 @@ class ClusterFormingTest {
     void bootstrapWaitsForAllNodes() throws Exception {
         TestNode first = cluster.start("n1", true);
         TestNode second = cluster.start("n2", true);
-        // A node that was started without --form is not one of the founders.
+        // A node that was started without --form is not a bootstrap member.
         TestNode third = cluster.start("n3", false);
         await().until(() -> Files.exists(third.directory.incarnationFile()));
         assertThat(first.established).isNotDone();
@@ -160,7 +160,7 @@ class ClusterFormingTest {
     void nodeThatMissedTheBootstrapOutcomeAdoptsIt() throws Exception {
         for (boolean form : new boolean[] {true, false}) {
             cluster.formAnew();
-            // As if n2 had stopped after it answered hellos, and before it recorded the identity.
+            // As if n2 had stopped after it responded to hellos, and before it recorded the identity.
             StoredIdentity recorded = cluster.identity("n2");
             cluster.wipe("n2");
             Files.createDirectories(cluster.directory("n2").root());

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Nodes that start without their files, without some of them, or with damaged ones. */
+/** Tests nodes that start with missing or corrupt files. */
 @Execution(ExecutionMode.CONCURRENT)
 class LostStorageTest {
 

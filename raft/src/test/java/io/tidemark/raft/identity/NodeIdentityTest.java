@@ -131,7 +131,7 @@ class NodeIdentityTest {
             cluster.stop(back);
         }
 
-        // Who joined the new cluster tells them so too.
+        // A node that joined the new cluster reports that too.
         survivor.lead(List.of(cluster.address("n1")), List.of());
         cluster.wipe("n2");
         TestNode joined = cluster.start("n2", false);
@@ -147,7 +147,7 @@ class NodeIdentityTest {
         Path vote = cluster.directory("n1").raftMetaFile();
         byte[] content = Files.readAllBytes(vote);
         Files.delete(vote);
-        // Who reads a pipe waits until it is written.
+        // A read of a pipe blocks until it is written.
         EndedProgram.of(List.of("mkfifo", vote.toString())).requireSuccess();
         TestNode reading = cluster.start("n1", false);
 

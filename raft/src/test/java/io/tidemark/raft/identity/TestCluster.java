@@ -32,7 +32,7 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Founds a cluster, stops it, and answers its id. */
+    /** Bootstraps a cluster, stops it, and returns its id. */
     String form() throws Exception {
         for (String nodeId : members.keySet()) {
             start(nodeId, true);

@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A node that does nothing but find out who it is. */
+/** A node that only establishes its identity. */
 final class TestNode implements AutoCloseable {
 
     final DataDirectory directory;
@@ -64,12 +64,12 @@ final class TestNode implements AutoCloseable {
         }
     }
 
-    /** From now on it answers as the leader of a cluster with these members. */
+    /** Makes it respond as the leader of a cluster with these members. */
     void lead(List<Endpoint> voters, List<Endpoint> learners) {
         identity.respondWith(() -> Optional.of(new Membership(voters, learners)), List::of);
     }
 
-    /** From now on it answers as a follower that knows of these members. */
+    /** Makes it respond as a follower that knows these members. */
     void follow(List<Endpoint> known) {
         identity.respondWith(Optional::empty, () -> known);
     }

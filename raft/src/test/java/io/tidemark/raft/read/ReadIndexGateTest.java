@@ -27,7 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The read gate against a ReadIndex that the test answers by hand. */
+/** Tests the read gate against a ReadIndex that the test completes. */
 class ReadIndexGateTest {
 
     private static final PositionKey KEY = PositionKey.of("", "topic", "group", 0);
@@ -47,12 +47,12 @@ class ReadIndexGateTest {
             new StoreObserver() {},
             faults::add);
 
-    /** A query that remembers its answer. */
+    /** A query that records its result. */
     private final class Read implements QueryListener {
 
         private volatile @Nullable String result;
 
-        /** Why it was refused, or "". */
+        /** Why it was rejected, or "". */
         private volatile String remark = "";
 
         Read() {
@@ -206,7 +206,7 @@ class ReadIndexGateTest {
         assertThat(read.remark).contains("too far behind its leader").doesNotContain("quorum");
     }
 
-    /** A node whose disk is slow answers each later than it is waited for. */
+    /** A node with a slow disk completes each ReadIndex only after its timeout. */
     @Test
     void lateReadIndexReleasesOnlyEarlierReads() throws InterruptedException {
         leadership.lead(1);

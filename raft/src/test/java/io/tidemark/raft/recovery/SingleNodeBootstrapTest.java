@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What n1 is told that is to go on alone; its settings name n2 besides. */
+/** Tests the objections to n1 continuing alone, while its settings also name n2. */
 class SingleNodeBootstrapTest {
 
     @TempDir

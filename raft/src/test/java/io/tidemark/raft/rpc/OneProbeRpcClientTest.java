@@ -113,7 +113,7 @@ class OneProbeRpcClientTest {
                 .setCommittedIndex(20);
     }
 
-    /** What JRaft is told. */
+    /** Records the results that JRaft receives. */
     private static final class Told implements InvokeCallback {
 
         private @Nullable Object result;
@@ -136,7 +136,7 @@ class OneProbeRpcClientTest {
         }
     }
 
-    /** Answers when it is told to, in any order. */
+    /** Responds when the test says so, in any order. */
     private static final class Wire implements RpcClient {
 
         private final List<InvokeCallback> sent = new ArrayList<>();

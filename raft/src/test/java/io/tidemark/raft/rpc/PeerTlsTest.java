@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who is served on a port between nodes that speaks TLS, and whom a node asks. */
+/** Tests which peers a Raft port with TLS accepts, and which peers a node trusts. */
 class PeerTlsTest {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -8,14 +8,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Addresses of the loopback that nobody listens on. */
+/** Provides unused loopback addresses. */
 public final class Ports {
 
     private static final String LOOPBACK = "127.0.0.1";
 
     private Ports() {}
 
-    /** So many addresses that no other call has given. */
+    /** Returns addresses that no other call has returned. */
     public static List<Endpoint> free(int count) throws IOException {
         FreePorts ports = new FreePorts();
         List<Endpoint> addresses = new ArrayList<>();
@@ -25,7 +25,7 @@ public final class Ports {
         return addresses;
     }
 
-    /** Waits until nobody listens there any more: bolt closes its port in the background. */
+    /** Waits until the port is closed, because bolt closes it in the background. */
     public static void awaitFree(Endpoint address) {
         await(address + " is free").until(() -> FreePorts.isFree(address.getIp(), address.getPort()));
     }

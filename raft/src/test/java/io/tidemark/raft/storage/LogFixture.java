@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** A log in a temporary directory: opened as JRaft opens it, killed as a power cut would, and injured on the disk. */
+/** A log in a temporary directory, which tests open as JRaft does, kill as a power cut would, and corrupt on disk. */
 final class LogFixture {
 
     private static final String GROUP = "test";
@@ -31,7 +31,7 @@ final class LogFixture {
     final ConfigurationManager configurations = new ConfigurationManager();
     final StartFault fault = new StartFault();
 
-    /** What an open log told of entries that it could not read any more. */
+    /** The errors that an open log reported for unreadable entries. */
     final List<RuntimeException> corruptions = new ArrayList<>();
 
     LogFixture(DataDirectory directory) {
@@ -52,7 +52,7 @@ final class LogFixture {
         return log;
     }
 
-    /** Opens a log that must be refused, and tells why it was. */
+    /** Opens a log that must be rejected, and returns the error. */
     DamagedStorageException openRejected() {
         VerifiedLogStorage log = new VerifiedLogStorage(
                 directory, true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);

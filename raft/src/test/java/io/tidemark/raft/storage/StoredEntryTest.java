@@ -18,7 +18,7 @@ class StoredEntryTest {
         assertThat(StoredEntry.decode(1, stored, 0)).isEqualTo(new StoredEntry(null, "fails its checksum"));
     }
 
-    /** JRaft's decoder of its version 1, which some damage leads to, makes a list as long as the bytes say. */
+    /** Some corruption selects JRaft's version 1 decoder, which allocates a list of whatever length the bytes give. */
     @Test
     void flippedFirstByteCausesNoLargeAllocation() {
         byte[] stored = StoredEntry.encode(LogFixture.configuration(1, 1, new PeerId("127.0.0.1", 7)));

@@ -167,7 +167,7 @@ class BatcherFailoverTest extends BatcherFixture {
         leadership.lose();
         await().until(() -> orphan.result().equals("OUTCOME_UNKNOWN"));
 
-        batch.applied(3, 1); // too late to be told
+        batch.applied(3, 1); // too late to be reported
         leadership.lead(2);
         RecordingCommit later = commit("later", "a", 2);
         next(ownLog).applied(4, 1);

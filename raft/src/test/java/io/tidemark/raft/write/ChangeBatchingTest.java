@@ -50,7 +50,7 @@ class ChangeBatchingTest extends BatcherFixture {
         return TableChange.reset(List.of(position(topic, 0, offset)));
     }
 
-    /** Has the table and who waits see an entry as applied. */
+    /** Applies an entry to the table, and notifies its listeners. */
     private void apply(ProposedBatch batch) {
         index++;
         int changed = table.apply(index, 1, 0, batch.command()::applyTo);

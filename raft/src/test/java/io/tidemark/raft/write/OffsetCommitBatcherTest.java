@@ -88,7 +88,7 @@ class OffsetCommitBatcherTest extends BatcherFixture {
                 .toArray(Position[]::new);
     }
 
-    /** A leader that refuses a batch because of a position that this node's table knows nothing of does not say which. */
+    /** If a leader rejects a batch for a position that this node's table lacks, it does not name the position. */
     @Test
     void partlyRejectedBatchCommitsItsValidCommits() throws InterruptedException {
         assertThat(batcher.pause(Duration.ofSeconds(10))).isTrue();

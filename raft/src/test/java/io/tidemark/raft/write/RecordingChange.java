@@ -4,12 +4,12 @@ import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.StoreFailure;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's change that remembers its answer. */
+/** An operator's change that records its result. */
 final class RecordingChange implements ChangeListener {
 
     private volatile @Nullable String result;
 
-    /** {@code changed@REVISION}, a failure's kind, or "" before there is an answer. */
+    /** Returns {@code changed@REVISION}, a failure's kind, or "" before there is a result. */
     String result() {
         String now = result;
         return now == null ? "" : now;

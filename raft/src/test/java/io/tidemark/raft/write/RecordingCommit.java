@@ -7,7 +7,7 @@ import io.tidemark.raft.StoreFailure;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A client's commit that remembers its answer. */
+/** A client's commit that records its result. */
 public final class RecordingCommit implements CommitListener {
 
     private final String name;
@@ -28,7 +28,7 @@ public final class RecordingCommit implements CommitListener {
         return new PendingCommit(positions, 64 * positions.size(), WriteOrigin.ofCommit(this), deadlineNanos);
     }
 
-    /** {@code committed@REVISION}, a failure's kind, or "" before there is an answer. */
+    /** Returns {@code committed@REVISION}, a failure's kind, or "" before there is a result. */
     public String result() {
         String now = result;
         return now == null ? "" : now;

@@ -54,7 +54,7 @@ record RunningReset(Side side, Broker broker, Traffic traffic) {
                         .formatted(state, times.getMin(), times.getCount(), times.getMax()));
     }
 
-    /** Returns when each message was first received after so many deliveries, in milliseconds since the epoch. */
+    /** Returns when each message was first received after this many deliveries, in milliseconds since the epoch. */
     private Map<Long, Long> receivedAfter(int deliveries) throws IOException {
         return traffic.consumer().journal().deliveries().stream()
                 .skip(deliveries)

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(60)
 class AccountsClientTest {
 
-    /** Longer than the test may take: whoever is refused hears it at once, and not when his time is over. */
+    /** Longer than the test may take, because a rejected client must fail at once and not at its deadline. */
     private static final Duration LONG = Duration.ofMinutes(10);
 
     private static final String SECRET = "q7/Gc2Rk0aXwN1pV";

@@ -41,7 +41,7 @@ class BackupAndRecoveryTest {
     /** As {@code scripts/server} documents it. */
     private static final int DATA_REFUSED = 4;
 
-    /** So many positions, at some 20 bytes each, make a file of several parts. */
+    /** Enough positions, at about 20 bytes each, for a file of several parts. */
     private static final int ROWS = 20;
 
     private static final int QUEUES = 5_000;
@@ -187,7 +187,7 @@ class BackupAndRecoveryTest {
         assertThat(offset(node, FIRST)).contains(4_712L);
     }
 
-    /** The command wrote nothing there itself: the node told of it when it was started. */
+    /** The node writes the line at its start; the command does not. */
     private static void requireTheBootstrapIsInTheAuditLog(ClusterNode node, String command) throws IOException {
         String clusterId = node.awaitStatus().clusterId();
         assertThat(Files.readAllLines(node.logs().resolve("audit.log")))

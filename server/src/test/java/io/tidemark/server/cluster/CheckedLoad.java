@@ -13,13 +13,12 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * Several writers and readers at once, through all nodes of a cluster, which live on while nodes go and come. In the end
- * all checkers judge the history of what they saw: no acknowledged commit is lost, no offset comes from nowhere,
- * revisions never go back.
+ * Concurrent writers and readers that use all nodes of a cluster, and keep running while nodes stop and start. At the end all
+ * checkers verify their history: no acknowledged commit is lost, no offset comes from nowhere, and revisions never go back.
  */
 final class CheckedLoad implements AutoCloseable {
 
-    /** An operation costs three young JVMs 5 ms of two processors, on which others must find time to start. */
+    /** An operation costs three newly started JVMs 5 ms of two CPUs, on which other nodes must find time to start. */
     private static final LoadShape SHAPE = new LoadShape(5, 2, 8, Duration.ofMillis(80), false);
 
     /** Many times what such a load does in minutes. */
@@ -37,19 +36,19 @@ final class CheckedLoad implements AutoCloseable {
         this.load = ClientLoad.start(cluster, "checked-load", SHAPE, observations, random);
     }
 
-    /** Begins; nobody may have committed to the topic {@code checked-load}. */
+    /** Starts the load. The topic {@code checked-load} must have no commits yet. */
     static CheckedLoad start(LocalCluster cluster, Random random) {
         return new CheckedLoad(cluster, random);
     }
 
-    /** Waits until so many more commits were acknowledged. */
+    /** Waits until this many further commits are acknowledged. */
     void awaitAcknowledged(int more) {
         load.awaitAcknowledged(more);
     }
 
     /**
-     * Ends it, when all nodes run: every node answers what the history says, all replicas and what they published are
-     * equal, and nothing that any client saw is wrong.
+     * Ends the load; all nodes must be running. Requires that every node agrees with the history, that all replicas and their
+     * published files are equal, and that the history is valid.
      */
     void finish() {
         assertThat(violations()).as("what clients saw").isEmpty();

@@ -126,7 +126,7 @@ class ClientFailoverTest {
         }
     }
 
-    /** The next before the last is answered: those that wait are overtaken. */
+    /** Sends each commit before the previous one has completed, so that waiting commits are superseded. */
     private void commitInBursts(TidemarkClient client, ClientLedger ledger) throws InterruptedException {
         Semaphore inFlight = new Semaphore(BURST);
         while (!stopping) {
@@ -177,7 +177,7 @@ class ClientFailoverTest {
                     System.out.println(
                             connection.transferLeadership(Optional.empty()).remark());
                 } catch (UnavailableException | OutcomeUnknownException e) {
-                    // On a busy machine it loses its leadership by itself, which is an injury as well.
+                    // On a busy machine it loses its leadership by itself, which also counts as a fault.
                     System.out.println(e.getMessage());
                 }
             }
@@ -187,7 +187,7 @@ class ClientFailoverTest {
         return injuries;
     }
 
-    /** Waits until everybody has had another commit acknowledged: all live on after each injury. */
+    /** Waits until every client has had another commit acknowledged, which shows that all survived the fault. */
     private void awaitMore() {
         List<Long> before = ledgers.stream().map(ClientLedger::acknowledgements).toList();
         await("another acknowledgement of everybody")

@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
 
 /**
- * One owner's positions, always committed together and forward only, and what the owner was told. Any thread may commit;
- * one observes.
+ * One owner's positions, always committed together and forward only, and the results that the owner received. Any thread may
+ * commit; one observes.
  */
 final class ClientLedger {
 
@@ -83,7 +83,7 @@ final class ClientLedger {
         seen = offsets.get(0);
     }
 
-    /** No failure but those of which clients are told. */
+    /** Requires that there were only documented failures. */
     void requireSound() {
         assertThat(faults).as("faults of %s", this).isEmpty();
         assertThat(acknowledgements.get()).as("acknowledgements of %s", this).isPositive();

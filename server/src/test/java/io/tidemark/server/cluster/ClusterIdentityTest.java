@@ -35,8 +35,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * Which directories may form or join which cluster: one is formed once, by all its founders, and by command only. Runs
- * beside the other tests, since it mostly waits.
+ * Tests which directories may form or join which cluster. A cluster is formed once, by all its bootstrap members, and only on
+ * command. Runs beside the other tests, because it mostly waits.
  */
 @Execution(ExecutionMode.CONCURRENT)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -49,7 +49,7 @@ class ClusterIdentityTest {
     private static final Duration LATE = Duration.ofMinutes(1);
     private static final PositionKey KEY = PositionKey.of("", "orders", "billing", 0);
 
-    /** Two of its three founders wait from before the first test until the last one, which starts the third. */
+    /** Two of its three bootstrap members wait from before the first test until the last one, which starts the third. */
     private static LocalCluster waiting;
 
     private static long waitingSinceNanos;
@@ -87,7 +87,7 @@ class ClusterIdentityTest {
         }
 
         for (ClusterNode node : cluster.nodes()) {
-            // The last step before there could be a cluster: it has heard both of the others, and waits on.
+            // The last step before there could be a cluster: both other nodes have responded, and it keeps waiting.
             node.awaitOutput("no response from a leader yet: silent=[] answering=" + cluster.others(node));
             try (RawClient client = WireRequests.connect(node)) {
                 for (Consistency consistency : Consistency.values()) {

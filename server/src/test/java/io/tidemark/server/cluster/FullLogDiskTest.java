@@ -73,7 +73,9 @@ class FullLogDiskTest {
         cluster.awaitEqualReplicas();
     }
 
-    /** It may start, since RocksDB tidies up, or refuse; but nobody should replace a member for want of space. */
+    /**
+     * It may start, because RocksDB frees space, or fail. But a full disk must not look like a reason to replace a member.
+     */
     private static void requireNoCorruptionIsSeenOnAFullDisk(ClusterNode full) {
         full.start();
         await(full + " starts or refuses")

@@ -56,7 +56,7 @@ class HungDiskTest {
                         .atMost(ClusterNode.PATIENCE)
                         .until(() ->
                                 leader.awaitStatus().trouble().stream().anyMatch(line -> line.contains("is stalled")));
-                // One that had given leadership up would refuse it for certain.
+                // A node that had stepped down would return a definite rejection.
                 assertThatThrownBy(() -> connection.commit(POSITION)).isInstanceOf(OutcomeUnknownException.class);
                 assertThat(cluster.leader()).contains(leader);
                 assertThat(ofFollower.begun()).isPositive();
@@ -103,7 +103,7 @@ class HungDiskTest {
                 long unused = connection.commit(new Position(POSITION.key(), committed));
             }
         } catch (TidemarkException e) {
-            // The caller judges by the count whether it was the queue.
+            // The caller determines from the count whether the queue was the cause.
         }
         return committed;
     }

@@ -22,15 +22,14 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that commits all the time, through its nodes in turn, and keeps a ledger of what it was told. Every commit is
- * the only one to a position of its own, so that what became of each can be read for ever after. A thread of its own
- * commits; the test's thread asks.
+ * A client that commits continuously, through its nodes in turn, and keeps a ledger of the results. Each commit has its own
+ * position, so its outcome stays readable. A separate thread commits; the test's thread checks.
  */
 final class LedgerWriter implements AutoCloseable {
 
     private static final int QUEUES = 10_000;
 
-    /** Keeps the table small and the processors free; a commit alone takes about as long. */
+    /** Keeps the table small and the CPUs free. A single commit takes about as long. */
     private static final Duration PACE = Duration.ofMillis(3);
 
     private enum Outcome {
@@ -71,13 +70,13 @@ final class LedgerWriter implements AutoCloseable {
         return writer;
     }
 
-    /** Waits until so many more commits are acknowledged than there are now. */
+    /** Waits until this many further commits are acknowledged. */
     void awaitAcknowledged(int more) {
         long wanted = acknowledged() + more;
         await(more + " more acknowledged commits").atMost(ClusterNode.PATIENCE).until(() -> acknowledged() >= wanted);
     }
 
-    /** All errors so far, refusals and unknown outcomes alike. */
+    /** Returns all errors so far, both rejections and unknown outcomes. */
     synchronized List<Exception> failures() {
         return List.copyOf(failures);
     }
@@ -87,7 +86,7 @@ final class LedgerWriter implements AutoCloseable {
         stop();
     }
 
-    /** Ends the writing; what is under way is waited for. */
+    /** Stops writing, and waits for the commit in flight. */
     void stop() {
         synchronized (this) {
             stopping = true;
@@ -101,8 +100,8 @@ final class LedgerWriter implements AutoCloseable {
     }
 
     /**
-     * Reads every position of the ledger, linearizably: what was acknowledged is there, what was refused is not, and what
-     * has an unknown outcome is there as it was sent or not at all.
+     * Reads every position of the ledger linearizably. Acknowledged commits must exist, rejected ones must not, and one with
+     * an unknown outcome is either absent or as it was sent.
      */
     void requireKept(ClusterNode node) throws TidemarkException {
         assertThat(faults()).as("faults of the writer").isEmpty();

@@ -27,7 +27,7 @@ final class LocalClusters implements AfterEachCallback {
 
     private final List<LocalCluster> made = new ArrayList<>();
 
-    /** A cluster of so many nodes on loopback; none is started. */
+    /** Creates a cluster on loopback, without starting its nodes. */
     LocalCluster create(Path directory, int nodes) {
         return create(directory, Collections.nCopies(nodes, LOOPBACK));
     }

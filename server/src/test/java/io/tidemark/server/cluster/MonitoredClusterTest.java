@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster as those see it who watch over it: by HTTP, and with a real Prometheus and a browser where there are both. */
+/** Tests monitoring: over HTTP, and with a real Prometheus and a browser if both are installed. */
 @Tag("slow")
 class MonitoredClusterTest {
 

@@ -12,8 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Asks again what may be asked again. A cluster may elect a leader at any time, on a crowded machine without a reason,
- * and then answers with a passing error.
+ * Retries requests after transient errors. A cluster may elect a leader at any time, on a busy machine even without a fault.
  */
 final class Patience {
 
@@ -28,9 +27,9 @@ final class Patience {
     }
 
     /**
-     * Asks until there is an answer.
+     * Retries until the request succeeds.
      *
-     * @throws TidemarkException an error that does not pass, or the last one when patience ends
+     * @throws TidemarkException a permanent error, or the last one at the timeout
      */
     static <T> T untilResponse(Asking<T> asking) throws TidemarkException {
         long deadline = System.nanoTime() + ClusterNode.PATIENCE.toNanos();

@@ -65,7 +65,7 @@ final class Prometheus implements AutoCloseable {
         return new Prometheus(JavaProcess.start(directory, command), port);
     }
 
-    /** Waits until it has read the metrics of so many nodes. */
+    /** Waits until it has scraped this many nodes. */
     void awaitTargets(int count) {
         await("Prometheus reads " + count + " nodes")
                 .atMost(ClusterNode.PATIENCE)

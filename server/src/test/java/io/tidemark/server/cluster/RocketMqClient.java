@@ -27,7 +27,7 @@ final class RocketMqClient implements AutoCloseable {
     static final int QUERY_NOT_FOUND = 22;
     static final int OUTCOME_UNKNOWN = 4001;
 
-    /** Longer than the 3 s in which a node answers everything: a timeout closes RocketMQ's connection. */
+    /** Longer than the 3 s within which a node responds to every request, because a timeout closes RocketMQ's connection. */
     private static final int TIMEOUT_MILLIS = 10_000;
 
     private final NettyRemotingClient client = new NettyRemotingClient(new NettyClientConfig());
@@ -42,7 +42,7 @@ final class RocketMqClient implements AutoCloseable {
         return ask(node, update(type, key, offset));
     }
 
-    /** Commits again until the answer is no passing error; returns the answer. */
+    /** Commits, retries after transient errors, and returns the response. */
     RemotingCommand commit(ClusterNode node, SerializeType type, PositionKey key, long offset)
             throws RemotingException, InterruptedException {
         return untilResponse(node, () -> update(type, key, offset));
@@ -54,7 +54,7 @@ final class RocketMqClient implements AutoCloseable {
         client.invokeOneway(address(node), update(type, key, offset), TIMEOUT_MILLIS);
     }
 
-    /** Asks until the answer is no passing error; returns the answer. */
+    /** Queries, retries after transient errors, and returns the response. */
     RemotingCommand query(ClusterNode node, SerializeType type, PositionKey key)
             throws RemotingException, InterruptedException {
         return untilResponse(node, () -> {
@@ -89,7 +89,7 @@ final class RocketMqClient implements AutoCloseable {
         return ConsumerOffsetSerializeWrapper.decode(response.getBody(), ConsumerOffsetSerializeWrapper.class);
     }
 
-    /** Asks for anything by its fields until the answer is no passing error; returns the answer. */
+    /** Sends any request, retries after transient errors, and returns the response. */
     RemotingCommand ask(ClusterNode node, int code, Map<String, String> fields)
             throws RemotingException, InterruptedException {
         return untilResponse(node, () -> {
@@ -99,7 +99,7 @@ final class RocketMqClient implements AutoCloseable {
         });
     }
 
-    /** The offset in an answer to a query, as RocketMQ's consumer takes it out. */
+    /** Returns the offset in a query's response, decoded as RocketMQ's consumer does. */
     static long offset(RemotingCommand response) throws RemotingException {
         return response.decodeCommandCustomHeader(QueryConsumerOffsetResponseHeader.class)
                 .getOffset();
@@ -109,7 +109,7 @@ final class RocketMqClient implements AutoCloseable {
         return Long.parseLong(response.getExtFields().get("revision"));
     }
 
-    /** Whether the answer is one of those that a cluster gives while it elects a leader. */
+    /** Returns whether the response is one that a cluster gives during an election. */
     static boolean isPassing(RemotingCommand response) {
         int code = response.getCode();
         return code == SYSTEM_BUSY || code == SERVICE_NOT_AVAILABLE || code == OUTCOME_UNKNOWN;

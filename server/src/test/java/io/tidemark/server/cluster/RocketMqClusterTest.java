@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** RocketMQ's own client against real nodes: every node, leader or not, takes and answers everything. */
+/** Tests RocketMQ's own client against real nodes. Every node, leader or not, serves every request. */
 class RocketMqClusterTest {
 
     /** The node's exit code for settings that it cannot use. */
@@ -72,7 +72,7 @@ class RocketMqClusterTest {
         }
     }
 
-    /** Its consumers would be told that they have no offset, and start from the end of their queues. */
+    /** Its consumers would find no offset, and start from the end of their queues. */
     @Test
     @Tag("slow")
     void nodeRejectsABrokerNameThatAlreadyHasPositions() throws Exception {
@@ -123,7 +123,7 @@ class RocketMqClusterTest {
         requireRead(node, type, key, offset);
     }
 
-    /** Commits as RocketMQ's consumer does: without an answer, and once more after 5 s. */
+    /** Commits as RocketMQ's consumer does: one-way, and again after 5 s. */
     private void commitOneway(ClusterNode node, SerializeType type) throws Exception {
         PositionKey key = PositionKey.of("", "orders", "oneway-" + node + "-" + type, 0);
         long offset = 1_000L + committed.size();

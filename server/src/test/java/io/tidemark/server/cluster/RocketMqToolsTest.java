@@ -259,7 +259,7 @@ class RocketMqToolsTest {
         return offsets;
     }
 
-    /** The leader is the broker's master; all members are told, also one that does not run at present. */
+    /** The leader is the broker's master. All members are listed, even one that is down. */
     private static void requireAddresses(DefaultMQAdminExt admin, LocalCluster cluster) throws Exception {
         TopicRouteData route = admin.examineTopicRouteInfo("orders");
         BrokerData broker = route.getBrokerDatas().get(0);

@@ -16,15 +16,12 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
-/**
- * Somebody who scans the network and has no certificate: sends to the ports of a node what scanners send, and looks
- * what comes back.
- */
+/** A client without a certificate. It sends a node's ports what a network scanner sends, and checks the responses. */
 final class Stranger {
 
     private static final int RESPONSE_MILLIS_MAX = 20_000;
 
-    /** The most that TLS says to who speaks none. */
+    /** The length of a TLS alert, which is all that a client without TLS may receive. */
     private static final int ALERT_BYTES = 7;
 
     private static final String HTTP_REQUEST = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n";
@@ -54,7 +51,7 @@ final class Stranger {
         tls = trustingAll.getSocketFactory();
     }
 
-    /** Fails when one of the ports tells more than it has to. */
+    /** Fails if a port reveals more than it must. */
     void requireToldNothing(ClusterNode node) throws IOException {
         for (ServerAddress port : List.of(node.address(), ServerAddress.parse(node.raftAddress()))) {
             assertThat(ask(port, false, "")).isEmpty();

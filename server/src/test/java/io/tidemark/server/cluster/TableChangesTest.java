@@ -115,7 +115,7 @@ class TableChangesTest {
         cluster.awaitEqualReplicas();
     }
 
-    /** What the consumer that ran before the reset is told. */
+    /** Checks the error for a consumer that ran before the reset. */
     private void requireHeld(ClusterNode node) throws Exception {
         RemotingCommand response = commit(node, KEPT, 101);
         assertThat(response.getCode()).as("%s through %s", response, node).isEqualTo(RocketMqClient.SUCCESS);

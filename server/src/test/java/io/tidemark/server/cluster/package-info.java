@@ -1,6 +1,6 @@
 /**
- * Tests of whole clusters: real server processes on this machine, injured and looked at from outside. {@link
- * io.tidemark.server.cluster.LocalCluster} is the fixture.
+ * Tests of whole clusters: real server processes on this machine, with injected faults, observed from outside.
+ * {@link io.tidemark.failover.cluster.LocalCluster} is the fixture.
  */
 @NullMarked
 package io.tidemark.server.cluster;

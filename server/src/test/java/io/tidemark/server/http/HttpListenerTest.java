@@ -150,7 +150,7 @@ class HttpListenerTest {
         }
     }
 
-    /** Or any web page could have its name resolved to 127.0.0.1, and read in a visitor's browser what the node answers. */
+    /** Otherwise any web page could resolve its name to 127.0.0.1, and read the node's responses in a visitor's browser. */
     @ParameterizedTest
     @CsvSource({
         "evil.example:10923, 403",

@@ -53,7 +53,7 @@ public final class HttpTestClient {
         return client.send(request, BodyHandlers.ofString());
     }
 
-    /** The JSON that is answered, whatever the status. */
+    /** Returns the response's JSON, whatever the status. */
     public JsonNode json(String path) throws IOException, InterruptedException {
         return JSON.readTree(get(path).body());
     }

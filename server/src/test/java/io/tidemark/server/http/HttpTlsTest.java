@@ -58,7 +58,7 @@ class HttpTlsTest {
         return new HttpTestClient(listener.address(), tls(own));
     }
 
-    /** As who trusts the listener, and shows a certificate if there is one. */
+    /** Returns a context that trusts the listener, and presents the certificate if there is one. */
     private SSLContext tls(Optional<TlsFiles> own) throws IOException {
         SslContextBuilder tls = SslContextBuilder.forClient()
                 .sslProvider(SslProvider.JDK)

@@ -14,7 +14,7 @@ class OffsetRatesTest {
     private long nanos;
     private final OffsetRates rates = new OffsetRates(() -> nanos);
 
-    /** Looks so many seconds after the last time, at positions with queue ids from 0 on. */
+    /** Samples positions with queue ids from 0, the given seconds after the previous sample. */
     private Double[] look(long seconds, long revision, long... offsets) {
         nanos += Duration.ofSeconds(seconds).toNanos();
         return rates.look(PAGE, revision, page(offsets));

@@ -139,7 +139,7 @@ class AccountPositionsTest {
         store.throwing(null);
         store.failWith(new StoreFailure(FailureKind.UNAVAILABLE, "the node is starting"));
         positions.look();
-        // Answered behind the read, so that one has failed when this has.
+        // This completes after the read, so the read has failed by then.
         assertThatThrownBy(() -> commit("orders", "billing", 2)).hasMessageContaining("the node is starting");
         store.failWith(null);
 

@@ -109,7 +109,7 @@ class ClientQuotaTest {
         Objects.requireNonNull(surplus.afterwards()).run();
         assertThat(second.isOpen()).isFalse();
 
-        // The one that was closed counts for nobody any more, and neither does one on which another account signs.
+        // A closed connection no longer counts, and neither does one on which another account signs.
         ClientLimits.Quota third = connect(limits, new EmbeddedChannel());
         assertThat(exchange(third).rejectBeyondQuota(AUDIT)).isFalse();
         first.close().syncUninterruptibly();

@@ -44,7 +44,7 @@ class NodeMetricsTest {
         metrics.store().completed(true, 5, 3, millis(1), millis(30));
         metrics.store().completed(true, 1, 1, millis(1), millis(3));
         metrics.store().completed(true, 0, 2, millis(1), millis(2)); // sent by a follower
-        metrics.store().completed(false, 9, 9, millis(1), millis(2_500)); // nobody knows whether they are applied
+        metrics.store().completed(false, 9, 9, millis(1), millis(2_500)); // their outcome is unknown
         metrics.store().read(7, millis(2));
         metrics.store().logged(millis(1));
         metrics.store().leaderFound();

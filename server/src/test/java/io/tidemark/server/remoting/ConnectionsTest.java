@@ -191,7 +191,8 @@ class ConnectionsTest {
     void aClientThatDoesNotReadIsDisconnectedForOneThatDoes() throws Exception {
         try (CapturedLog log = new CapturedLog(RemotingListener.class);
                 ServedStore served = new ServedStore(keeping(150_000))) {
-            // Far more answers than sockets hold; each client is read until the server keeps some 64 KiB of them.
+            // Far more responses than sockets hold. The server reads from each client until it has about 64 KiB of them
+            // pending.
             ByteArrayOutputStream requests = new ByteArrayOutputStream();
             for (int i = 0; i < 40_000; i++) {
                 requests.writeBytes(RemotingFrameCodec.encode(served.request(NODE_STATUS, ExtFields.EMPTY)));
@@ -263,7 +264,7 @@ class ConnectionsTest {
         try (ServedStore served = new ServedStore(small)) {
             RawClient bystander = served.connect();
             assertThat(bystander.call(served.commitBatch(batch)).code()).isZero();
-            // About 20 KB a request, 90 KB an answer.
+            // About 20 KB per request, and 90 KB per response.
             byte[] frame = RemotingFrameCodec.encode(
                     served.request(QUERY_OFFSETS, ExtFields.EMPTY, keys.build().encode()));
             int askedMax = 3_000;

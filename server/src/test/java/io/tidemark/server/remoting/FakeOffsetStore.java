@@ -59,7 +59,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A store of one node without replication; answers on a thread of its own, as the real one does. */
+/** A single-node store without replication. It responds on its own thread, as the real one does. */
 public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
 
     private final OffsetTable table = new OffsetTable();
@@ -108,7 +108,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
         exception = everywhere;
     }
 
-    /** Answers nothing until the returned action runs. */
+    /** Withholds all responses until the returned action runs. */
     public Runnable hold() {
         CountDownLatch held = new CountDownLatch(1);
         thread.execute(() -> {
@@ -346,7 +346,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
         });
     }
 
-    /** What a copy of the table is made of; answered in parts of this length. */
+    /** Sets the content of a copy of the table, and the length of its parts. */
     public void snapshotIs(byte[] file, int part) {
         snapshot = file;
         partBytes = part;

@@ -43,7 +43,7 @@ class OldClientsTest {
 
     private final List<ServedStore> nodes = new ArrayList<>();
 
-    /** A node that answers a query of this queue with this error. */
+    /** A node that responds to a query of this queue with this error. */
     private record Failing(ServedStore node, int queueId, ErrorKind error) {}
 
     @AfterEach

@@ -36,7 +36,7 @@ public final class ServedStore implements AutoCloseable {
 
     final Troubles troubles = new Troubles();
 
-    /** What clients were refused for, in the order in which they were. */
+    /** The limits for which clients were rejected, in order. */
     public final List<ClientLimit> limited = new CopyOnWriteArrayList<>();
 
     private final RequestObserver observer = new RequestObserver() {

@@ -164,7 +164,7 @@ class ServerTlsTest {
         }
     }
 
-    /** With TLS 1.3 a client sends before its certificate is judged; a reset would take the reason from it. */
+    /** With TLS 1.3 a client sends before its certificate is verified, and a reset would keep the reason from it. */
     @Test
     void rejectedClientReceivesTheReasonWhileStillSending() throws Exception {
         TlsSettings settings = new TlsSettings(true, files, ClientAuth.REQUIRE);

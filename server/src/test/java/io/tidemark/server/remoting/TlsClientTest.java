@@ -93,13 +93,13 @@ class TlsClientTest {
         }
     }
 
-    /** Several times, since it depends on which comes first, the commit or the refusal. */
+    /** Repeated, because the commit races with the rejection. */
     @RepeatedTest(10)
     void mutualTlsRejectsMissingAndUntrustedCertificates() throws Exception {
         TlsOptions trusting = TlsOptions.trusting(authority.certificate());
         IdentityFiles forged = untrusted.issue("billing").own();
         try (ServedStore served = serve(node, ClientAuth.REQUIRE)) {
-            // Not that the outcome is unknown, though the commit may be on its way when the certificate is refused.
+            // The outcome must not be unknown, although the commit may be in flight when the certificate is rejected.
             assertThatThrownBy(() -> commit(served, trusting))
                     .isInstanceOf(UnavailableException.class)
                     .hasMessageContaining("(TLS handshake failed: ");

@@ -142,7 +142,7 @@ class RequestAuditTest {
         return client.call(SIGNER.sign(served.request(code, sent.build()), account));
     }
 
-    /** All lines, once there are so many. */
+    /** Waits for the expected number of lines, and returns them. */
     private List<JsonNode> lines(int expected) throws IOException {
         await().until(() -> log.lines().size() >= expected);
         List<JsonNode> lines = new ArrayList<>();

@@ -129,7 +129,7 @@ class RequestsTest {
         served.store.throwing(null);
         served.store.failWith(null);
 
-        // RawClient.call refuses any other answer than that to its own request.
+        // RawClient.call fails on any response other than that to its own request.
         assertThat(client.call(served.commit(1, 1).withSerializeType(type)).code())
                 .isZero();
         assertThat(client.call(served.request(NODE_STATUS, ExtFields.EMPTY)).code())
@@ -145,7 +145,7 @@ class RequestsTest {
         assertThat(served.store.asked()).isEqualTo(1);
     }
 
-    /** Status is answered as it is routed, so all that was sent before has been routed too. */
+    /** A status request completes as it is routed, so all earlier requests have been routed too. */
     private void awaitRouted() throws Exception {
         assertThat(client.call(served.request(NODE_STATUS, ExtFields.EMPTY)).code())
                 .isZero();

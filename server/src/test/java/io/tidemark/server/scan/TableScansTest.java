@@ -56,7 +56,7 @@ class TableScansTest {
         for (int i = 0; i < 10; i++) {
             client.send(route());
         }
-        // Answered behind the others, so they have all come when this is.
+        // This completes after the others have arrived.
         client.send(served.request(0x7FFF, ExtFields.EMPTY));
         assertThat(client.receive().code()).isEqualTo(3);
         release.run();
@@ -67,7 +67,7 @@ class TableScansTest {
         assertThat(served.store.reads()).containsExactly(ReadConsistency.LINEARIZABLE, ReadConsistency.LINEARIZABLE);
     }
 
-    /** What is committed before a request comes is seen by its scan, also when another reading is under way then. */
+    /** A scan sees what was committed before its request arrived, even if another scan was then in progress. */
     @Test
     void scanSeesCommitsMadeBeforeItsRequest() throws Exception {
         Runnable release = served.store.hold();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Against a server that answers as etcd 3.4.23 did. */
+/** Tests against a fake server with the responses of etcd 3.4.23. */
 class EtcdNodeTest {
 
     @TempDir

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is saved is read back; what was not saved so is told with its line. */
+/** A saved history is read back. Any other content is rejected with its line number. */
 class HistoryFileTest {
 
     private static final String HEADER = """
@@ -116,7 +116,7 @@ class HistoryFileTest {
                 noticed++;
             }
         }
-        // Nobody looks at the time and the system in gzip's own ten bytes, nor at the bits that fill the last byte.
+        // Nothing checks the time and the system in gzip's ten-byte header, or the bits that pad the last byte.
         assertThat(noticed).as("seed %d", seed).isGreaterThanOrEqualTo(whole.length - 11);
     }
 

@@ -48,7 +48,7 @@ final class LegalHistory {
         }
     }
 
-    /** A value in the answer to a read. */
+    /** A value that a read returned. */
     record Sight(Operation read, Value value) {
 
         PositionKey key() {
@@ -105,7 +105,7 @@ final class LegalHistory {
         return values.getOrDefault(key, List.of()).stream();
     }
 
-    /** The operations that were answered with success. */
+    /** Returns the successful operations. */
     Stream<Operation> completed() {
         return completed.stream();
     }

@@ -167,7 +167,7 @@ class MutatedHistoriesTest {
         }
     }
 
-    /** @param blind who can't see it by their nature, and must still call the history valid */
+    /** @param blind the checkers that cannot detect it by design, and must still call the history valid */
     private static void requireSeen(Mutation mutation, Set<Checker> seeing, Set<Checker> blind) {
         long seed = TestSeed.next(MutatedHistoriesTest.class);
         int mutated = 0;

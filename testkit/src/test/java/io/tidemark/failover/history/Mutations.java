@@ -9,8 +9,8 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * Ways to make a legal history illegal. Each names the changes that prove themselves: the comment says why no
- * linearizable store can have answered so. Of many the first is enough.
+ * Ways to make a legal history illegal. Each lists only changes that are provably illegal, and its comment says why no
+ * linearizable store could have responded so. The first of several is enough.
  */
 final class Mutations {
 
@@ -77,12 +77,12 @@ final class Mutations {
                         .map(later -> history.reading(seen, later.offset())));
     }
 
-    /** Nobody ever tries what a read returns. */
+    /** A read returns a value that was never committed. */
     static Stream<LegalHistory> readFromNowhere(LegalHistory history) {
         return history.sights().map(seen -> history.reading(seen, OptionalLong.of(1_000_000_000)));
     }
 
-    /** A commit that was read is said to have been refused. */
+    /** A commit that was read is marked as rejected. */
     static Stream<LegalHistory> applyARejectedCommit(LegalHistory history) {
         return history.sights()
                 .map(Sight::value)
@@ -147,7 +147,7 @@ final class Mutations {
         return history.sights().filter(seen -> seen.value().is(Outcome.UNKNOWN));
     }
 
-    /** A read claims a smaller revision than one that was answered before it began. */
+    /** A read has a smaller revision than an operation that completed before it began. */
     static Stream<LegalHistory> lowerTheRevisionOfARead(LegalHistory history) {
         return history.completed()
                 .filter(read -> read.kind() == OperationKind.QUERY)

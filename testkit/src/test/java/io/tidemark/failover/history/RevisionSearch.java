@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tries every entry for each commit of unknown outcome of a small history, and every order of the commits in an entry, to
- * see whether any of them gives the answers that clients had at the revisions that they were told.
+ * Tries every entry for each commit of unknown outcome in a small history, and every order of the commits in an entry, to
+ * find one that explains the clients' results at their revisions.
  */
 final class RevisionSearch {
 

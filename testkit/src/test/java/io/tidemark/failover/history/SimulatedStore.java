@@ -10,10 +10,10 @@ import java.util.Random;
 import java.util.stream.IntStream;
 
 /**
- * A linearizable store and its clients, played on one thread with a clock of its own: what comes out is a legal history.
- * Commits that wait go into one entry together; some are refused, some of unknown outcome are applied at once, long after,
- * or never; each node lags behind by itself and falls back now and then, and answers stale reads from there. The clock is
- * coarse, so that many things happen at the same time.
+ * Simulates a linearizable store and its clients on one thread with its own clock, to produce a legal history. Waiting
+ * commits share one entry. Some are rejected, and some with an unknown outcome are applied at once, much later or never. Each
+ * node lags independently, sometimes falls back, and serves stale reads from there. The clock is coarse, so that many events
+ * coincide.
  */
 final class SimulatedStore {
 
@@ -143,7 +143,7 @@ final class SimulatedStore {
 
     private void giveUp(int client, int operation) {
         if (!load.oneWriterPerKey && random.nextInt(4) == 0) {
-            // Nobody ever hears of it again.
+            // The client never gets a result.
             after(random.nextInt(4), () -> next(client));
         } else {
             end(client, operation, Outcome.UNKNOWN, 0);
@@ -212,7 +212,7 @@ final class SimulatedStore {
         return offsets;
     }
 
-    /** Answers with the state at a revision. */
+    /** Responds with the state at a revision. */
     private long read(int operation, int[] touched, long at) {
         for (int i = 0; i < touched.length; i++) {
             List<long[]> known = versions.get(touched[i]);

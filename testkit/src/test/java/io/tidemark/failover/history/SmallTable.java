@@ -18,7 +18,7 @@ record SmallTable(Map<PositionKey, Long> offsets) {
         return new SmallTable(changed);
     }
 
-    /** Whether this is what a read was told. */
+    /** Returns whether this is what a read returned. */
     boolean has(List<OperationPosition> positions) {
         return positions.stream().allMatch(position -> {
             Long offset = offsets.get(position.key());

@@ -58,7 +58,7 @@ public final class NodeHistory implements History, AutoCloseable {
      */
     public record Site(Path root, String clusterId, Optional<BootstrapRecord> bootstrap, LongSupplier spareBytes) {
 
-        /** Describes a node. Call it before the node reports its founding, which deletes the record. */
+        /** Describes a node. Call it before the node reports its bootstrap, which deletes the record. */
         public static Site of(StoreSettings settings, String clusterId, OffsetTable table) {
             DataDirectory directory = new DataDirectory(settings.rootDir(), settings.logPath());
             return new Site(

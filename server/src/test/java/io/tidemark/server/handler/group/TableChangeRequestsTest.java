@@ -190,7 +190,7 @@ class TableChangeRequestsTest {
         assertThat(served.store.held()).isZero();
     }
 
-    /** The answer names each queue; that it cannot has to be found before the reset. */
+    /** The response names each queue, so its size must be checked before the reset. */
     @Test
     void shiftWithAnOversizedResponseIsRejectedAndResetsNothing() throws Exception {
         String topic = "t".repeat(127);

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a node answers as the name server, and the broker, of RocketMQ's clients; read as RocketMQ's classes read it. */
+/** Tests a node's responses as name server and broker, decoded with RocketMQ's classes. */
 class NameServerTest {
 
     private static final StoreStatus.Member N1 = new StoreStatus.Member("n1", "h1:10912", true, "h1:10911");
