@@ -79,16 +79,16 @@ class ClientRoutingTest {
     @Test
     void snapshotTargetIsNotUsedForOtherRequests() throws Exception {
         n1.knowsNoLeader();
-        try (ScriptedMember stranger = new ScriptedMember("n3");
+        try (ScriptedMember foreign = new ScriptedMember("n3");
                 TidemarkClient client = TidemarkClient.builder()
                         .servers(n1.address())
                         .deadline(LONG)
                         .build()) {
-            stranger.belongsToAnotherCluster();
-            stranger.leads();
-            client.writeSnapshot(stranger.address(), LONG);
+            foreign.belongsToAnotherCluster();
+            foreign.leads();
+            client.writeSnapshot(foreign.address(), LONG);
             client.commit(at(0, 1));
-            assertThat(stranger.commitsSeen()).isEmpty();
+            assertThat(foreign.commitsSeen()).isEmpty();
         }
         assertThat(n1.commitsSeen()).hasSize(1);
     }

@@ -156,7 +156,7 @@ final class NodeProcess {
                     settings.store().nodeId(),
                     listener.address(),
                     http.address());
-            OpenPorts.warnings(settings, access.servesStrangers()).forEach(LOG::warn);
+            OpenPorts.warnings(settings, access.servesUnauthenticated()).forEach(LOG::warn);
             metrics.watch(store, health::isReady, listener::connections);
             metrics.watchBrokers(store, new BrokerNames(settings.brokerName()));
             metrics.watchGroups(lag);

@@ -117,7 +117,7 @@ class OpenPortsTest {
         return warnings(clients, raft, more, true);
     }
 
-    private List<String> warnings(String clients, String raft, String more, boolean strangersServed) throws Exception {
+    private List<String> warnings(String clients, String raft, String more, boolean unauthenticatedServed) throws Exception {
         Path conf = Files.writeString(directory.resolve("tidemark.conf"), """
                 nodeId=n1
                 members=n1=%s:10912,n2=192.0.2.2:10912
@@ -125,6 +125,6 @@ class OpenPortsTest {
                 advertisedAddress=store1.example:10911
                 listenAddress=%s
                 """.formatted(raft, clients) + more);
-        return OpenPorts.warnings(ServerSettings.load(conf, Map.of(), false), strangersServed);
+        return OpenPorts.warnings(ServerSettings.load(conf, Map.of(), false), unauthenticatedServed);
     }
 }

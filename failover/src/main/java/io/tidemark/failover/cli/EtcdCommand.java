@@ -86,14 +86,14 @@ final class EtcdCommand implements Callable<Integer> {
             throw wrong("--election-timeout=%d, expected at least %d"
                     .formatted(electionTimeout.get(), ELECTION_MILLIS_MIN));
         }
-        List<EtcdInjury> injuries = injuries();
+        List<EtcdInjury> faults = faults();
         long choices = seed.value();
         Files.createDirectories(resultsDirectory());
-        out.printf("failover: etcd, %d faults, seed %d, results in %s%n", injuries.size(), choices, resultsDirectory());
+        out.printf("failover: etcd, %d faults, seed %d, results in %s%n", faults.size(), choices, resultsDirectory());
         RunResults results = RunResults.begun(command(choices), Machine.commit(), Machine.description(), choices)
                 .asUnchecked();
-        for (EtcdInjury injury : injuries) {
-            FaultResult result = run(injury, choices);
+        for (EtcdInjury fault : faults) {
+            FaultResult result = run(fault, choices);
             results = results.with(result);
             results.write(resultsDirectory());
             if (result.isSkipped()) {
@@ -104,24 +104,24 @@ final class EtcdCommand implements Callable<Integer> {
         return 0;
     }
 
-    private FaultResult run(EtcdInjury injury, long choices) throws Exception {
-        Path own = resultsDirectory().resolve("etcd-" + injury);
+    private FaultResult run(EtcdInjury fault, long choices) throws Exception {
+        Path own = resultsDirectory().resolve("etcd-" + fault);
         ClusterNode.deleteTree(own); // left by an earlier run that failed
         return new EtcdRun(
-                        injury,
+                        fault,
                         rounds,
                         Duration.ofSeconds(seconds),
                         choices,
                         own,
                         options(),
-                        round -> tell(injury, round))
+                        round -> tell(fault, round))
                 .run();
     }
 
-    private void tell(EtcdInjury injury, RoundResult round) {
+    private void tell(EtcdInjury fault, RoundResult round) {
         out.printf(
                 "etcd %s round %d/%d  %,d operations  gap %.0f ms  %s%n",
-                injury,
+                fault,
                 round.number(),
                 rounds,
                 round.operations(),
@@ -142,7 +142,7 @@ final class EtcdCommand implements Callable<Integer> {
                 .orElse(List.of());
     }
 
-    private List<EtcdInjury> injuries() {
+    private List<EtcdInjury> faults() {
         if (names.isEmpty()) {
             return List.of(EtcdInjury.values());
         }

@@ -63,7 +63,7 @@ public enum EtcdInjury {
     /** Returns the fault with this id, such as F2. */
     public static Optional<EtcdInjury> named(String id) {
         return Arrays.stream(values())
-                .filter(injury -> injury.name().equalsIgnoreCase(id))
+                .filter(fault -> fault.name().equalsIgnoreCase(id))
                 .findFirst();
     }
 }

@@ -24,7 +24,7 @@ public final class EtcdRun {
     private static final int COMMITS_AFTER = 100;
     private static final Duration SLICE = Duration.ofMillis(100);
 
-    private final EtcdInjury injury;
+    private final EtcdInjury fault;
     private final int rounds;
     private final Duration length;
     private final long seed;
@@ -41,14 +41,14 @@ public final class EtcdRun {
      * @param onRound called after each round
      */
     public EtcdRun(
-            EtcdInjury injury,
+            EtcdInjury fault,
             int rounds,
             Duration length,
             long seed,
             Path directory,
             List<String> options,
             Consumer<RoundResult> onRound) {
-        this.injury = injury;
+        this.fault = fault;
         this.rounds = rounds;
         this.length = length;
         this.seed = seed;
@@ -63,8 +63,8 @@ public final class EtcdRun {
      * @throws Exception if etcd fails; its files then stay in the directory
      */
     public FaultResult run() throws Exception {
-        String id = "etcd-" + injury.name();
-        String title = "etcd, " + injury.title();
+        String id = "etcd-" + fault.name();
+        String title = "etcd, " + fault.title();
         for (Requirement requirement : List.of(Requirement.ETCD, Requirement.NETWORK, Requirement.NFTABLES)) {
             if (!requirement.isMet()) {
                 return new FaultResult(id, title, "needs " + requirement.what(), List.of(), List.of(), List.of());
@@ -88,7 +88,7 @@ public final class EtcdRun {
         long own = seed * 1_000_003 + number;
         EtcdLoad load = EtcdLoad.start(cluster.nodes(), LoadShape.STEADY, new Random(own));
         String proof;
-        long injured;
+        long faultBegan;
         long healed;
         long ended;
         try (load) {
@@ -96,8 +96,8 @@ public final class EtcdRun {
             Thread.sleep(length.dividedBy(6).toMillis());
             EtcdNode leader = cluster.awaitLeader();
             StringBuilder next = new StringBuilder();
-            injured = load.elapsedNanos();
-            injury.strike(cluster, leader, () -> {
+            faultBegan = load.elapsedNanos();
+            fault.strike(cluster, leader, () -> {
                 next.append(cluster.awaitLeaderBeside(leader));
                 load.awaitAcknowledged(1);
                 Thread.sleep(length.dividedBy(3).toMillis());
@@ -114,9 +114,9 @@ public final class EtcdRun {
                 number,
                 own,
                 load.operations(),
-                commits.longestGap(injured, ended).toNanos() / 1e6,
+                commits.longestGap(faultBegan, ended).toNanos() / 1e6,
                 0,
-                injured / 1e6,
+                faultBegan / 1e6,
                 healed / 1e6,
                 0,
                 commits.counts(SLICE),

@@ -40,7 +40,7 @@ final class AllKill implements Fault {
         long positions;
         try {
             positions = leader.awaitStatus().positions();
-            round.injuring();
+            round.faultBegins();
             round.cluster().killAll();
         } finally {
             lastWords.end();

@@ -32,7 +32,7 @@ final class BrokerRound implements AutoCloseable {
     void pauseLeader() {
         load.awaitProgress();
         ClusterNode leader = cluster.awaitLeader();
-        round.injuring();
+        round.faultBegins();
         leader.pause();
         try {
             ClusterNode next = cluster.awaitLeaderAmong(cluster.others(leader));

@@ -73,7 +73,7 @@ final class ChangedAddress implements Fault {
             case ALL_MISSING -> round.cluster().nodes();
         };
         Witness before = Witness.commit(round, leader);
-        round.injuring();
+        round.faultBegins();
         for (ClusterNode node : moved) {
             if (variant != Variant.OUTDATED_RECORD) {
                 names.withdraw(node);

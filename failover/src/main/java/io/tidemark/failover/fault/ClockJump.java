@@ -78,7 +78,7 @@ final class ClockJump implements Fault {
         Jump jump = round.anyOf(List.of(Jump.values()));
         SteeredClock clock = clock(node);
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
+        round.faultBegins();
         try {
             for (Duration ahead : jump.ahead()) {
                 clock.jumpTo(ahead);

@@ -39,7 +39,7 @@ final class ConnectionFlood implements Fault {
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitAllFollow();
         Bystanders bystanders = new Bystanders(round);
-        round.injuring();
+        round.faultBegins();
         long looped = 0;
         for (ClusterNode node : round.cluster().nodes()) {
             looped += Flood.connectAndClose(node, round.hold().dividedBy(3));

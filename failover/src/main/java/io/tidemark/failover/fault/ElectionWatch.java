@@ -42,8 +42,8 @@ final class ElectionWatch {
      * As {@link #requireAtMost}, and also requires that clients had errors only through the given nodes. If more terms began
      * on a machine that may be busy, the errors are not checked, and the round reports that.
      */
-    void requireNoErrors(int terms, ClusterNode... injured) {
-        Set<String> names = Stream.of(injured).map(ClusterNode::name).collect(Collectors.toSet());
+    void requireNoErrors(int terms, ClusterNode... affected) {
+        Set<String> names = Stream.of(affected).map(ClusterNode::name).collect(Collectors.toSet());
         List<ClientError> all = round.observations().errors();
         // Count once, after the errors, so that a later term excuses none of them.
         long begun = begun();

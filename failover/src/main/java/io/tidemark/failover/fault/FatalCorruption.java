@@ -40,7 +40,7 @@ final class FatalCorruption {
     /** Clients of the other nodes must see no error, during the replacement either. */
     private static void corruptLog(Round round, ClusterNode node, LogDamage corruption) throws Exception {
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
+        round.faultBegins();
         int code = node.stop();
         round.require(code == 0, node + " stopped with code " + code);
         round.prove("log of %s, %s".formatted(node, corruption.corrupt(node.raftLog(), round.random())));
@@ -56,7 +56,7 @@ final class FatalCorruption {
     /** All nodes are killed first, so the other two have to elect a leader without this one. */
     private static void corruptSnapshot(Round round, ClusterNode node, FileDamage corruption) throws Exception {
         node.awaitSnapshotBeyond(0);
-        round.injuring();
+        round.faultBegins();
         LastWords.killAll(round);
         Path snapshot = node.raftSnapshot();
         corruption.corrupt(snapshot, round.random());

@@ -54,7 +54,7 @@ public final class FaultCatalog {
                 new RequestMischief(),
                 new StrandedLeader(),
                 new SerializedObjects(),
-                new AdminStranger(),
+                new UnauthenticatedAdmin(),
                 new MixedFaults(),
                 new LateBatch(),
                 new RivalClaims(),

@@ -53,7 +53,7 @@ final class FewOpenFiles implements Fault {
         NodeLog log = new NodeLog(node);
         Bystanders bystanders = new Bystanders(round);
 
-        round.injuring();
+        round.faultBegins();
         try (Flood flood = Flood.open(node, AT_ONCE)) {
             await(node + " closes what is too much")
                     .atMost(ClusterNode.PATIENCE)

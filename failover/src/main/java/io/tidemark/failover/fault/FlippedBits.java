@@ -48,7 +48,7 @@ final class FlippedBits implements Fault {
         List<BitFlips.Bit> bits = IntStream.range(0, PAYLOAD_BYTES)
                 .mapToObj(offset -> new BitFlips.Bit(offset, 1 << round.random().nextInt(Byte.SIZE)))
                 .toList();
-        round.injuring();
+        round.faultBegins();
         long flipped;
         try (BitFlips flips = round.network().flip(bits, ONE_IN)) {
             round.goOn(round.holdAtLeast(HOLD_MIN));

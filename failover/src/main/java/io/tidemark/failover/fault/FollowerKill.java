@@ -28,7 +28,7 @@ final class FollowerKill implements Fault {
         ClusterNode leader = round.cluster().awaitAllFollow();
         ClusterNode follower = round.anyOf(round.cluster().others(leader));
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
+        round.faultBegins();
         follower.kill();
         round.prove(follower + " died, leader was " + leader);
         Witness missed = Witness.commit(round, leader);

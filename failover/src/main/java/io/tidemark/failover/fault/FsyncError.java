@@ -131,7 +131,7 @@ final class FsyncError implements Fault {
             throws IOException {
         LastWords lastWords = LastWords.begin(round);
         try {
-            round.injuring();
+            round.faultBegins();
             for (ClusterNode node : chosen) {
                 left.add(new Failing(node, once ? "error=EIO:when=1" : "error=EIO"));
             }

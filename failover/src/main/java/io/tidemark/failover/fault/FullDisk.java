@@ -99,7 +99,7 @@ final class FullDisk implements Fault {
         for (ClusterNode node : full) {
             awaitPublished(node);
         }
-        round.injuring();
+        round.faultBegins();
         try {
             round.prove("%s full, leader was %s".formatted(full, leader));
             for (ClusterNode node : full) {

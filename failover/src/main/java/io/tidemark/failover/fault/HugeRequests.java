@@ -50,7 +50,7 @@ final class HugeRequests implements Fault {
     public void strike(Round round) throws Exception {
         round.cluster().awaitAllFollow();
         Bystanders bystanders = new Bystanders(round);
-        round.injuring();
+        round.faultBegins();
         int rejected = 0;
         for (ClusterNode node : round.cluster().nodes()) {
             try (RawClient client = WireRequests.connect(node)) {

@@ -60,7 +60,7 @@ final class HungDisk implements Fault {
         ClusterNode hung =
                 disk == Disk.ALL_OF_FOLLOWER ? round.anyOf(round.cluster().others(leader)) : leader;
         awaitResponse(hung, READY, HttpURLConnection.HTTP_OK);
-        round.injuring();
+        round.faultBegins();
         try (SystemCallInjection injection = hang(hung, disk)) {
             long began = System.nanoTime();
             ClusterNode next = round.cluster().awaitLeaderAmong(round.cluster().others(hung));

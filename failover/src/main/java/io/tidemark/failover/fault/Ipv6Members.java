@@ -57,7 +57,7 @@ final class Ipv6Members implements Fault {
         ClusterNode leader = cluster.awaitAllFollow();
         ClusterNode follower = round.anyOf(cluster.others(leader));
         Variant variant = variants.deal(round.random());
-        round.injuring();
+        round.faultBegins();
         LateNode late = LateNode.make(round, follower, ClusterNode::kill);
         Witness missed = Witness.commit(round, leader);
         switch (variant) {

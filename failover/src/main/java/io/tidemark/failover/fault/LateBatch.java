@@ -46,7 +46,7 @@ final class LateBatch implements Fault {
     @Override
     public void strike(Round round) throws Exception {
         PositionKey key = PositionKey.of("", "late", "group", 0);
-        round.injuring();
+        round.faultBegins();
         int responses = 0;
         for (int i = 0; i < TIMES; i++) {
             ClusterNode leader = round.cluster().awaitAllFollow();

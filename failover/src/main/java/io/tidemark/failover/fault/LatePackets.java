@@ -57,7 +57,7 @@ final class LatePackets implements Fault {
         ElectionWatch elections = ElectionWatch.begin(round);
         long before = round.network().outOfOrder();
 
-        round.injuring();
+        round.faultBegins();
         long began = System.nanoTime();
         try (SlowLane lane = round.network().holdBack(lateness.percent(), lateness.interval())) {
             round.goOn(round.holdAtLeast(HOLD_MIN));

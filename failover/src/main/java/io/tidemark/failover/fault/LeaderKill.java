@@ -35,7 +35,7 @@ final class LeaderKill implements Fault {
         ClusterNode leader = round.cluster().awaitLeader();
         List<ClusterNode> survivors = round.cluster().others(leader);
         Witness last = Witness.commit(round, round.anyOf(round.cluster().nodes()));
-        round.injuring();
+        round.faultBegins();
         leader.kill();
         last.requireReadThrough(round, survivors);
         round.prove("%s died, and %s came to lead".formatted(leader, round.goOnWithout(leader)));

@@ -38,7 +38,7 @@ final class LeaderStop implements Fault {
         ClusterNode leader = round.cluster().awaitAllFollow();
         ElectionWatch elections = ElectionWatch.begin(round);
         try (ShippedClient client = ShippedClient.begin(round)) {
-            round.injuring();
+            round.faultBegins();
             int code = leader.stop();
             ClusterNode next = round.cluster().awaitLeader();
             round.prove("%s ended with exit code %d, and %s came to lead".formatted(leader, code, next));

@@ -50,7 +50,7 @@ final class LeaderTransfer implements Fault {
         Optional<ClusterNode> next =
                 named.deal(round.random()) ? Optional.of(round.anyOf(followers)) : Optional.empty();
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
+        round.faultBegins();
         try (TidemarkConnection connection = leader.connect()) {
             connection.transferLeadership(next.map(ClusterNode::name));
         }

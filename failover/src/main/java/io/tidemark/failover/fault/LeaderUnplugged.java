@@ -35,7 +35,7 @@ final class LeaderUnplugged implements Fault {
     @Override
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
-        round.injuring();
+        round.faultBegins();
         try (Cut cut = round.network().unplug(leader)) {
             ClusterNode next = round.goOnWithout(leader);
             round.require(cut.dropped() > 0, "no packet was dropped");

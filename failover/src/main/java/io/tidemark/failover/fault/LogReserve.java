@@ -24,7 +24,7 @@ final class LogReserve {
     static void strike(Round round) throws Exception {
         List<ClusterNode> nodes = round.cluster().nodes();
         Witness before = Witness.commit(round, round.cluster().awaitLeader());
-        round.injuring();
+        round.faultBegins();
         try {
             for (ClusterNode node : nodes) {
                 FullDisk.fill(round, node + "'s log", FullDisk.logDisk(node), FullDisk.LOG_BYTES_LEFT);

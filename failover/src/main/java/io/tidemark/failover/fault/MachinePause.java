@@ -38,7 +38,7 @@ final class MachinePause implements Fault {
                 .map(timeout -> timeout.multipliedBy(3).dividedBy(2))
                 .orElse(Duration.ofMillis(round.random().nextInt(STAND_MILLIS_MIN, STAND_MILLIS_MAX)));
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
+        round.faultBegins();
         long paused = System.nanoTime();
         try {
             round.cluster().pauseAll();

@@ -70,7 +70,7 @@ final class MalformedFrames implements Fault {
         List<ClusterNode> nodes = round.cluster().nodes();
         List<NodeLog> logs = nodes.stream().map(NodeLog::new).toList();
         Bystanders bystanders = new Bystanders(round);
-        round.injuring();
+        round.faultBegins();
         long began = System.nanoTime();
         try (SlowConnections trickle = new SlowConnections(requests.commit(target))) {
             trickle.open(nodes, TRICKLES);

@@ -105,7 +105,7 @@ final class MemberExchange implements Fault {
         ClusterNode fresh = cluster.newcomer(round.anyOf(cluster.others(old)), old);
         // The two that share a host would be cut off together, and leave no majority.
         ClusterNode alone = round.anyOf(cluster.others(old, fresh));
-        round.injuring();
+        round.faultBegins();
         fresh.start();
         awaitNoMember(fresh);
         change(round, marred == Marred.ADD, alone, () -> changes.add(fresh));

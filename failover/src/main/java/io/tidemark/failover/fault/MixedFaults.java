@@ -51,7 +51,7 @@ final class MixedFaults implements Fault {
                 new Overload(),
                 new ConnectionFlood(),
                 new StrandedLeader(),
-                new AdminStranger(),
+                new UnauthenticatedAdmin(),
                 new LateBatch());
     }
 

@@ -62,7 +62,7 @@ final class NoRoomForSnapshot implements Fault {
         ClusterNode node = round.anyOf(round.cluster().nodes());
         node.awaitPublished();
 
-        round.injuring();
+        round.faultBegins();
         // Stop it instead of killing it: the next start would delete a partial snapshot, and that would free enough space.
         LateNode late = LateNode.make(round, node, ClusterNode::stop);
         SmallDisks.fill(node.data(), round.random().nextInt(BYTES_LEFT_MIN, BYTES_LEFT_MAX));

@@ -41,7 +41,7 @@ final class NodeReturns implements Fault {
         ClusterNode node = round.anyOf(round.cluster().nodes());
         boolean unplugged = round.random().nextBoolean();
         List<ClusterNode> others = round.cluster().others(node);
-        round.injuring();
+        round.faultBegins();
         ClusterNode next;
         long term;
         try (Cut cut =

@@ -83,7 +83,7 @@ final class OneWayCuts implements Fault {
         long to;
         try {
             round.cluster().nodes().forEach(node -> clients.add(round.load().loyalTo(node, 1)));
-            round.injuring();
+            round.faultBegins();
             directions.forEach(direction -> cuts.add(cut(round.network(), direction)));
             from = round.observations().elapsedNanos();
             hold(round, shape);

@@ -41,7 +41,7 @@ final class OutOfMemory implements Fault {
         ClusterNode node = round.anyOf(round.cluster().others(round.cluster().awaitAllFollow()));
         String heap = round.anyOf(HEAPS);
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
+        round.faultBegins();
         node.stop();
         node.heap(heap);
         try {

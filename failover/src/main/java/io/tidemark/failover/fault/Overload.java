@@ -50,7 +50,7 @@ final class Overload implements Fault {
         round.cluster().awaitAllFollow();
         Duration usual = round.load().timeOfCommits(COMMITS);
         Bystanders bystanders = new Bystanders(round);
-        round.injuring();
+        round.faultBegins();
         Map<Integer, Long> responses;
         try (PipelinedCommits flood = new PipelinedCommits(nodes, CONNECTIONS)) {
             long until = System.nanoTime() + round.holdAtLeast(FLOOD_MIN).toNanos();

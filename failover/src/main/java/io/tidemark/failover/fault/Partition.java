@@ -68,7 +68,7 @@ final class Partition implements Fault {
         long to;
         try (MinorityProbe probe = new MinorityProbe(round, alone.get(0))) {
             alone.forEach(node -> clients.add(round.load().loyalTo(node, CLIENTS_OF_NODE)));
-            round.injuring();
+            round.faultBegins();
             try (Cut cut = alone.size() == 1
                     ? round.network().isolate(alone.get(0))
                     : round.network().isolateAll()) {

@@ -31,7 +31,7 @@ final class Pause implements Fault {
     public void strike(Round round) throws Exception {
         ClusterNode leader = round.cluster().awaitLeader();
         try (QueuedReads reads = new QueuedReads(round, leader)) {
-            round.injuring();
+            round.faultBegins();
             leader.pause();
             try {
                 round.prove("%s stood, and %s came to lead".formatted(leader, round.goOnWithout(leader)));

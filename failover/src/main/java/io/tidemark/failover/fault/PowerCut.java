@@ -76,7 +76,7 @@ final class PowerCut implements Fault {
         int forgot;
         LastWords lastWords = LastWords.begin(round);
         try {
-            round.injuring();
+            round.faultBegins();
             forgot = inserted.cutPower(cut);
         } finally {
             lastWords.end();

@@ -80,7 +80,7 @@ final class PublishedCorruption implements Fault {
                 .until(() -> Stream.of(node, other)
                         .allMatch(present -> Files.exists(present.consumerOffsets())
                                 && Files.exists(present.consumerOffsetsBackup())));
-        round.injuring();
+        round.faultBegins();
         if (afterAllKilled.isEmpty()) {
             node.kill();
             corruptAtRandom(round, node, other);

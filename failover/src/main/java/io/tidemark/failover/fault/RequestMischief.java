@@ -45,7 +45,7 @@ final class RequestMischief implements Fault {
     @Override
     public void strike(Round round) throws Exception {
         this.round++;
-        round.injuring();
+        round.faultBegins();
         mischief.begin(round.random().nextLong());
         try {
             round.goOn(round.hold());

@@ -37,7 +37,7 @@ final class RestoredDirectory implements Fault {
             round.cluster().awaitAllFollow();
             round.goOn(round.hold());
             long lost = node.awaitStatus().applied();
-            round.injuring();
+            round.faultBegins();
             node.kill();
             node.wipe();
             ClusterNode.copyTree(copy, node.data());

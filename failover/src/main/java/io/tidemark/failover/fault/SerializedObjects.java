@@ -77,7 +77,7 @@ final class SerializedObjects implements Fault {
         Map<String, Integer> responses = new TreeMap<>();
         List<NodeLog> logs = round.cluster().nodes().stream().map(NodeLog::new).toList();
         Bystanders bystanders = new Bystanders(round);
-        round.injuring();
+        round.faultBegins();
         for (ClusterNode node : round.cluster().nodes()) {
             for (byte[] object : objects) {
                 toClientPort(round, node, object);
@@ -124,8 +124,8 @@ final class SerializedObjects implements Fault {
 
     /** Returns how it ended. */
     private static String toRaftPort(ClusterNode node, String message, int codec, byte[] object) throws IOException {
-        try (RaftPortClient stranger = RaftPortClient.connect(node)) {
-            return "status " + stranger.call(message, codec, object).status();
+        try (RaftPortClient client = RaftPortClient.connect(node)) {
+            return "status " + client.call(message, codec, object).status();
         } catch (SocketTimeoutException e) {
             return "silence";
         } catch (EOFException | SocketException e) {

@@ -66,7 +66,7 @@ final class ShortPause implements Fault {
 
     /** Returns how long the node was paused. */
     private static Duration pause(Round round, ClusterNode node, Duration length, Step beforeResume) throws Exception {
-        round.injuring();
+        round.faultBegins();
         long began = System.nanoTime();
         node.pause();
         try {

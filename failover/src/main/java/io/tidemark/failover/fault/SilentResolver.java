@@ -54,7 +54,7 @@ final class SilentResolver implements Fault {
     public void strike(Round round) throws Exception {
         NodeNames names = Objects.requireNonNull(prepared);
         long droppedBefore = names.dropped();
-        round.injuring();
+        round.faultBegins();
         names.silence();
         round.goOn(SILENCE_BEFORE);
 

@@ -62,7 +62,7 @@ final class SlowClients implements Fault {
         Bystanders bystanders = new Bystanders(round);
         Patiently.untilResponse(leader, connection -> connection.commit(asked));
         final long residentBefore = leader.residentBytes();
-        round.injuring();
+        round.faultBegins();
         try (SlowConnections slow = new SlowConnections(requests.commit(target));
                 Silent silent = new Silent(leader);
                 NeverReading greedy = new NeverReading(leader, NEVER_READING, manyPositions())) {

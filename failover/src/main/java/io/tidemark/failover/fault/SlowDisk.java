@@ -44,7 +44,7 @@ final class SlowDisk implements Fault {
         ClusterNode slow = isLeader ? leader : round.anyOf(round.cluster().others(leader));
         Duration delay = DELAYS.get(round.random().nextInt(DELAYS.size()));
         Duration before = round.load().timeOfCommits(COMMITS);
-        round.injuring();
+        round.faultBegins();
         try (SystemCallInjection injection = SystemCallInjection.slowFsync(slow, delay)) {
             Duration beside = round.load().timeOfCommits(COMMITS);
             if (!isLeader) {

@@ -54,7 +54,7 @@ final class SnapshotStorm implements Fault {
         ClusterNode node = round.anyOf(round.cluster().nodes());
         Victim victim = round.anyOf(List.of(Victim.values()));
 
-        round.injuring();
+        round.faultBegins();
         LateNode late = LateNode.make(round, node, ClusterNode::kill);
         node.start();
         if (victim != Victim.NOBODY) {

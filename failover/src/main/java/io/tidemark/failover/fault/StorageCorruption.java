@@ -98,7 +98,7 @@ final class StorageCorruption implements Fault {
         boolean inOrder = round.random().nextBoolean();
         LastWords.begin(round).end(); // the end of its log then has commits that are never overwritten
         ElectionWatch elections = ElectionWatch.begin(round);
-        round.injuring();
+        round.faultBegins();
         if (inOrder) {
             int code = node.stop();
             round.require(code == 0, node + " stopped with code " + code);

@@ -39,7 +39,7 @@ final class StrandedLeader implements Fault {
         long to;
         try (clients) {
             round.load().awaitAcknowledged(CLIENTS);
-            round.injuring();
+            round.faultBegins();
             try (Cut cut = round.network().isolate(leader)) {
                 from = round.observations().elapsedNanos();
                 ClusterNode next = round.goOnWithout(leader);

@@ -53,7 +53,7 @@ final class SwappedOffsets implements Fault {
         Swap swap = round.anyOf(List.of(Swap.values()));
         node.awaitPublished();
         await(node + " has a Raft snapshot").atMost(ClusterNode.PATIENCE).until(() -> node.raftSnapshotIndex() > 1);
-        round.injuring();
+        round.faultBegins();
         node.kill();
         Path file = swap.file(node);
         long present = ForgedOffsets.index(file);

@@ -81,7 +81,7 @@ final class TornReplacement implements Fault {
         long occurrence =
                 steps.subList(0, step + 1).stream().filter(call::equals).count();
         long before = wholeIndex(round, node.consumerOffsets());
-        round.injuring();
+        round.faultBegins();
         try (SystemCallInjection injection =
                 SystemCallInjection.intoThread(node, PUBLISHER, call, "signal=KILL:when=" + occurrence, files(node))) {
             int code = node.awaitExit();

@@ -40,7 +40,7 @@ final class TwoDown implements Fault {
         ClusterNode left = leaderIsLeft ? leader : round.anyOf(round.cluster().others(leader));
         List<ClusterNode> down = round.cluster().others(left);
         try (MinorityProbe probe = new MinorityProbe(round, left)) {
-            round.injuring();
+            round.faultBegins();
             long began = System.nanoTime();
             takeDown(down, dead);
             try {

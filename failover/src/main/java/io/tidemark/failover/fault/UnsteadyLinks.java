@@ -68,7 +68,7 @@ final class UnsteadyLinks implements Fault {
         long term = round.cluster().termAmong(round.cluster().nodes());
         Duration hold = round.holdAtLeast(HOLD_MIN);
         Unsteadiness variant = variants.deal(round.random());
-        round.injuring();
+        round.faultBegins();
         switch (variant) {
             case LEADER_FLAPS -> flap(round, leader, hold);
             case FOLLOWER_FLAPS -> flap(round, round.anyOf(round.cluster().others(leader)), hold);

@@ -47,7 +47,7 @@ final class WipedNode implements Fault {
     public void strike(Round round) throws Exception {
         ClusterNode lost = round.anyOf(round.cluster().nodes());
         Loss loss = losses.deal(round.random());
-        round.injuring();
+        round.faultBegins();
         lost.kill();
         String cause = lose(lost, loss);
         round.prove("%s lost: %s".formatted(lost, loss));

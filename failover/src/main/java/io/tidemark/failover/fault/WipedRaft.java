@@ -29,7 +29,7 @@ final class WipedRaft implements Fault {
     public void strike(Round round) throws Exception {
         ClusterNode lost = round.anyOf(round.cluster().nodes());
         lost.awaitPublished();
-        round.injuring();
+        round.faultBegins();
         lost.kill();
         ClusterNode.deleteTree(lost.data().resolve("raft"));
         ForgedOffsets.forge(lost.consumerOffsets(), ForgedOffsets.index(lost.consumerOffsets()) + AHEAD);

@@ -116,7 +116,7 @@ public final class FaultRun {
                 round.loadEnds();
                 failures.add(text(e));
             }
-            if (!round.wasInjured() || round.proofs().isEmpty()) {
+            if (!round.hasFaultBegun() || round.proofs().isEmpty()) {
                 failures.add("there is no evidence that the fault took effect");
             }
             failures.addAll(0, round.failures());
@@ -171,8 +171,8 @@ public final class FaultRun {
                 seed,
                 history.size(),
                 millis(commits.longestGap(round.gapsFromNanos(), round.loadEndedNanos())),
-                Slowdown.of(history, round.injuredNanos(), round.healedNanos()),
-                round.injuredNanos() / 1e6,
+                Slowdown.of(history, round.faultBeganNanos(), round.healedNanos()),
+                round.faultBeganNanos() / 1e6,
                 round.healedNanos() / 1e6,
                 millis(equal),
                 commits.counts(SLICE),

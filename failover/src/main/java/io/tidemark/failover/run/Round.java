@@ -30,7 +30,7 @@ public final class Round {
     private final List<String> remarks = new ArrayList<>();
     private final List<String> excused = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
-    private long injuredNanos = NOT_YET;
+    private long faultBeganNanos = NOT_YET;
     private long healedNanos = NOT_YET;
     private long gapsFromNanos = NOT_YET;
     private long loadEndedNanos = Long.MAX_VALUE;
@@ -87,9 +87,9 @@ public final class Round {
     }
 
     /** Call just before the fault is injected. The first call counts. */
-    public void injuring() {
-        if (injuredNanos == NOT_YET) {
-            injuredNanos = observations.elapsedNanos();
+    public void faultBegins() {
+        if (faultBeganNanos == NOT_YET) {
+            faultBeganNanos = observations.elapsedNanos();
         }
     }
 
@@ -208,17 +208,17 @@ public final class Round {
         return List.copyOf(failures);
     }
 
-    boolean wasInjured() {
-        return injuredNanos != NOT_YET;
+    boolean hasFaultBegun() {
+        return faultBeganNanos != NOT_YET;
     }
 
-    long injuredNanos() {
-        return injuredNanos;
+    long faultBeganNanos() {
+        return faultBeganNanos;
     }
 
     /** From when on gaps count. */
     long gapsFromNanos() {
-        return gapsFromNanos == NOT_YET ? injuredNanos : gapsFromNanos;
+        return gapsFromNanos == NOT_YET ? faultBeganNanos : gapsFromNanos;
     }
 
     /** To be called when the clients are about to be ended; the first time counts. */

@@ -19,21 +19,21 @@ final class Slowdown {
      *
      * @return a factor, or 0 if either set is empty
      */
-    static double of(History history, long injuredNanos, long healedNanos) {
-        DoubleStream.Builder injured = DoubleStream.builder();
+    static double of(History history, long faultBeganNanos, long healedNanos) {
+        DoubleStream.Builder during = DoubleStream.builder();
         DoubleStream.Builder steady = DoubleStream.builder();
         for (int i = 0; i < history.size(); i++) {
             Operation operation = history.operation(i);
             if (operation.kind() == OperationKind.COMMIT && operation.outcome() == Outcome.OK) {
                 double took = (double) (operation.returnedNanos() - operation.invokedNanos());
-                if (operation.returnedNanos() >= injuredNanos && operation.invokedNanos() <= healedNanos) {
-                    injured.add(took);
-                } else if (operation.returnedNanos() < injuredNanos && operation.invokedNanos() >= injuredNanos / 2) {
+                if (operation.returnedNanos() >= faultBeganNanos && operation.invokedNanos() <= healedNanos) {
+                    during.add(took);
+                } else if (operation.returnedNanos() < faultBeganNanos && operation.invokedNanos() >= faultBeganNanos / 2) {
                     steady.add(took);
                 }
             }
         }
         double usual = Quantile.of(steady.build(), QUANTILE);
-        return usual == 0 ? 0 : Quantile.of(injured.build(), QUANTILE) / usual;
+        return usual == 0 ? 0 : Quantile.of(during.build(), QUANTILE) / usual;
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class SlowdownTest {
 
-    private static final long INJURED = 1_000;
+    private static final long FAULT_BEGAN = 1_000;
     private static final long HEALED = 2_000;
 
     private final List<Operation> operations = new ArrayList<>();
@@ -60,7 +60,7 @@ class SlowdownTest {
     }
 
     private double slowdown() {
-        return Slowdown.of(History.of(operations), INJURED, HEALED);
+        return Slowdown.of(History.of(operations), FAULT_BEGAN, HEALED);
     }
 
     private void commit(Outcome outcome, long invokedNanos, long returnedNanos) {

@@ -48,7 +48,7 @@ final class ForeignCheck {
             }
             if (System.nanoTime() - deadline >= 0) {
                 boolean replaced = StoredIdentity.isReplaced(foreignPeer.get().clusterId(), own.replaced());
-                throw foreign(own, foreignPeer.get(), replaced ? Relation.LIVING_PREDECESSOR : Relation.STRANGER);
+                throw foreign(own, foreignPeer.get(), replaced ? Relation.LIVING_PREDECESSOR : Relation.UNRELATED);
             }
             peers.pause("peer=" + foreignPeer.get().nodeId() + " belongs to another cluster, clusterId="
                     + foreignPeer.get().clusterId());

@@ -350,7 +350,7 @@ public final class NodeIdentity implements AutoCloseable {
                     response.clusterId(),
                     StoredIdentity.isReplaced(known.get().clusterId(), response.replaced())
                             ? Relation.SUCCESSOR
-                            : Relation.STRANGER);
+                            : Relation.UNRELATED);
         }
     }
 

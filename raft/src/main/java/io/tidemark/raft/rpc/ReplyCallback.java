@@ -9,23 +9,23 @@ import org.jspecify.annotations.Nullable;
 final class ReplyCallback<R> implements InvokeCallback {
 
     private final Class<R> expected;
-    private final CompletableFuture<R> answer;
+    private final CompletableFuture<R> result;
     private final Executor executor;
 
-    ReplyCallback(Class<R> expected, CompletableFuture<R> answer, Executor executor) {
+    ReplyCallback(Class<R> expected, CompletableFuture<R> result, Executor executor) {
         this.expected = expected;
-        this.answer = answer;
+        this.result = result;
         this.executor = executor;
     }
 
     @Override
     public void complete(@Nullable Object reply, @Nullable Throwable error) {
         if (error != null) {
-            answer.completeExceptionally(error);
+            result.completeExceptionally(error);
         } else if (expected.isInstance(reply)) {
-            answer.complete(expected.cast(reply));
+            result.complete(expected.cast(reply));
         } else {
-            answer.completeExceptionally(new IllegalStateException(
+            result.completeExceptionally(new IllegalStateException(
                     "unexpected reply=" + reply + ", expected a " + expected.getSimpleName()));
         }
     }

@@ -16,7 +16,7 @@ public final class ForeignClusterException extends StoreStartException {
     /** How the peer's cluster relates to the directory's cluster. */
     public enum Relation {
         /** The clusters have no known relation. */
-        STRANGER(". Correct the peers in the settings, or give this node its own directory."),
+        UNRELATED(". Correct the peers in the settings, or give this node its own directory."),
 
         /** The peer's cluster replaced the directory's cluster, by a restore or a recovery. */
         SUCCESSOR(", which replaced this node's cluster. This node's data is out of date. Move its data directory"

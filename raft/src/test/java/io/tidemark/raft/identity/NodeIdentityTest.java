@@ -93,8 +93,8 @@ class NodeIdentityTest {
         Files.move(foreign, cluster.directory("n3").root());
         cluster.start("n1", false).await();
         cluster.start("n2", false).await();
-        TestNode stranger = cluster.start("n3", false);
-        assertThatThrownBy(stranger::await)
+        TestNode foreign = cluster.start("n3", false);
+        assertThatThrownBy(foreign::await)
                 .isInstanceOf(ForeignClusterException.class)
                 .hasMessageContaining(first)
                 .hasMessageContaining(second);

@@ -96,7 +96,7 @@ class SingleNodeBootstrapTest {
                             "member add");
         }
         try (RaftRpc running = running(named, "another", "")) {
-            assertThat(recovery().objection()).as("%s is a stranger", running).isEmpty();
+            assertThat(recovery().objection()).as("%s belongs to another cluster", running).isEmpty();
         }
     }
 

@@ -98,11 +98,11 @@ class TwoBlockFileTest {
         }
         byte[] whole = Files.readAllBytes(path);
         for (int block = 0; block < 2; block++) {
-            byte[] injured = whole.clone();
-            Arrays.fill(injured, block * BLOCK, (block + 1) * BLOCK, (byte) '\n');
-            assertRejected(injured);
-            Arrays.fill(injured, block * BLOCK, (block + 1) * BLOCK, (byte) 0);
-            assertRejected(injured);
+            byte[] corrupt = whole.clone();
+            Arrays.fill(corrupt, block * BLOCK, (block + 1) * BLOCK, (byte) '\n');
+            assertRejected(corrupt);
+            Arrays.fill(corrupt, block * BLOCK, (block + 1) * BLOCK, (byte) 0);
+            assertRejected(corrupt);
         }
     }
 

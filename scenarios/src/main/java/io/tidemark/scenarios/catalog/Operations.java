@@ -2,6 +2,7 @@ package io.tidemark.scenarios.catalog;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Report;
@@ -35,7 +36,7 @@ record Operations(Platform platform) implements Scenario {
     public void run(Stage stage) throws Exception {
         JavaRuntime java = platform.java();
         stage.start(1);
-        Side side = stage.side(true);
+        Side side = stage.side(BrokerKind.PLUGIN);
         Report report = stage.report();
         Tidemark tidemark = stage.tidemark();
         Broker broker = side.broker("broker", platform.release(), java);

@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.catalog;
 
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.client.GroupSummary;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
@@ -47,7 +48,7 @@ record WorkloadRestart(String name, String messages, Platform platform, Workload
         });
         stage.report().compare(messages + ", restart of " + platform.release().version(), tallies, factor);
         stage.report()
-                .check("Tidemark lists only the consumer's group and positions", () -> requireOnly(stage.side(true)));
+                .check("Tidemark lists only the consumer's group and positions", () -> requireOnly(stage.side(BrokerKind.PLUGIN)));
     }
 
     private static Scenario delayed(Platform platform) {

@@ -3,6 +3,7 @@ package io.tidemark.scenarios.clients;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONSUMER_CONNECTION_LIST;
 
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
@@ -40,7 +41,7 @@ record StalledBehindProxy() implements Scenario {
     @Override
     public void run(Stage stage) throws Exception {
         stage.start(1);
-        Side side = stage.side(true);
+        Side side = stage.side(BrokerKind.PLUGIN);
         Report report = stage.report();
         Broker broker = side.broker("broker", Distribution.V5_5, JavaRuntime.current());
         broker.set("timerWheelEnable", true);

@@ -3,6 +3,7 @@ package io.tidemark.scenarios.lag;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.failover.cluster.Browser;
@@ -70,7 +71,7 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
         JavaRuntime java =
                 javaMajor == Runtime.version().feature() ? JavaRuntime.current() : JavaRuntime.find(javaMajor);
         stage.start(3);
-        Side side = stage.side(true);
+        Side side = stage.side(BrokerKind.PLUGIN);
         Report report = stage.report();
         Broker broker = side.broker("broker", release, java);
         broker.set("timerWheelEnable", true);

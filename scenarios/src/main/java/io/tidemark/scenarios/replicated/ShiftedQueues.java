@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.replicated;
 
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
@@ -39,7 +40,7 @@ record ShiftedQueues() implements Scenario {
     public void run(Stage stage) throws Exception {
         Replication replication = new Replication.DLedger(Distribution.V5_3);
         replication.startStage(stage);
-        Side side = stage.side(true);
+        Side side = stage.side(BrokerKind.PLUGIN);
         ReplicaSet replicas = new ReplicaSet(side, replication);
         Broker old = replicas.awaitMaster();
         Traffic traffic = replicas.traffic(old);

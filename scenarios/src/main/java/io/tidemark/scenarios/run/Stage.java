@@ -95,11 +95,6 @@ public final class Stage implements AutoCloseable {
     }
 
     /** Returns a side for a scenario that runs it in its own thread. */
-    public Side side(boolean withPlugin) {
-        return side(withPlugin ? BrokerKind.PLUGIN : BrokerKind.STOCK);
-    }
-
-    /** As {@link #side(boolean)}, for any kind of broker. */
     public Side side(BrokerKind kind) {
         return new Side(this, kind, new Phaser(1));
     }

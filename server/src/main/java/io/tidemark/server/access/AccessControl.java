@@ -50,7 +50,7 @@ public final class AccessControl {
     }
 
     /** Returns whether unauthenticated clients are served at all. */
-    public boolean servesStrangers() {
+    public boolean servesUnauthenticated() {
         return accounts == null || accounts.current().find(Accounts.ANONYMOUS).isPresent();
     }
 

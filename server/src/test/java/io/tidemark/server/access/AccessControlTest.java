@@ -149,8 +149,8 @@ class AccessControlTest {
         open.require(caller, () -> {
             throw new AssertionError("nobody has to know");
         });
-        assertThat(open.servesStrangers()).isTrue();
-        assertThat(access.servesStrangers()).isFalse();
+        assertThat(open.servesUnauthenticated()).isTrue();
+        assertThat(access.servesUnauthenticated()).isFalse();
     }
 
     private static RemotingCommand signed(String account, String secret) {

@@ -71,19 +71,19 @@ class ClientFailoverTest {
             commitThrough(telling, "telling");
             commitThrough(resending, "resending");
             start("observer", () -> observe(reading));
-            int injuries = injure(cluster);
+            int injected = injectFaults(cluster);
             stopping = true;
             for (Thread thread : threads) {
                 thread.join();
             }
             ledgers.forEach(System.out::println);
-            System.out.printf("injuries=%d readsUnavailable=%d%n", injuries, unseen.get());
+            System.out.printf("faults=%d readsUnavailable=%d%n", injected, unseen.get());
             assertThat(faults).isEmpty();
             for (ClientLedger ledger : ledgers) {
                 ledger.requireSound();
                 ledger.observe(reading);
             }
-            assertThat(injuries).as("injuries").isPositive();
+            assertThat(injected).as("injected faults").isPositive();
             // The node that was killed last may still be starting.
             ClusterNode unused = cluster.awaitAllFollow();
             cluster.awaitEqualReplicas();
@@ -160,11 +160,11 @@ class ClientFailoverTest {
     }
 
     /** Kills the leader, or has it hand over, until the time is over; how often. */
-    private int injure(LocalCluster cluster) throws Exception {
+    private int injectFaults(LocalCluster cluster) throws Exception {
         String minutes = System.getProperty(MINUTES, "");
         Duration time = minutes.isEmpty() ? USUALLY : Duration.ofMinutes(Integer.parseInt(minutes));
         long end = System.nanoTime() + time.toNanos();
-        int injuries = 0;
+        int injected = 0;
         while (System.nanoTime() < end) {
             ClusterNode leader = cluster.awaitAllFollow();
             if (random.nextBoolean()) {
@@ -181,10 +181,10 @@ class ClientFailoverTest {
                     System.out.println(e.getMessage());
                 }
             }
-            injuries++;
+            injected++;
             awaitMore();
         }
-        return injuries;
+        return injected;
     }
 
     /** Waits until every client has had another commit acknowledged, which shows that all survived the fault. */

@@ -45,7 +45,7 @@ class RaftTlsTest {
         ClusterNode first = cluster.form();
         commit(first, 1);
 
-        new Stranger().requireToldNothing(first);
+        new PortScanner().requireNothingRevealed(first);
 
         first.kill();
         ClusterNode second = cluster.awaitAllFollow();

@@ -71,14 +71,14 @@ class HttpTlsTest {
     @Test
     void onlyClientsWithACertificateAreServed() throws Exception {
         TlsFiles prometheus = authority.issue("prometheus");
-        TlsFiles stranger =
-                CertificateAuthority.create(directory.resolve("stranger")).issue("prometheus");
+        TlsFiles untrusted =
+                CertificateAuthority.create(directory.resolve("untrusted")).issue("prometheus");
         try (CapturedLog log = new CapturedLog(HttpListener.class)) {
             assertThat(client(Optional.of(prometheus)).get("/metrics").body()).isEqualTo("tidemark_leader 1");
             assertThat(log.lines()).isEmpty();
 
             assertThatThrownBy(() -> client(Optional.empty()).get("/metrics")).isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> client(Optional.of(stranger)).get("/metrics"))
+            assertThatThrownBy(() -> client(Optional.of(untrusted)).get("/metrics"))
                     .isInstanceOf(IOException.class);
             assertThatThrownBy(() -> new HttpTestClient(listener.address()).get("/metrics"))
                     .as("without TLS")

@@ -26,9 +26,9 @@ let clusterId = "";
 
 async function lookAtCluster(signal) {
     const asked = ["/api/v1/cluster", "/health/ready", "/api/v1/activity"].map((path) => ask(path, {}, signal));
-    let answers;
+    let responses;
     try {
-        answers = await Promise.all(asked);
+        responses = await Promise.all(asked);
     } catch (failure) {
         if (failure.status === 401) {
             location.reload(); // the secret key has changed: the browser asks once, instead of every second
@@ -39,7 +39,7 @@ async function lookAtCluster(signal) {
         activityView.showGap();
         return;
     }
-    const [cluster, health, activity] = answers;
+    const [cluster, health, activity] = responses;
     const known = cluster.clusterId || clusterId; // a starting node has no cluster id yet
     if (clusterId !== "" && known !== clusterId) {
         location.reload(); // a different cluster, for example after a restore: discard all observations

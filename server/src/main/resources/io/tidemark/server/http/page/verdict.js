@@ -15,8 +15,8 @@ const ENTRIES_BEHIND_MAX = 10_000;
 const NOTICE_AGE_MAX_MILLIS = 3_600_000;
 
 /**
- * @param cluster what /api/v1/cluster answered
- * @param health what /health/ready answered
+ * @param cluster what /api/v1/cluster returned
+ * @param health what /health/ready returned
  * @param brokers the brokers in the response of /api/v1/brokers
  * @param groups the latest result of GroupWatch
  * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[], links}}, with
@@ -65,7 +65,7 @@ function judgeCluster(cluster, health, brokers) {
         return notReady(cluster, health, findings);
     }
     if (cluster.leader === "") {
-        return {level: "warning", headline: "A leader is being elected", summary: answering(cluster), findings};
+        return {level: "warning", headline: "A leader is being elected", summary: responding(cluster), findings};
     }
     return findings.length === 0
         ? {level: "well", headline: "The cluster is healthy", summary: standing(cluster), findings}
@@ -113,7 +113,7 @@ function notReady(cluster, health, findings) {
     return {
         level: "failure",
         headline: noLeader ? `${cluster.node} has no leader` : `${cluster.node} cannot serve clients`,
-        summary: answering(cluster),
+        summary: responding(cluster),
         findings: [{what: `${cluster.node}: ${health.why}`, advice}, ...findings],
     };
 }
@@ -171,7 +171,7 @@ function majority(cluster) {
     return Math.floor(voters(cluster).length / 2) + 1;
 }
 
-function answering(cluster) {
+function responding(cluster) {
     const count = cluster.members.filter((member) => member.reachable).length;
     return `${count} of ${cluster.members.length} members are responding.`;
 }
@@ -181,5 +181,5 @@ function standing(cluster) {
     const tolerance = spare > 0
         ? `The cluster tolerates the loss of ${spare} ${spare === 1 ? "voter" : "voters"}.`
         : "If one more voter is lost, nothing can be committed.";
-    return `${cluster.leader} is the leader. ${answering(cluster)} ${tolerance}`;
+    return `${cluster.leader} is the leader. ${responding(cluster)} ${tolerance}`;
 }

@@ -17,7 +17,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
 /** A client without a certificate. It sends a node's ports what a network scanner sends, and checks the responses. */
-final class Stranger {
+final class PortScanner {
 
     private static final int RESPONSE_MILLIS_MAX = 20_000;
 
@@ -45,14 +45,14 @@ final class Stranger {
 
     private final SSLSocketFactory tls;
 
-    Stranger() throws GeneralSecurityException {
+    PortScanner() throws GeneralSecurityException {
         SSLContext trustingAll = SSLContext.getInstance("TLS");
         trustingAll.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
         tls = trustingAll.getSocketFactory();
     }
 
     /** Fails if a port reveals more than it must. */
-    void requireToldNothing(ClusterNode node) throws IOException {
+    void requireNothingRevealed(ClusterNode node) throws IOException {
         for (ServerAddress port : List.of(node.address(), ServerAddress.parse(node.raftAddress()))) {
             assertThat(ask(port, false, "")).isEmpty();
             assertThat(ask(port, false, HTTP_REQUEST)).hasSizeLessThanOrEqualTo(ALERT_BYTES);

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * F34: an unauthenticated client that knows the group's name, which every node reveals, sends JRaft's admin requests to each
  * Raft port. All are rejected, and neither the members nor the leader change.
  */
-final class AdminStranger implements Fault {
+final class UnauthenticatedAdmin implements Fault {
 
     /** JRaft's error while its admin service is disabled. */
     private static final String REJECTION = "Cli service is not allowed";
@@ -33,14 +33,14 @@ final class AdminStranger implements Fault {
         Set<String> members = members(leader);
         String group = "tidemark-" + leader.awaitStatus().clusterId();
         Bystanders bystanders = new Bystanders(round);
-        round.injuring();
+        round.faultBegins();
         int asked = 0;
         for (ClusterNode node : round.cluster().nodes()) {
             ClusterNode other = round.anyOf(round.cluster().others(node));
-            try (RaftPortClient stranger = RaftPortClient.connect(node)) {
+            try (RaftPortClient client = RaftPortClient.connect(node)) {
                 for (RaftAdminRequest request : RaftAdminRequest.all(group, node, other)) {
                     RaftPortClient.Answer response =
-                            stranger.call(request.className(), RaftPortClient.HESSIAN, request.content());
+                            client.call(request.className(), RaftPortClient.HESSIAN, request.content());
                     round.require(
                             response.says(REJECTION),
                             "%s was asked to %s and answered status=%d %s"
