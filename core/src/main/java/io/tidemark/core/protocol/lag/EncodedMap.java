@@ -2,14 +2,15 @@ package io.tidemark.core.protocol.lag;
 
 import io.tidemark.core.protocol.BodyReader;
 import java.util.AbstractMap;
+import java.util.AbstractSet;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,15 +77,31 @@ final class EncodedMap<V> extends AbstractMap<String, V> {
         return null;
     }
 
+    /** The inherited method would decode all entries, and {@link #getOrDefault} calls it for every missing name. */
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+        return get(key) != null;
+    }
+
     @Override
     public int size() {
         return places.length;
     }
 
-    /** Decodes all entries. */
+    /** Returns a view that decodes each entry when its iterator reaches it. */
     @Override
     public Set<Entry<String, V>> entrySet() {
-        return Arrays.stream(places).mapToObj(this::entryAt).collect(Collectors.toUnmodifiableSet());
+        return new AbstractSet<>() {
+            @Override
+            public Iterator<Entry<String, V>> iterator() {
+                return Arrays.stream(places).mapToObj(EncodedMap.this::entryAt).iterator();
+            }
+
+            @Override
+            public int size() {
+                return places.length;
+            }
+        };
     }
 
     private Entry<String, V> entryAt(int place) {
