@@ -93,8 +93,8 @@ class NodeIdentityTest {
         Files.move(foreign, cluster.directory("n3").root());
         cluster.start("n1", false).await();
         cluster.start("n2", false).await();
-        TestNode foreign = cluster.start("n3", false);
-        assertThatThrownBy(foreign::await)
+        TestNode node = cluster.start("n3", false);
+        assertThatThrownBy(node::await)
                 .isInstanceOf(ForeignClusterException.class)
                 .hasMessageContaining(first)
                 .hasMessageContaining(second);
