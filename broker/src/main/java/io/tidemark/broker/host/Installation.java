@@ -26,12 +26,13 @@ public final class Installation {
 
     /** Installs the plug-in. An exception ends the broker's start; that needs an invalid setting or strict mode. */
     public static void install(BrokerController controller) {
-        AbstractTransactionalMessageCheckListener listener =
-                SiteListener.create(Thread.currentThread().getContextClassLoader());
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        AbstractTransactionalMessageCheckListener listener = SiteListener.create(loader);
         listener.setBrokerController(controller);
         controller.setTransactionalMessageCheckListener(listener);
 
         PluginLog logger = new BrokerLogger(controller);
+        PluginJars.warnIfSeveral(loader, logger);
         try {
             PluginSettings settings = PluginSettings.load(brokerConf(controller), System.getProperties());
             if (settings == null) {
