@@ -117,7 +117,8 @@ class OpenPortsTest {
         return warnings(clients, raft, more, true);
     }
 
-    private List<String> warnings(String clients, String raft, String more, boolean unauthenticatedServed) throws Exception {
+    private List<String> warnings(String clients, String raft, String more, boolean unauthenticatedServed)
+            throws Exception {
         Path conf = Files.writeString(directory.resolve("tidemark.conf"), """
                 nodeId=n1
                 members=n1=%s:10912,n2=192.0.2.2:10912

@@ -41,7 +41,8 @@ class OperationsGuideTest {
 
             ServerSettings loaded = ServerSettings.load(conf, Map.of(), false);
             AccessControl access = AccessControl.by(loaded.accounts().orElseThrow(), new Troubles());
-            assertThat(OpenPorts.warnings(loaded, access.servesUnauthenticated())).isEmpty();
+            assertThat(OpenPorts.warnings(loaded, access.servesUnauthenticated()))
+                    .isEmpty();
             TlsFiles clients = loaded.listen().tls().orElseThrow().files();
             assertThat(clients.own().read().isFor(address)).isTrue();
         }

@@ -28,7 +28,8 @@ final class Slowdown {
                 double took = (double) (operation.returnedNanos() - operation.invokedNanos());
                 if (operation.returnedNanos() >= faultBeganNanos && operation.invokedNanos() <= healedNanos) {
                     during.add(took);
-                } else if (operation.returnedNanos() < faultBeganNanos && operation.invokedNanos() >= faultBeganNanos / 2) {
+                } else if (operation.returnedNanos() < faultBeganNanos
+                        && operation.invokedNanos() >= faultBeganNanos / 2) {
                     steady.add(took);
                 }
             }

@@ -96,7 +96,9 @@ class SingleNodeBootstrapTest {
                             "member add");
         }
         try (RaftRpc running = running(named, "another", "")) {
-            assertThat(recovery().objection()).as("%s belongs to another cluster", running).isEmpty();
+            assertThat(recovery().objection())
+                    .as("%s belongs to another cluster", running)
+                    .isEmpty();
         }
     }
 

@@ -2,9 +2,9 @@ package io.tidemark.scenarios.catalog;
 
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
-import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;

@@ -1,9 +1,9 @@
 package io.tidemark.scenarios.catalog;
 
-import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.client.GroupSummary;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
@@ -48,7 +48,9 @@ record WorkloadRestart(String name, String messages, Platform platform, Workload
         });
         stage.report().compare(messages + ", restart of " + platform.release().version(), tallies, factor);
         stage.report()
-                .check("Tidemark lists only the consumer's group and positions", () -> requireOnly(stage.side(BrokerKind.PLUGIN)));
+                .check(
+                        "Tidemark lists only the consumer's group and positions",
+                        () -> requireOnly(stage.side(BrokerKind.PLUGIN)));
     }
 
     private static Scenario delayed(Platform platform) {

@@ -3,7 +3,6 @@ package io.tidemark.scenarios.clients;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 import static org.apache.rocketmq.remoting.protocol.RequestCode.GET_CONSUMER_CONNECTION_LIST;
 
-import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
@@ -13,6 +12,7 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.rocketmq.Proxy;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;

@@ -3,7 +3,6 @@ package io.tidemark.scenarios.lag;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.core.protocol.RequestCode;
 import io.tidemark.core.protocol.lag.GroupStatus;
 import io.tidemark.failover.cluster.Browser;
@@ -12,6 +11,7 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;

@@ -1,8 +1,8 @@
 package io.tidemark.scenarios.replicated;
 
-import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
