@@ -89,11 +89,12 @@ public final class PemFile {
     }
 
     private X509Certificate certificate(Block block, int number) throws PemException {
+        String name = "certificate number " + number;
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes(block)));
+            return (X509Certificate) factory.generateCertificate(new ByteArrayInputStream(bytes(block, name)));
         } catch (CertificateException e) {
-            throw problem("certificate number " + number + " is corrupt", e);
+            throw problem(name + " is corrupt", e);
         }
     }
 
@@ -108,8 +109,8 @@ public final class PemFile {
                 .findFirst()
                 .orElseThrow(() -> problem("not a PEM private key: no -----BEGIN PRIVATE KEY----- block found", null));
         return switch (block.label()) {
-            case "PRIVATE KEY" -> key(new PKCS8EncodedKeySpec(bytes(block)));
-            case "ENCRYPTED PRIVATE KEY" -> key(decrypted(bytes(block), password));
+            case "PRIVATE KEY" -> key(new PKCS8EncodedKeySpec(bytes(block, "the private key")));
+            case "ENCRYPTED PRIVATE KEY" -> key(decrypted(bytes(block, "the private key"), password));
             default ->
                 throw problem(
                         "unsupported key format " + block.label()
@@ -159,11 +160,11 @@ public final class PemFile {
                 null);
     }
 
-    private byte[] bytes(Block block) throws PemException {
+    private byte[] bytes(Block block, String name) throws PemException {
         try {
             return Base64.getMimeDecoder().decode(block.text());
         } catch (IllegalArgumentException e) {
-            throw problem("the " + block.label() + " block is corrupt", e);
+            throw problem(name + " is corrupt", e);
         }
     }
 

@@ -106,22 +106,34 @@ class PemFileTest {
         assertThat(identity.expiry(end)).contains("the certificate of CN=node expired on " + end + ", renew it");
     }
 
-    @Test
-    void corruptFileIsReported() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"MIIB, truncated DER", "MIIBM, truncated Base64"})
+    void aCorruptBlockIsNamed(String text, String corruption) throws Exception {
         certify("node", "ed25519");
-        String certificate = Files.readString(file("node.crt"));
-        Files.writeString(file("torn.crt"), certificate + certificate.replaceFirst("\nMII", "\nMIII"));
-        Files.writeString(file("torn.key"), "-----BEGIN PRIVATE KEY-----\nMC4C\n-----END PRIVATE KEY-----\n");
+        Files.writeString(file("torn.crt"), Files.readString(file("node.crt")) + block("CERTIFICATE", text));
+        Files.writeString(file("torn.key"), block("PRIVATE KEY", text));
 
         assertThatThrownBy(() -> PemFile.read(file("torn.crt")).certificates())
+                .as(corruption)
                 .hasMessageEndingWith("certificate number 2 is corrupt");
         assertThatThrownBy(() -> PemFile.read(file("torn.key")).privateKey(""))
+                .as(corruption)
                 .hasMessageContaining("the private key is corrupt");
+    }
+
+    @Test
+    void aMissingBlockOrFileIsReported() throws Exception {
+        certify("node", "ed25519");
+
         assertThatThrownBy(() -> PemFile.read(file("node.key")).certificates())
                 .hasMessageContaining("no -----BEGIN CERTIFICATE-----");
         assertThatThrownBy(() -> PemFile.read(file("node.crt")).privateKey(""))
                 .hasMessageContaining("no -----BEGIN PRIVATE KEY-----");
         assertThatThrownBy(() -> PemFile.read(file("none"))).hasMessage(file("none") + ": no such file");
+    }
+
+    private static String block(String label, String text) {
+        return "-----BEGIN " + label + "-----\n" + text + "\n-----END " + label + "-----\n";
     }
 
     private Path file(String name) {
