@@ -151,8 +151,14 @@ final class Evidence {
         return descends && (!hasLineage() || own.seen < lineage.seen);
     }
 
-    /** Whether the broker follows the resets and deletes that Tidemark holds. They must be meant for this log and table. */
+    /**
+     * Whether the broker follows the resets and deletes that Tidemark holds. They must be meant for this log and table. A
+     * replaced table may be months later than they are, as after a run without the plug-in.
+     */
     boolean acceptsChanges() {
+        if (table == Decision.Table.REPLACED && log != Decision.Log.UNCLAIMED) {
+            return false;
+        }
         return !observes && log != Decision.Log.OTHER && (table != Decision.Table.DIVERGED || lacksPopRecords);
     }
 

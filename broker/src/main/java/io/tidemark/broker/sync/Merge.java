@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * decides:
  *
  * <ol>
- *   <li>A reset, clone or delete made in Tidemark that the table lacks is applied, unless it was meant for another store.
+ *   <li>A reset, clone or delete made in Tidemark that the table lacks is applied, if {@link Evidence#acceptsChanges}.
  *   <li>A change that the broker made since it became master is kept.
  *   <li>The {@link Decision} applies.
  * </ol>

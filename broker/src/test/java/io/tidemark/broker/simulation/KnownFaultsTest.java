@@ -201,6 +201,15 @@ class KnownFaultsTest {
         assertResumesAt(80, "other-log");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"RESET_IN_TIDEMARK", "DELETE_GROUP_IN_TIDEMARK"})
+    void aChangeFromWhileTheJarWasRemovedIsNotApplied(Event.Kind change) {
+        play(STOPS, SET_JAR.with(2), STARTS, change.with(0), CONSUME.with(10), SAVE);
+        play(STOPS, SET_JAR.with(0), STARTS, ATTACH);
+        assertThat(simulation.world.tidemark.offset(QUEUE)).isEqualTo(90);
+        assertThat(simulation.world.tidemark.notice()).isEqualTo("dropped-changes");
+    }
+
     @Test
     void tidemarkIsWiped() {
         play(WIPE_TIDEMARK.on(MASTER));
