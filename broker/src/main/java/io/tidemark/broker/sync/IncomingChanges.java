@@ -46,21 +46,25 @@ final class IncomingChanges {
     boolean apply(RowPage changes, Map<String, Row> batch) {
         boolean changed = false;
         boolean reset = false;
-        for (Row change : changes.rows) {
-            if (RowNames.isReplicated(change.key())) {
-                if (context.observes) {
-                    decline(change, batch);
-                } else {
-                    apply(change, batch);
+        try {
+            for (Row change : changes.rows) {
+                if (RowNames.isReplicated(change.key())) {
+                    changed = true;
+                    reset |= Rows.isReset(change);
+                    if (context.observes) {
+                        decline(change, batch);
+                    } else {
+                        apply(change, batch);
+                    }
                 }
-                changed = true;
-                reset |= Rows.isReset(change);
             }
-        }
-        context.overruleAdmins(changes.rows);
-        if (reset) {
-            context.mark.setSeen(changes.revision);
-            context.mark.advance();
+            context.overruleAdmins(changes.rows);
+        } finally {
+            // Even after an internal error, or every retry would move the consumers back again.
+            if (reset) {
+                context.mark.setSeen(changes.revision);
+                context.mark.advance();
+            }
         }
         replacedEarlier = replaced;
         replaced = new HashSet<>();

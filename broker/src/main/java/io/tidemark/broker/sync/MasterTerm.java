@@ -240,14 +240,21 @@ final class MasterTerm implements Term {
             boolean late = context.nanos() - startedNanos >= context.attachTimeoutNanos;
             delays.observe(new Observation(context, stored, evidence, before, late));
         }
-        Merge merge = new Merge(context, stored, evidence, cut, before, served);
-        TableCopy copy = merge.run();
-        context.touched.stop();
-        context.overruleAdmins(stored.unseen.values());
-        long branch = context.newId();
         long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
                 ? stored.revision
                 : Math.min(Math.max(origin.seen, evidence.lineage.seen), stored.revision);
+        Merge merge = new Merge(context, stored, evidence, cut, before, served);
+        TableCopy copy;
+        try {
+            copy = merge.run();
+            context.touched.stop();
+            context.overruleAdmins(stored.unseen.values());
+        } catch (RuntimeException | Error e) {
+            // Otherwise every retry would apply the resets again.
+            context.mark.setSeen(seen);
+            throw e;
+        }
+        long branch = context.newId();
         Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), seen);
         branched = true;
         // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has the

@@ -32,6 +32,8 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
     volatile @Nullable Error roleFailure;
     /** If set, is thrown by {@link #isDispatched}. */
     volatile @Nullable Error logFailure;
+    /** If set, is thrown by {@link #reset} after it has moved the offsets. */
+    volatile @Nullable Error resetFailure;
 
     volatile boolean persisted;
 
@@ -175,6 +177,7 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
             commit(row, queueId, offset);
             pendingResets.add(row + "/" + queueId);
         });
+        failWith(resetFailure);
     }
 
     @Override
