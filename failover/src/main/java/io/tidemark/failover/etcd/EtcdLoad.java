@@ -111,8 +111,8 @@ final class EtcdLoad implements AutoCloseable {
                     operations.incrementAndGet();
                     LockSupport.parkNanos(shape.pause().toNanos());
                 } catch (IOException e) {
-                    node = nodes.get(
-                            random.nextInt(nodes.size())); // pause, as any client does after a rejection or a timeout
+                    // Change the node and pause, as any client does after a rejection or a timeout.
+                    node = nodes.get(random.nextInt(nodes.size()));
                     LockSupport.parkNanos(AFTER_ERROR_NANOS);
                 }
             }

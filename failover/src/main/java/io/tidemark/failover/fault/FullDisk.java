@@ -94,8 +94,8 @@ final class FullDisk implements Fault {
         int which = round.random().nextInt(3);
         boolean log = which != 0;
         boolean data = which != 1;
-        // A reserve keeps a log writable for a while. It is needed if all nodes are full, or to reach the full data
-        // disk.
+        // A reserve keeps a log writable for a while. It is needed if all nodes are full, or to reach
+        // the full data disk.
         boolean reserve = full.size() > 1 || (data && round.random().nextBoolean());
         for (ClusterNode node : full) {
             awaitPublished(node);

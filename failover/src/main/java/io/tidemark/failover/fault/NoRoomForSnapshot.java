@@ -63,8 +63,7 @@ final class NoRoomForSnapshot implements Fault {
         node.awaitPublished();
 
         round.faultBegins();
-        // Stop it instead of killing it: the next start would delete a partial snapshot, and that would free enough
-        // space.
+        // Stop it instead of killing it: the next start would delete a partial snapshot, and free enough space.
         LateNode late = LateNode.make(round, node, ClusterNode::stop);
         SmallDisks.fill(node.data(), round.random().nextInt(BYTES_LEFT_MIN, BYTES_LEFT_MAX));
         long left = SmallDisks.freeBytes(node.data());
