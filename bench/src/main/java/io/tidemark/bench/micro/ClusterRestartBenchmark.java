@@ -124,7 +124,7 @@ public class ClusterRestartBenchmark {
                 return revision;
             } catch (TidemarkException e) {
                 if (!follower().isRunning()) {
-                    throw new IllegalStateException(follower() + " has ended instead of answering", e);
+                    throw new IllegalStateException(follower() + " exited instead of responding", e);
                 }
                 Thread.sleep(POLL_MILLIS); // the node is down or not ready
             }

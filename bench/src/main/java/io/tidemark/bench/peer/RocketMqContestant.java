@@ -142,7 +142,7 @@ final class RocketMqContestant implements Contestant {
         try {
             RemotingCommand response = RemotingFrameCodec.decode(ByteBuffer.wrap(frame));
             if (response.code() != ResponseCode.SUCCESS) {
-                throw new IOException("RocketMQ's broker refused request %d: %s".formatted(code, response));
+                throw new IOException("RocketMQ's broker rejected request %d: %s".formatted(code, response));
             }
         } catch (MalformedFrameException e) {
             throw new IOException(e);

@@ -29,7 +29,7 @@ public final class BugDrill {
         this.scripts = failover.resolve("src").resolve("bugs");
         this.launcher = launcher;
         if (!Files.isReadable(byteman)) {
-            throw new IOException(byteman + " is not there. Build it: mvn -q -B package -DskipTests");
+            throw new IOException(byteman + " does not exist. Build it: mvn -q -B package -DskipTests");
         }
     }
 
@@ -52,7 +52,7 @@ public final class BugDrill {
                     bug, BugVerdict.Kind.NOT_THERE, 0, result.allFailures().get(0));
         }
         if (!broken[0].isEmpty() || !tookEffect[0]) {
-            String why = broken[0].isEmpty() ? "it had no effect in any node" : "a rule does not fit: " + broken[0];
+            String why = broken[0].isEmpty() ? "it had no effect in any node" : "a rule does not match: " + broken[0];
             return new BugVerdict(bug, BugVerdict.Kind.NOT_THERE, rounds, why);
         }
         List<String> failures = result.allFailures();
@@ -64,6 +64,6 @@ public final class BugDrill {
                         bug,
                         BugVerdict.Kind.MISSED,
                         rounds,
-                        failures.isEmpty() ? "no round failed" : "failed by something else: " + failures.get(0)));
+                        failures.isEmpty() ? "no round failed" : "failed for another reason: " + failures.get(0)));
     }
 }

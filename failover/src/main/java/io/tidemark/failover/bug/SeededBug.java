@@ -12,7 +12,7 @@ public enum SeededBug {
     FSYNC_SKIPPED(2, "the log is not fsynced", "F13", false, "VIOLATION|has ended with code 4"),
     READ_WITHOUT_READ_INDEX(3, "linearizable reads without ReadIndex", "F4", false, "VIOLATION"),
     LOST_LEADERSHIP_IS_DEFINITE(4, "EPERM reported as a definite error", "F7", false, "VIOLATION of REFUSED_APPLIED"),
-    PUBLISHED_IN_PLACE(5, "consumerOffset.json written in place", "F15", false, "is not whole|the file is truncated"),
+    PUBLISHED_IN_PLACE(5, "consumerOffset.json written in place", "F15", false, "is incomplete|the file is truncated"),
     ONE_NODE_APPLIES_OTHERWISE(6, "one node applies something else", "F1", true, "VIOLATION|tables differ"),
     OLD_EPOCH_ACCEPTED(
             7, "a forwarded batch of an old epoch is accepted", "F36", false, "undone by a batch of an old epoch"),

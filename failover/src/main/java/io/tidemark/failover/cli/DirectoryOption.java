@@ -10,7 +10,7 @@ final class DirectoryOption {
             names = "--dir",
             paramLabel = "DIR",
             defaultValue = "failover-run",
-            description = "Where results and what failed are kept (default: ./${DEFAULT-VALUE}).")
+            description = "Directory for the results and the files of failed rounds (default: ./${DEFAULT-VALUE}).")
     private Path directory = Path.of("");
 
     Path path() {

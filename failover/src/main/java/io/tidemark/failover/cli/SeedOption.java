@@ -7,7 +7,10 @@ import picocli.CommandLine.Option;
 /** The seed of all random choices in a run. */
 final class SeedOption {
 
-    @Option(names = "--seed", paramLabel = "S", description = "Of all choices (default: another one each time).")
+    @Option(
+            names = "--seed",
+            paramLabel = "S",
+            description = "Seed for all random choices (default: a new one for each run).")
     private Optional<Long> seed = Optional.empty();
 
     /** Returns the given seed, or else a new one at each call. */

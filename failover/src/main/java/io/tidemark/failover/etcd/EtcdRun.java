@@ -104,7 +104,7 @@ public final class EtcdRun {
             });
             leader.awaitFollows();
             healed = load.elapsedNanos();
-            proof = "%s was lost, and %s came to lead".formatted(leader, next);
+            proof = "%s was lost, and %s became leader".formatted(leader, next);
             load.awaitAcknowledged(COMMITS_AFTER);
             Thread.sleep(Math.max(0, length.minusNanos(load.elapsedNanos()).toMillis()));
             ended = load.elapsedNanos();

@@ -30,7 +30,8 @@ final class AskedWhileCut {
     /** Requires that no commit or read succeeded, because each needs a majority after it was sent. */
     void requireNothingServed() {
         List<Told> served = toldInTime().stream().filter(Told::served).toList();
-        round.require(!toldInTime().isEmpty(), clients.node() + " told its clients nothing while it was cut off");
+        round.require(
+                !toldInTime().isEmpty(), clients.node() + " sent no response to its clients while it was cut off");
         round.require(
                 served.isEmpty(),
                 "%s served %d operations without a majority; the first: %s"
@@ -40,13 +41,13 @@ final class AskedWhileCut {
 
     /** Requires that every response, including an error, arrived within the documented time. */
     void requireResponsesInTime() {
-        round.requireResponseInTime(slowest(), "the slowest answer of " + clients.node());
+        round.requireResponseInTime(slowest(), "the slowest response of " + clients.node());
     }
 
     /** Describes how many responses arrived before the partition healed, how many were successes, and the slowest. */
     @Override
     public String toString() {
-        return "%s answered %d operations meanwhile, %d of them with success, the slowest in %d ms"
+        return "%s responded to %d operations meanwhile, %d of them successfully, the slowest in %d ms"
                 .formatted(
                         clients.node(),
                         toldInTime().size(),

@@ -122,7 +122,7 @@ final class ClockJump implements Fault {
         }
         round.cluster().awaitAllFollow();
         return SteeredClock.lastTime(node.output().substring(before))
-                .orElseThrow(() -> new IllegalStateException(node + " wrote nothing about the new leader"));
+                .orElseThrow(() -> new IllegalStateException(node + " did not log the new leader"));
     }
 
     private SteeredClock clock(ClusterNode node) {

@@ -48,7 +48,7 @@ final class ConnectionFlood implements Fault {
         long before = round.observations().acknowledged();
         try (Flood flood = Flood.open(leader, AT_ONCE)) {
             // Connections that find the accept queue full retry for several seconds.
-            await(leader + " closes what is too much")
+            await(leader + " closes the excess connections")
                     .atMost(ClusterNode.PATIENCE)
                     .until(() -> flood.closedByNode() > 0);
             round.goOn(round.hold().dividedBy(3));
@@ -67,13 +67,13 @@ final class ConnectionFlood implements Fault {
         long closed = System.nanoTime();
         awaitTakesConnections(leader);
         round.requireWithin(
-                RECOVERS_WITHIN, Duration.ofNanos(System.nanoTime() - closed), "until connections were taken again");
+                RECOVERS_WITHIN, Duration.ofNanos(System.nanoTime() - closed), "until connections were accepted again");
         round.healed();
         bystanders.requireServed();
     }
 
     private static void awaitTakesConnections(ClusterNode node) {
-        await(node + " takes connections")
+        await(node + " accepts connections")
                 .atMost(ClusterNode.PATIENCE)
                 .until(() -> node.status().isPresent());
     }

@@ -55,11 +55,11 @@ final class ElectionWatch {
             return;
         }
         if (begun > terms) {
-            round.excuse("%d errors of clients while %d terms began".formatted(errors.size(), begun));
+            round.excuse("%d client errors while %d terms began".formatted(errors.size(), begun));
         } else {
             round.require(
                     false,
-                    "%d errors of clients, expected none; the first: %s"
+                    "%d client errors, expected none; the first: %s"
                             .formatted(errors.size(), errors.get(0).text()));
         }
     }

@@ -55,7 +55,7 @@ final class FewOpenFiles implements Fault {
 
         round.faultBegins();
         try (Flood flood = Flood.open(node, AT_ONCE)) {
-            await(node + " closes what is too much")
+            await(node + " closes the excess connections")
                     .atMost(ClusterNode.PATIENCE)
                     .failFast(node + " has run out of files", () -> isExhausted(log))
                     .until(() -> flood.closedByNode() > 0);

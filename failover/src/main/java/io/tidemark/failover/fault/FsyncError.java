@@ -145,7 +145,7 @@ final class FsyncError implements Fault {
      * A node without a majority has nothing to fsync. It runs until a restarted node asks for its vote or sends it entries.
      */
     private static Failing awaitAnyEnd(List<Failing> left) {
-        return await("one of %d nodes ends, whose fsyncs fail".formatted(left.size()))
+        return await("one of the %d nodes with failing fsyncs exits".formatted(left.size()))
                 .atMost(ClusterNode.PATIENCE)
                 .until(
                         () -> left.stream().filter(Failing::hasEnded).toList(), // polls every node
@@ -157,22 +157,22 @@ final class FsyncError implements Fault {
         int code = ended.node.awaitExit();
         int met = ended.injection.met(RAFT);
         round.requireWithin(FAILS_WITHIN, ended.fromFirstFailureToEnd(), ended.node + "'s end");
-        round.prove("fsync failed %d times in %s (%s), which ended with code %d"
-                .formatted(met, ended.node, once ? "once a thread" : "always", code));
+        round.prove("fsync failed %d times in %s (%s), which exited with code %d"
+                .formatted(met, ended.node, once ? "once per thread" : "always", code));
         round.require(met > 0, "no fsync of " + ended.node + "'s raft directory failed");
         round.require(
                 code == REPLICATION_FAULT,
-                "%s ended with code %d, expected %d".formatted(ended.node, code, REPLICATION_FAULT));
+                "%s exited with code %d, expected %d".formatted(ended.node, code, REPLICATION_FAULT));
     }
 
     private void comeBackAfterPowerCut(Round round, ClusterNode node) throws IOException {
-        round.require(inserted().cutPower(List.of(node)) == 1, "the disk of " + node + " forgot nothing");
+        round.require(inserted().cutPower(List.of(node)) == 1, "the disk of " + node + " lost nothing");
         node.start();
     }
 
     private LossyDisks inserted() {
         if (disks == null) {
-            throw new IllegalStateException("struck before it was prepared");
+            throw new IllegalStateException("the fault was injected before it was prepared");
         }
         return disks;
     }

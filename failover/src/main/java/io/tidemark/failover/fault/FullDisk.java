@@ -149,14 +149,14 @@ final class FullDisk implements Fault {
     }
 
     private static void awaitRejectedOrMoved(Round round, ClusterNode leader) {
-        await("commits are refused for want of space, or leadership has moved")
+        await("commits are rejected for lack of space, or leadership has moved")
                 .atMost(ClusterNode.PATIENCE)
                 .until(() -> rejected(round) > 0
                         || round.cluster()
                                 .leader()
                                 .filter(now -> !now.equals(leader))
                                 .isPresent());
-        round.prove("%d commits were refused with NO_SPACE".formatted(rejected(round)));
+        round.prove("%d commits were rejected with NO_SPACE".formatted(rejected(round)));
     }
 
     static long rejected(Round round) {
@@ -183,14 +183,16 @@ final class FullDisk implements Fault {
 
     private static void awaitTrouble(Round round, ClusterNode node) {
         List<String> told = new ArrayList<>();
-        await(node + " tells that it cannot save").atMost(ClusterNode.PATIENCE).until(() -> {
-            told.clear();
-            node.status().stream()
-                    .flatMap(status -> status.trouble().stream())
-                    .filter(line -> line.contains("snapshot"))
-                    .forEach(told::add);
-            return !told.isEmpty() || !node.isRunning();
-        });
+        await(node + " reports that it cannot save")
+                .atMost(ClusterNode.PATIENCE)
+                .until(() -> {
+                    told.clear();
+                    node.status().stream()
+                            .flatMap(status -> status.trouble().stream())
+                            .filter(line -> line.contains("snapshot"))
+                            .forEach(told::add);
+                    return !told.isEmpty() || !node.isRunning();
+                });
         round.prove(node + (node.isRunning() ? " has trouble: " + told.get(0) : " has ended"));
     }
 
@@ -209,8 +211,8 @@ final class FullDisk implements Fault {
             int code = node.awaitExit();
             round.require(
                     code == REPLICATION_FAULT,
-                    "%s ended with code %d, expected %d".formatted(node, code, REPLICATION_FAULT));
-            round.prove(node + " ended and was started again");
+                    "%s exited with code %d, expected %d".formatted(node, code, REPLICATION_FAULT));
+            round.prove(node + " exited and was restarted");
             node.start();
         }
         round.cluster().awaitFollows(node);
@@ -227,7 +229,7 @@ final class FullDisk implements Fault {
             try {
                 loader.load(file);
             } catch (IOException e) {
-                round.require(false, file + " is not whole while the disk is full: " + e);
+                round.require(false, file + " is incomplete while the disk is full: " + e);
             }
         }
     }

@@ -64,7 +64,7 @@ final class HugeRequests implements Fault {
             }
             sendBeyondTheFrame(round, node);
         }
-        round.prove("%d requests beyond a bound were sent, a frame beyond 16 MiB and a batch of %,d queues to each node"
+        round.prove("%d requests beyond a limit were sent, a frame beyond 16 MiB and a batch of %,d queues to each node"
                 .formatted(rejected, QUEUES));
         round.healed();
         bystanders.requireUndisturbed();
@@ -79,7 +79,7 @@ final class HugeRequests implements Fault {
                 response.code() == ResponseCode.INVALID_PARAMETER
                         && remark.contains(bad.field())
                         && remark.length() < REMARK_MAX,
-                "%s, %s: code=%d remark=%.200s, expected a refusal that names %s"
+                "%s, %s: code=%d remark=%.200s, expected a rejection that names %s"
                         .formatted(node, type, response.code(), remark, bad.field()));
     }
 
@@ -115,7 +115,7 @@ final class HugeRequests implements Fault {
                 // The node has closed it before all was sent.
             }
             long responseBytes = client.awaitClosed();
-            round.require(responseBytes == 0, "%s answered a frame of %d bytes".formatted(node, length));
+            round.require(responseBytes == 0, "%s responded to a frame of %d bytes".formatted(node, length));
         }
     }
 
@@ -133,7 +133,7 @@ final class HugeRequests implements Fault {
             TreeSet<String> others = new TreeSet<>();
             table.fieldNames().forEachRemaining(others::add);
             others.removeIf(row -> row.startsWith("round-") || row.equals(TOPIC + "@group"));
-            round.require(others.isEmpty(), "rows of refused requests: %s".formatted(others));
+            round.require(others.isEmpty(), "rows of rejected requests: %s".formatted(others));
             round.require(table.has(TOPIC + "@group"), "no row of the batch in the whole table");
         }
     }

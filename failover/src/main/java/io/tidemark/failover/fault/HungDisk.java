@@ -87,7 +87,7 @@ final class HungDisk implements Fault {
 
     private static void awaitResponse(ClusterNode node, String path, int status) throws IOException {
         URL resource = URI.create("http://" + node.httpAddress() + path).toURL();
-        await(resource + " of " + node + " answers " + status)
+        await(resource + " of " + node + " responds with " + status)
                 .atMost(ClusterNode.PATIENCE)
                 .until(() -> statusOf(resource) == status);
     }

@@ -33,7 +33,7 @@ final class InvalidChanges {
                 round, connection -> connection.addMember(follower.name(), unused), "node=" + follower + " is taken");
 
         StepAnswer voter = askLeader(round, connection -> connection.promoteMember(follower.name()));
-        round.require(voter.done(), "promoting a voter was not done at once: " + voter.remark());
+        round.require(voter.done(), "promoting a voter did not complete immediately: " + voter.remark());
         StepAnswer silent = askLeader(round, connection -> connection.addMember(UNKNOWN, unused));
         round.require(!silent.done(), "a node that does not respond was added: " + silent.remark());
         int members = round.cluster().awaitLeader().awaitStatus().members().size();

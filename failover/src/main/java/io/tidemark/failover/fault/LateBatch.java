@@ -65,8 +65,8 @@ final class LateBatch implements Fault {
         }
         round.healed();
         if (responses > 0) {
-            round.prove(
-                    "leaders answered %d of %d batches that a follower had sent before".formatted(responses, TIMES));
+            round.prove("leaders responded to %d of %d batches that a follower had sent before"
+                    .formatted(responses, TIMES));
         }
     }
 

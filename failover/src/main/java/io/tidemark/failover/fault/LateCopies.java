@@ -79,7 +79,7 @@ final class LateCopies implements Closeable {
                             .formatted(first, second, repeated));
             requireReadEverywhere(position, OLDER, repeated);
         });
-        round.prove("a commit that was repeated behind a newer one counted");
+        round.prove("a commit that was repeated after a newer one took effect");
     }
 
     /** Two commits on one connection, the newer one first. */
@@ -91,10 +91,10 @@ final class LateCopies implements Closeable {
             long second = acknowledged(overtaken);
             round.require(
                     first <= second,
-                    "revisions %d, and %d of the commit that arrived behind it".formatted(first, second));
+                    "revisions %d, and %d of the commit that arrived after it".formatted(first, second));
             requireReadEverywhere(position, OLDER, second);
         });
-        round.prove("a commit that was overtaken by a newer one counted");
+        round.prove("a commit that was overtaken by a newer one took effect");
     }
 
     @Override

@@ -63,7 +63,7 @@ final class LateNode {
      */
     void catchUp(Round round) {
         awaitInstalled(round);
-        await(node + " has removed what it took over")
+        await(node + " has removed the installed snapshot")
                 .atMost(ClusterNode.PATIENCE)
                 .ignoreExceptionsInstanceOf(IOException.class) // it may be replaced at any moment
                 .until(() ->
@@ -76,20 +76,21 @@ final class LateNode {
 
     /** Waits until it has installed a snapshot, and leaves it running. From its next start it is configured like the others. */
     void awaitInstalled(Round round) {
-        round.prove(node + " took over " + awaitTakenOver());
+        round.prove(node + " installed " + awaitInstalled());
         node.set(SNAPSHOT_INTERVAL, AS_OFTEN_AS_CAN_BE);
     }
 
     /** Waits for the installation, and returns the snapshot's origin and index. */
-    private String awaitTakenOver() {
-        return await(node + " has taken a snapshot over")
+    private String awaitInstalled() {
+        return await(node + " has installed a snapshot")
                 .atMost(ClusterNode.PATIENCE)
                 .pollInterval(Duration.ofMillis(20))
                 .ignoreExceptionsInstanceOf(IOException.class) // it may be replaced at any moment
                 .until(
                         () -> node.raftSnapshotIndex() > applied
                                         && !node.raftSnapshotOrigin().equals(node.name())
-                                ? "%s's of %d".formatted(node.raftSnapshotOrigin(), node.raftSnapshotIndex())
+                                ? "%s's snapshot of index %d"
+                                        .formatted(node.raftSnapshotOrigin(), node.raftSnapshotIndex())
                                 : "",
                         told -> !told.isEmpty());
     }

@@ -38,7 +38,7 @@ final class LeaderKill implements Fault {
         round.faultBegins();
         leader.kill();
         last.requireReadThrough(round, survivors);
-        round.prove("%s died, and %s came to lead".formatted(leader, round.goOnWithout(leader)));
+        round.prove("%s died, and %s became leader".formatted(leader, round.goOnWithout(leader)));
         Witness missed = Witness.commit(round, round.anyOf(survivors));
         leader.start();
         round.cluster().awaitFollows(leader);

@@ -41,8 +41,8 @@ final class LeaderStop implements Fault {
             round.faultBegins();
             int code = leader.stop();
             ClusterNode next = round.cluster().awaitLeader();
-            round.prove("%s ended with exit code %d, and %s came to lead".formatted(leader, code, next));
-            round.require(code == 0, leader + " ended with exit code " + code + ", expected 0");
+            round.prove("%s exited with code %d, and %s became leader".formatted(leader, code, next));
+            round.require(code == 0, leader + " exited with code " + code + ", expected 0");
             client.requireNoErrors();
         }
         round.load().awaitAcknowledged(1);

@@ -58,7 +58,7 @@ final class LeaderTransfer implements Fault {
         round.healed();
         List<ClusterNode> expected = next.map(List::of).orElse(followers);
         round.require(expected.contains(leads), "%s leads, expected one of %s".formatted(leads, expected));
-        round.prove("%s handed over to %s".formatted(leader, leads));
+        round.prove("%s transferred leadership to %s".formatted(leader, leads));
         round.load().awaitAcknowledged(1);
         round.goOn(AFTERMATH);
         elections.requireNoErrors(1);

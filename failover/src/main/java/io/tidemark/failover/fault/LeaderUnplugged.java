@@ -39,7 +39,7 @@ final class LeaderUnplugged implements Fault {
         try (Cut cut = round.network().unplug(leader)) {
             ClusterNode next = round.goOnWithout(leader);
             round.require(cut.dropped() > 0, "no packet was dropped");
-            round.prove("%s; %s came to lead".formatted(cut, next));
+            round.prove("%s; %s became leader".formatted(cut, next));
         }
         round.cluster().awaitFollows(leader);
         round.healed();

@@ -46,8 +46,8 @@ final class MachinePause implements Fault {
         } finally {
             round.cluster().resumeAll();
         }
-        Duration stood = Duration.ofNanos(System.nanoTime() - paused);
-        round.prove("%s led, and all nodes stood for %d ms".formatted(leader, stood.toMillis()));
+        Duration pausedFor = Duration.ofNanos(System.nanoTime() - paused);
+        round.prove("%s led, and all nodes were paused for %d ms".formatted(leader, pausedFor.toMillis()));
         round.healed();
         round.goOn(round.holdAtLeast(length));
         elections.requireNoErrors(0);

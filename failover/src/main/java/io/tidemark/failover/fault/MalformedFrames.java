@@ -88,21 +88,21 @@ final class MalformedFrames implements Fault {
             }
             trickle.awaitCutOff(CUT_OFF_WITHIN);
             round.prove(
-                    "%d mutated frames and %d that are none were sent, %d of %d frames of a byte a second were cut off"
+                    "%d mutated frames and %d invalid frames were sent, %d of %d frames at one byte per second were cut off"
                             .formatted(mutated, malformed, trickle.cutOff(), TRICKLES));
             round.require(
                     trickle.cutOff() == TRICKLES,
-                    "frames of a byte a second were cut off: %d of %d".formatted(trickle.cutOff(), TRICKLES));
+                    "frames at one byte per second were cut off: %d of %d".formatted(trickle.cutOff(), TRICKLES));
         }
         round.healed();
         bystanders.requireUndisturbed();
         long seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
         for (NodeLog log : logs) {
             int lines = log.lines(line -> line.contains(CLOSING)).size();
-            round.require(lines > 0, "%s has not said that it closed a connection".formatted(log.node()));
+            round.require(lines > 0, "%s did not log that it closed a connection".formatted(log.node()));
             round.require(
                     lines <= seconds + 2,
-                    "%s wrote %d lines of closed connections in %d s".formatted(log.node(), lines, seconds));
+                    "%s wrote %d lines about closed connections in %d s".formatted(log.node(), lines, seconds));
             List<String> errors = log.lines(line ->
                     line.contains(" ERROR ") && REQUEST_PATH.matcher(line).find());
             round.require(errors.isEmpty(), "%s: errors: %s".formatted(log.node(), errors));
@@ -138,7 +138,8 @@ final class MalformedFrames implements Fault {
             client.send(frame.bytes());
             long responseBytes = client.awaitClosed();
             round.require(
-                    responseBytes == 0, "%s answered %s with %d bytes".formatted(node, frame.what(), responseBytes));
+                    responseBytes == 0,
+                    "%s responded to %s with %d bytes".formatted(node, frame.what(), responseBytes));
         }
     }
 }

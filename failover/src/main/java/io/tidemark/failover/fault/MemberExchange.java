@@ -112,7 +112,7 @@ final class MemberExchange implements Fault {
         change(round, marred == Marred.PROMOTE, alone, () -> changes.promote(fresh));
         change(round, marred == Marred.REMOVE, alone, () -> changes.remove(old));
         cluster.giveUp(old);
-        round.prove("%s took the place of %s, %s".formatted(fresh, old, ofLeader ? "the leader" : "a follower"));
+        round.prove("%s replaced %s, %s".formatted(fresh, old, ofLeader ? "the leader" : "a follower"));
         requireThatItDisturbsNobody(round, old);
         requireMembers(cluster);
         round.healed();
@@ -137,7 +137,7 @@ final class MemberExchange implements Fault {
 
     private static void kill(Round round, ClusterNode leader, CompletableFuture<Void> command) throws Exception {
         leader.kill();
-        round.prove("%s, which led, died %s a change".formatted(leader, command.isDone() ? "after" : "in"));
+        round.prove("%s, the leader, died %s a change".formatted(leader, command.isDone() ? "after" : "in"));
         round.goOn(AWAY);
         leader.start();
     }
@@ -192,7 +192,7 @@ final class MemberExchange implements Fault {
 
     private static void stop(Round round, ClusterNode node) {
         int code = node.stop();
-        round.require(code == 0, node + " ended with exit code " + code + ", expected 0");
+        round.require(code == 0, node + " exited with code " + code + ", expected 0");
     }
 
     private static void requireMembers(LocalCluster cluster) {

@@ -72,7 +72,7 @@ final class MixedFaults implements Fault {
         Fault first = round.anyOf(possible);
         possible.remove(first);
         Fault second = round.anyOf(possible);
-        round.tell("struck by %s, then by %s".formatted(first.id(), second.id()));
+        round.tell("injected %s, then %s".formatted(first.id(), second.id()));
         strike(round, first);
         recover(round);
         strike(round, second);

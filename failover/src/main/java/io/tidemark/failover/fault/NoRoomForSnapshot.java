@@ -71,8 +71,8 @@ final class NoRoomForSnapshot implements Fault {
         int code = node.awaitExit();
         round.require(
                 code == REPLICATION_FAULT,
-                "%s ended with code %d, expected %d".formatted(node, code, REPLICATION_FAULT));
-        round.require(node.output().contains("No space left on device"), node + " has not said that its disk is full");
+                "%s exited with code %d, expected %d".formatted(node, code, REPLICATION_FAULT));
+        round.require(node.output().contains("No space left on device"), node + " did not log that its disk is full");
         round.require(
                 node.output().contains("Fail to write into file"),
                 node + " has failed elsewhere than in JRaft's copier");
@@ -80,7 +80,8 @@ final class NoRoomForSnapshot implements Fault {
                 .load(node.consumerOffsets())
                 .summary()
                 .index();
-        round.prove("with %,d bytes left it ended, and its published table of %d was whole".formatted(left, published));
+        round.prove("with %,d bytes left it exited, and its published table at index %d was complete"
+                .formatted(left, published));
         round.load().awaitAcknowledged(1);
 
         SmallDisks.empty(node.data());

@@ -47,10 +47,9 @@ final class OutOfMemory implements Fault {
         try {
             node.start();
             int code = node.awaitExit();
-            round.prove("%s with a heap of %s ended with exit code %d".formatted(node, heap, code));
+            round.prove("%s with a heap of %s exited with code %d".formatted(node, heap, code));
             round.require(
-                    code == OUT_OF_MEMORY,
-                    "%s ended with exit code %d, expected %d".formatted(node, code, OUT_OF_MEMORY));
+                    code == OUT_OF_MEMORY, "%s exited with code %d, expected %d".formatted(node, code, OUT_OF_MEMORY));
         } finally {
             node.heap("");
         }

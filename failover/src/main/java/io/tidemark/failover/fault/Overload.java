@@ -64,10 +64,10 @@ final class Overload implements Fault {
         round.healed();
         requireServedAsBefore(round, usual);
         bystanders.requireLeaderStayed();
-        round.require(CODES.containsAll(responses.keySet()), "answers by code: %s".formatted(responses));
+        round.require(CODES.containsAll(responses.keySet()), "responses by code: %s".formatted(responses));
         round.require(responses.containsKey(ResponseCode.SUCCESS), "none was committed: %s".formatted(responses));
         if (responses.containsKey(ResponseCode.SYSTEM_BUSY)) {
-            round.prove("batches answered with each code: %s, of which 2 is busy".formatted(responses));
+            round.prove("batches by response code: %s (2 is busy)".formatted(responses));
         }
     }
 

@@ -20,7 +20,7 @@ final class Patiently {
     }
 
     static <R> R untilResponse(ClusterNode node, Request<R> request) {
-        return await(node + " answers")
+        return await(node + " responds")
                 .atMost(ClusterNode.PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(50))

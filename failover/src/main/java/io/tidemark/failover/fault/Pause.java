@@ -34,7 +34,7 @@ final class Pause implements Fault {
             round.faultBegins();
             leader.pause();
             try {
-                round.prove("%s stood, and %s came to lead".formatted(leader, round.goOnWithout(leader)));
+                round.prove("%s was paused, and %s became leader".formatted(leader, round.goOnWithout(leader)));
                 reads.send();
             } finally {
                 leader.resume();

@@ -81,16 +81,16 @@ final class PowerCut implements Fault {
         } finally {
             lastWords.end();
         }
-        round.prove("%s lost power, leader was %s; %d disks forgot a file that was not fsynced"
+        round.prove("%s lost power, leader was %s; %d disks lost a file that was not fsynced"
                 .formatted(cut, leader, forgot));
-        round.require(forgot == cut.size(), "only " + forgot + " disks forgot what was not fsynced");
+        round.require(forgot == cut.size(), "only " + forgot + " disks lost data that was not fsynced");
         cut.forEach(ClusterNode::start);
         round.cluster().awaitFollows(cut);
     }
 
     private LossyDisks inserted() {
         if (disks == null) {
-            throw new IllegalStateException("struck before it was prepared");
+            throw new IllegalStateException("the fault was injected before it was prepared");
         }
         return disks;
     }

@@ -88,7 +88,7 @@ final class PublishedCorruption implements Fault {
             corruptBoth(round, node, afterAllKilled.remove());
         }
         round.cluster().start();
-        await(node + " has put whole files in their place")
+        await(node + " has replaced them with complete files")
                 .atMost(ClusterNode.PATIENCE)
                 .until(() -> isWhole(node.consumerOffsets()) && isWhole(node.consumerOffsetsBackup()));
     }
@@ -130,12 +130,12 @@ final class PublishedCorruption implements Fault {
             } else {
                 Files.writeString(file, ofTheFuture(Files.readString(file, UTF_8)), UTF_8);
             }
-            round.require(isWhole(file), what + " is not whole, though it should be");
+            round.require(isWhole(file), what + " is unexpectedly incomplete");
         }
         boolean differs = !Files.exists(file)
                 || Files.getPosixFilePermissions(file).isEmpty()
                 || !Arrays.equals(before, Files.readAllBytes(file));
-        round.require(differs, file + " is as it was after " + what);
+        round.require(differs, file + " is unchanged after " + what);
         round.prove("%s's %s: %s".formatted(node, node.data().relativize(file), what));
     }
 

@@ -59,10 +59,9 @@ final class RequestMischief implements Fault {
         }
         round.require(
                 mischief.overtaken() > 0 && mischief.repeated() > 0 && mischief.responsesLost() > 0,
-                "not everything was done: " + mischief);
+                "not every fault was injected: " + mischief);
         round.require(
-                mischief.missingResponses() == 0,
-                mischief.missingResponses() + " copies of requests were never answered");
+                mischief.missingResponses() == 0, mischief.missingResponses() + " duplicated requests got no response");
         round.prove(mischief.toString());
     }
 }

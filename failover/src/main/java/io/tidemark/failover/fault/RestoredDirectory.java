@@ -43,7 +43,7 @@ final class RestoredDirectory implements Fault {
             ClusterNode.copyTree(copy, node.data());
             node.start();
             round.cluster().awaitAllFollow();
-            round.prove("%s had applied index %d, and began again with a log up to %d"
+            round.prove("%s had applied index %d, and restarted with a log up to %d"
                     .formatted(node, lost, logEnd(node, lost)));
         } finally {
             ClusterNode.deleteTree(copy);
@@ -54,7 +54,7 @@ final class RestoredDirectory implements Fault {
     private static long logEnd(ClusterNode node, long before) {
         Matcher told = LOG_END.matcher(node.output());
         if (!told.find() || Long.parseLong(told.group(1)) >= before) {
-            throw new IllegalStateException(node + " did not begin with a log that ends before " + before);
+            throw new IllegalStateException(node + " did not start with a log that ends before " + before);
         }
         return Long.parseLong(told.group(1));
     }

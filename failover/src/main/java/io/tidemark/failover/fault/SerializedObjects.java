@@ -99,7 +99,7 @@ final class SerializedObjects implements Fault {
             round.require(!hasLoaded(node, MARKER.getName()), "%s has loaded %s".formatted(node, MARKER));
         }
         round.prove(
-                "%d objects in each of %d messages and %d codecs to each raft port, answered with: %s; %d lines of errors"
+                "%d objects in each of %d messages and %d codecs to each Raft port, with the responses %s; %d error lines"
                         .formatted(objects.size(), MESSAGES.size(), CODECS.size(), responses, errors));
     }
 
@@ -111,13 +111,14 @@ final class SerializedObjects implements Fault {
                             client.call(requests.request(code, object).withSerializeType(type));
                     round.require(
                             response.code() != ResponseCode.SUCCESS,
-                            "%s took code %d: %s".formatted(node, code, response));
+                            "%s accepted code %d: %s".formatted(node, code, response));
                 }
                 RemotingCommand typed = requests.request(
                         RequestCode.UPDATE_CONSUMER_OFFSET,
                         ExtFields.builder().add("@type", MARKER.getName()).build());
                 RemotingCommand response = client.call(typed.withSerializeType(type));
-                round.require(response.code() != ResponseCode.SUCCESS, "%s took a type: %s".formatted(node, response));
+                round.require(
+                        response.code() != ResponseCode.SUCCESS, "%s accepted a type: %s".formatted(node, response));
             }
         }
     }

@@ -41,10 +41,10 @@ final class ShortPause implements Fault {
         ClusterNode node = ofLeader ? leader : round.anyOf(round.cluster().others(leader));
         Duration length = round.anyOf(LENGTHS);
         ElectionWatch elections = ElectionWatch.begin(round);
-        Duration stood = ofLeader ? pauseLeader(round, node, length) : pauseFollower(round, node, length);
+        Duration pausedFor = ofLeader ? pauseLeader(round, node, length) : pauseFollower(round, node, length);
         ClusterNode leads = round.cluster().awaitAllFollow();
-        round.prove("%s, %s, stood for %d ms, and then %s led"
-                .formatted(node, ofLeader ? "the leader" : "a follower", stood.toMillis(), leads));
+        round.prove("%s, %s, was paused for %d ms, and then %s led"
+                .formatted(node, ofLeader ? "the leader" : "a follower", pausedFor.toMillis(), leads));
         round.healed();
         if (!ofLeader) {
             elections.requireNoErrors(0, node);

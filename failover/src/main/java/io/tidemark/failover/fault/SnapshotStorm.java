@@ -58,18 +58,18 @@ final class SnapshotStorm implements Fault {
         LateNode late = LateNode.make(round, node, ClusterNode::kill);
         node.start();
         if (victim != Victim.NOBODY) {
-            killWhileTakenOver(round, node, victim);
+            killDuringInstallation(round, node, victim);
         }
         late.catchUp(round);
     }
 
-    private static void killWhileTakenOver(Round round, ClusterNode late, Victim victim) {
+    private static void killDuringInstallation(Round round, ClusterNode late, Victim victim) {
         // It may have died while writing its own snapshot, whose partial files are in the same directory.
         FileTime started = FileTime.from(Instant.now());
         ClusterNode leader = round.cluster().awaitLeader();
         Path part =
                 late.data().resolve("raft").resolve("snapshot").resolve("temp").resolve("consumerOffset.json");
-        await(late + " takes a snapshot over")
+        await(late + " installs a snapshot")
                 .atMost(ClusterNode.PATIENCE)
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))

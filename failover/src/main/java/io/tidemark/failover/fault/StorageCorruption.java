@@ -122,7 +122,7 @@ final class StorageCorruption implements Fault {
                         inOrder ? "stopped" : "killed",
                         node.data().relativize(file),
                         corruption,
-                        rejected ? "refused and replaced" : "back, and made the leader"));
+                        rejected ? "did not start and was replaced" : "restarted and was made leader"));
     }
 
     /** Returns a random file of a part, with all parts equally likely. */
@@ -159,7 +159,7 @@ final class StorageCorruption implements Fault {
     }
 
     private static boolean isRejected(ClusterNode node) {
-        await(node + " refuses, or is back")
+        await(node + " exits or is ready")
                 .atMost(ClusterNode.PATIENCE)
                 .until(() -> !node.isRunning()
                         || node.status()
@@ -171,11 +171,11 @@ final class StorageCorruption implements Fault {
     private static void requireNamed(Round round, ClusterNode node, Path file, String corruption) throws IOException {
         int code = node.awaitExit();
         round.require(
-                REJECTION_CODES.contains(code), "%s ended with code %d after %s".formatted(node, code, corruption));
+                REJECTION_CODES.contains(code), "%s exited with code %d after %s".formatted(node, code, corruption));
         String said = node.output();
         round.require(
                 said.contains(file.toString()) || said.contains(String.valueOf(file.getParent())),
                 node + " did not name " + file + " after " + corruption);
-        round.require(said.contains("member replace"), node + " did not say what to do about " + file);
+        round.require(said.contains("member replace"), node + " did not give a remedy for " + file);
     }
 }

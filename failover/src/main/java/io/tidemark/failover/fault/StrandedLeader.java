@@ -46,7 +46,7 @@ final class StrandedLeader implements Fault {
                 clients.awaitTold(from);
                 to = round.observations().elapsedNanos();
                 round.require(cut.dropped() > 0, "no packet was dropped");
-                round.prove("%s led, %s came to lead; %s".formatted(leader, next, cut));
+                round.prove("%s led, %s became leader; %s".formatted(leader, next, cut));
             }
         }
         round.cluster().awaitFollows(leader);

@@ -58,7 +58,7 @@ final class SwappedOffsets implements Fault {
         Path file = swap.file(node);
         long present = ForgedOffsets.index(file);
         ForgedOffsets.forge(file, swap.index(present));
-        round.prove("%s: %s of %s stood at index %d and stands at %d"
+        round.prove("%s: %s of %s was at index %d and is now at %d"
                 .formatted(swap, file.getFileName(), node, present, ForgedOffsets.index(file)));
         if (swap.isPublished()) {
             node.start();

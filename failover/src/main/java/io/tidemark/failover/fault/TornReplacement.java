@@ -85,7 +85,7 @@ final class TornReplacement implements Fault {
         try (SystemCallInjection injection =
                 SystemCallInjection.intoThread(node, PUBLISHER, call, "signal=KILL:when=" + occurrence, files(node))) {
             int code = node.awaitExit();
-            round.require(code == ClusterNode.KILLED, node + " ended with code " + code);
+            round.require(code == ClusterNode.KILLED, node + " exited with code " + code);
             round.require(injection.hasKilled(), node + " was not killed by strace");
         }
         long published = wholeIndex(round, node.consumerOffsets());
@@ -125,7 +125,7 @@ final class TornReplacement implements Fault {
                 calls.add(call);
             }
         }
-        throw new IllegalStateException("no whole replacement among " + calls);
+        throw new IllegalStateException("no complete replacement among " + calls);
     }
 
     /** The snapshot's file gets a name of the publisher's own. */
@@ -137,7 +137,7 @@ final class TornReplacement implements Fault {
         try {
             return index(file);
         } catch (IOException e) {
-            round.require(false, file + " is not whole: " + e);
+            round.require(false, file + " is incomplete: " + e);
             return 0;
         }
     }

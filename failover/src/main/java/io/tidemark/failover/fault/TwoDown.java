@@ -48,7 +48,7 @@ final class TwoDown implements Fault {
                 round.prove("%s %s; %s, %s, %s"
                         .formatted(
                                 down,
-                                dead ? "were dead" : "stood",
+                                dead ? "were dead" : "were paused",
                                 left,
                                 leaderIsLeft ? "the leader" : "a follower",
                                 told));

@@ -43,13 +43,13 @@ final class UnauthenticatedAdmin implements Fault {
                             client.call(request.className(), RaftPortClient.HESSIAN, request.content());
                     round.require(
                             response.says(REJECTION),
-                            "%s was asked to %s and answered status=%d %s"
+                            "%s was asked to %s and responded status=%d %s"
                                     .formatted(node, request.what(), response.status(), response.className()));
                     asked++;
                 }
             }
         }
-        round.prove("%d requests of raft administration came to a processor, and each was answered: %s"
+        round.prove("%d Raft admin requests reached a processor, and each got the response: %s"
                 .formatted(asked, REJECTION));
         round.healed();
         bystanders.requireUndisturbed();

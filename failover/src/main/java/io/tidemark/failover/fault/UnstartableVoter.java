@@ -42,11 +42,11 @@ final class UnstartableVoter {
         node.start();
         int tried = requireThatItServesNothing();
         int ended = node.awaitExit();
-        round.require(ended == code, "%s ended with exit code %d, expected %d".formatted(node, ended, code));
+        round.require(ended == code, "%s exited with code %d, expected %d".formatted(node, ended, code));
         for (String expected : told) {
-            round.require(node.output().contains(expected), node + " did not say: " + expected);
+            round.require(node.output().contains(expected), node + " did not print: " + expected);
         }
-        round.prove("%s ended with exit code %d, having turned away %d stale reads".formatted(node, ended, tried));
+        round.prove("%s exited with code %d, after rejecting %d stale reads".formatted(node, ended, tried));
         round.load().awaitAcknowledged(COMMITS_WITHOUT);
     }
 
@@ -54,7 +54,7 @@ final class UnstartableVoter {
     void bringBack() throws TidemarkException, IOException, InterruptedException {
         new ReplaceCommand(Machine.tree(), round.cluster(), node).run();
         round.cluster().awaitAllFollow();
-        round.prove("%s was replaced by itself through %s"
+        round.prove("%s was replaced under its own name through %s"
                 .formatted(node, round.cluster().awaitLeader()));
         round.cluster().awaitVoter(node);
         for (ClusterNode other : round.cluster().nodes()) {
@@ -68,11 +68,11 @@ final class UnstartableVoter {
         long deadline = System.nanoTime() + ClusterNode.PATIENCE.toNanos();
         while (node.isRunning()) {
             if (System.nanoTime() > deadline) {
-                throw new IllegalStateException(node + " neither serves nor ends");
+                throw new IllegalStateException(node + " neither serves nor exits");
             }
             try (TidemarkConnection connection = node.connect()) {
                 OffsetAnswer response = connection.query(ForgedOffsets.POSITION, Consistency.STALE);
-                throw new IllegalStateException(node + " should have refused to start, and answered " + response);
+                throw new IllegalStateException(node + " should have refused to start, but responded " + response);
             } catch (TidemarkException e) {
                 tried++;
             }
@@ -85,7 +85,8 @@ final class UnstartableVoter {
         try (TidemarkConnection connection = node.connect()) {
             OffsetAnswer response = connection.query(ForgedOffsets.POSITION, Consistency.STALE);
             round.require(
-                    response.offset().isEmpty(), "%s serves what nobody has committed: %s".formatted(node, response));
+                    response.offset().isEmpty(),
+                    "%s serves an offset that was never committed: %s".formatted(node, response));
         }
     }
 }

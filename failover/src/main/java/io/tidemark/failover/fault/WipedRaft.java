@@ -33,7 +33,7 @@ final class WipedRaft implements Fault {
         lost.kill();
         ClusterNode.deleteTree(lost.data().resolve("raft"));
         ForgedOffsets.forge(lost.consumerOffsets(), ForgedOffsets.index(lost.consumerOffsets()) + AHEAD);
-        round.prove("%s has lost its raft directory, and its published table stands at index %d"
+        round.prove("%s has lost its raft directory, and its published table is at index %d"
                 .formatted(lost, ForgedOffsets.index(lost.consumerOffsets())));
         UnstartableVoter voter = new UnstartableVoter(round, lost);
         voter.requireWiped();

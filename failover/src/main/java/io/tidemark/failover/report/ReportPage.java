@@ -46,7 +46,7 @@ public final class ReportPage {
                                 results.faults().stream()
                                         .mapToLong(FaultResult::operations)
                                         .sum(),
-                                results.unchecked() ? "answered, and not checked," : "checked"),
+                                results.unchecked() ? "completed, and not checked," : "checked"),
                 "client, from the fault to the end of the round, in ms over all rounds. The slowdown is the p99 of acknowledged",
                 "commits during the fault divided by the p99 before it, the median of all rounds.",
                 ""));
@@ -58,8 +58,8 @@ public final class ReportPage {
         lines.addAll(table.markdown());
         results.faults().forEach(fault -> section("What failed in " + fault.id(), fault.allFailures(), lines));
         results.faults()
-                .forEach(fault ->
-                        section("Not kept in %s, and not judged".formatted(fault.id()), fault.allExcused(), lines));
+                .forEach(fault -> section(
+                        "Limits exceeded in %s, not enforced".formatted(fault.id()), fault.allExcused(), lines));
         lines.addAll(List.of("", "## Acknowledged commits/s around the fault", ""));
         results.faults().stream()
                 .filter(fault -> !fault.rounds().isEmpty())
@@ -90,7 +90,7 @@ public final class ReportPage {
         if (results.unchecked()) {
             return "measured";
         }
-        return fault.allExcused().isEmpty() ? "valid" : "valid; limits not kept, and not judged";
+        return fault.allExcused().isEmpty() ? "valid" : "valid; limits exceeded, not enforced";
     }
 
     private static void section(String title, List<String> findings, List<String> lines) {

@@ -43,7 +43,7 @@ final class ProcessFootprint {
     /** Waits until no node is far above the baseline. */
     void awaitAgain(LocalCluster cluster) {
         for (ClusterNode node : cluster.nodes()) {
-            await("%s has no more than some %d files, %d threads and %d MiB for Raft, as before the fault"
+            await("%s has at most about %d files, %d threads and %d MiB for Raft, as before the fault"
                             .formatted(node, files, threads, raftBytes >> 20))
                     .atMost(ClusterNode.PATIENCE)
                     .until(() -> node.openFiles() <= files + FILES_MORE_MAX

@@ -67,7 +67,7 @@ class ReportPageTest {
 
         assertThat(new ReportPage(results(late)).write(directory))
                 .content()
-                .contains("| valid; limits not kept, and not judged |", "## Not kept in F2", "gap p50 900 ms");
+                .contains("| valid; limits exceeded, not enforced |", "## Not kept in F2", "gap p50 900 ms");
     }
 
     @Test
@@ -89,7 +89,7 @@ class ReportPageTest {
 
         String page = Files.readString(new ReportPage(measured).write(directory));
 
-        assertThat(page).contains("answered, and not checked,", "| measured |").doesNotContain("valid");
+        assertThat(page).contains("completed, and not checked,", "| measured |").doesNotContain("valid");
     }
 
     private static RunResults results(FaultResult... faults) {

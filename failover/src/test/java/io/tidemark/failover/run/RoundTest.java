@@ -51,13 +51,13 @@ class RoundTest {
         Round round = round(false);
 
         round.requireAtMost(0, 1, "terms begun");
-        round.requireWithin(Duration.ofSeconds(1), Duration.ofSeconds(2), "an answer");
+        round.requireWithin(Duration.ofSeconds(1), Duration.ofSeconds(2), "a response");
         round.requireUnlessBusy(true, "nothing to tell");
 
         assertThat(round.failures()).isEmpty();
         assertThat(round.excused())
                 .containsExactly(
-                        "terms begun: 1, expected at most 0", "an answer took 2000 ms, expected at most 1000 ms");
+                        "terms begun: 1, expected at most 0", "a response took 2000 ms, expected at most 1000 ms");
     }
 
     @Test

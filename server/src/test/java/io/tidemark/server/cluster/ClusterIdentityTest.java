@@ -171,7 +171,7 @@ class ClusterIdentityTest {
 
     private static String clusterId(ClusterNode node) {
         return node.status()
-                .orElseThrow(() -> new AssertionError(node + " does not answer"))
+                .orElseThrow(() -> new AssertionError(node + " does not respond"))
                 .clusterId();
     }
 

@@ -148,7 +148,7 @@ class FullSnapshotDiskTest {
     }
 
     private static List<String> trouble(ClusterNode node) {
-        return node.status().map(NodeStatusBody::trouble).orElse(List.of("it does not answer"));
+        return node.status().map(NodeStatusBody::trouble).orElse(List.of("it does not respond"));
     }
 
     /** The loader checks checksum, hash and count. */

@@ -169,7 +169,7 @@ public final class Browser implements AutoCloseable {
                     .get("value");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while the browser worked", e);
+            throw new IOException("interrupted while waiting for the browser", e);
         }
         if (value.hasNonNull("error")) {
             throw new IllegalStateException(method + " " + path + " failed: " + value.get("message"));

@@ -345,7 +345,7 @@ public final class ClusterNode {
     }
 
     void awaitStands() {
-        await(name + " stands")
+        await(name + " is paused")
                 .pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(1))
                 .atMost(PATIENCE)
@@ -393,7 +393,7 @@ public final class ClusterNode {
 
     /** Waits until the node responds, and returns its status. */
     public NodeStatusBody awaitStatus() {
-        return await(name + " answers")
+        return await(name + " responds")
                 .atMost(PATIENCE)
                 .until(this::status, Optional::isPresent)
                 .orElseThrow();

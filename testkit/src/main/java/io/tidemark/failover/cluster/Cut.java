@@ -104,7 +104,7 @@ public final class Cut implements AutoCloseable {
         while (counted.find()) {
             passing += Long.parseLong(counted.group(1));
             if (!counted.find()) {
-                throw new IllegalStateException("a way has no count of what was dropped, in " + chain);
+                throw new IllegalStateException("a direction has no counter of dropped frames, in " + chain);
             }
             dropped += Long.parseLong(counted.group(1));
         }

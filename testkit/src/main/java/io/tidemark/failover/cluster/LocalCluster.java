@@ -242,7 +242,7 @@ public final class LocalCluster implements AutoCloseable {
                 .flatMap(node -> node.status().stream())
                 .mapToLong(NodeStatusBody::term)
                 .max()
-                .orElseThrow(() -> new IllegalStateException("none of " + asked + " answers"));
+                .orElseThrow(() -> new IllegalStateException("none of " + asked + " responds"));
     }
 
     /** Waits for a leader. */

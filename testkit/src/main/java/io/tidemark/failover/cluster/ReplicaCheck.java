@@ -44,7 +44,7 @@ final class ReplicaCheck {
     private void requireEqual() throws IOException {
         Map<String, String> tables = new TreeMap<>();
         for (ClusterNode node : nodes) {
-            NodeStatusBody status = node.status().orElseThrow(() -> new AssertionError(node + " does not answer"));
+            NodeStatusBody status = node.status().orElseThrow(() -> new AssertionError(node + " does not respond"));
             tables.put(
                     node + " in memory",
                     "applied=%d positions=%d tableHash=%s"

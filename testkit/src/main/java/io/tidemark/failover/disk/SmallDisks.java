@@ -96,7 +96,7 @@ public final class SmallDisks implements Closeable {
         Runtime.getRuntime().removeShutdownHook(unmountWithThisProcess);
         held.forEach(disk -> DiskCommand.detach(disk.toString()));
         if (!held.isEmpty()) {
-            throw new IllegalStateException("disks that somebody still used: " + held);
+            throw new IllegalStateException("disks still in use: " + held);
         }
     }
 

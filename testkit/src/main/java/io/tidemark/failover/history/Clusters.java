@@ -216,11 +216,13 @@ final class Clusters {
             int read = read(readsBegin(cluster));
             int commit = commit(cluster);
             if (commit < 0) {
-                findings.add(
-                        Rule.FROM_NOWHERE, "%s was read and nobody committed it".formatted(describe(cluster)), read);
+                findings.add(Rule.FROM_NOWHERE, "%s was read but never committed".formatted(describe(cluster)), read);
             } else if (history.outcome(commit) == Outcome.REFUSED) {
                 findings.add(
-                        Rule.REFUSED_APPLIED, "%s was refused and was read".formatted(describe(cluster)), commit, read);
+                        Rule.REFUSED_APPLIED,
+                        "%s was rejected but was read".formatted(describe(cluster)),
+                        commit,
+                        read);
             }
         }
     }

@@ -49,7 +49,7 @@ final class Findings {
         long commits = history.completed(OperationKind.COMMIT);
         long queries = history.completed(OperationKind.QUERY);
         if (Math.min(commits, queries) < completedMin) {
-            return unknown("only %d acknowledged commits and %d answered queries, expected at least %d of each"
+            return unknown("only %d acknowledged commits and %d completed queries, expected at least %d of each"
                     .formatted(commits, queries, completedMin));
         }
         return new Verdict.Valid(checker, history.size());

@@ -146,7 +146,7 @@ public final class HistoryFile {
             throw new IOException("%d operations, expected %s".formatted(history.size(), line));
         }
         if (lines.readLine() != null) {
-            throw new IOException("expected nothing behind this line");
+            throw new IOException("expected nothing after this line");
         }
     }
 

@@ -115,7 +115,7 @@ public final class MonotoneChecker {
         if (first != null) {
             findings.add(first.rule, first.explanation, first.acknowledged, first.read);
         } else if (completed < completedMin) {
-            return findings.unknown("only %d answered reads, expected at least %d".formatted(completed, completedMin));
+            return findings.unknown("only %d completed reads, expected at least %d".formatted(completed, completedMin));
         }
         return findings.verdict(completedMin);
     }

@@ -37,7 +37,7 @@ public record Operation(
         }
         if (revision < 0 || (revision != 0 && outcome != Outcome.OK)) {
             throw new IllegalArgumentException(
-                    "number=%d outcome=%s revision=%d, expected at least 0, and 0 of what was not answered"
+                    "number=%d outcome=%s revision=%d, expected at least 0, and 0 for an operation without a response"
                             .formatted(number, outcome, revision));
         }
         if (kind == OperationKind.COMMIT

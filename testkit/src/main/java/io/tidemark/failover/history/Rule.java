@@ -3,8 +3,8 @@ package io.tidemark.failover.history;
 /** The rules that a history must satisfy, with their descriptions. */
 public enum Rule {
     /** Rules of every checker. */
-    FROM_NOWHERE("a read returns only what somebody tried to commit to that position"),
-    REFUSED_APPLIED("what was answered with a definite error is never read"),
+    FROM_NOWHERE("a read returns only what a client tried to commit to that position"),
+    REFUSED_APPLIED("a commit that got a definite error is never read"),
     SEEN_BEFORE_BEGUN("no read that ended before a commit began returns what it commits"),
 
     /** Rules of {@link RevisionOrderChecker}. */

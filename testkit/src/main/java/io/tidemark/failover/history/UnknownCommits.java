@@ -209,7 +209,7 @@ final class UnknownCommits {
             boolean ended = history.returned(read) < history.invoked(own.commit);
             findings.add(
                     ended ? Rule.SEEN_BEFORE_BEGUN : Rule.REAL_TIME,
-                    "%s was read at revision %d, but when its commit began revision %d had been answered"
+                    "%s was read at revision %d, but when its commit began revision %d had been returned"
                             .formatted(describe(own), own.greatest, own.least - 1),
                     ended ? new int[] {own.commit, read} : window);
         } else {

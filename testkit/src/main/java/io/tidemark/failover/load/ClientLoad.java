@@ -133,14 +133,14 @@ public final class ClientLoad implements AutoCloseable {
     /** Waits until this many commits, and as many linearizable queries, have succeeded since the start. */
     public void awaitSeen(long each) {
         await(
-                each + " acknowledged commits and answered queries since the round began",
+                each + " acknowledged commits and completed queries since the round began",
                 () -> Math.min(observations.acknowledged(), observations.completed()) >= each);
     }
 
     /** Waits until every request that is now in flight has a result or has timed out. */
     public void awaitEachTold() {
         List<Long> enough = told.stream().map(times -> times.get() + 1).toList();
-        await("an answer to each client", () -> eachWasTold(enough));
+        await("a response to each client", () -> eachWasTold(enough));
     }
 
     private boolean eachWasTold(List<Long> times) {

@@ -61,7 +61,7 @@ public final class LoyalClients implements AutoCloseable {
 
     /** Waits for the result of an operation that began at or after this time. */
     public void awaitTold(long sinceNanos) {
-        await("an answer of " + node)
+        await("a response from " + node)
                 .atMost(ClusterNode.PATIENCE)
                 .failFast("a client failed", threads::hasFailed)
                 .until(() -> !toldSince(sinceNanos).isEmpty());

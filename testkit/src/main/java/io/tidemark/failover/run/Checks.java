@@ -49,7 +49,7 @@ public final class Checks {
                 .map(ClusterNode::name)
                 .collect(Collectors.joining(", "));
         if (!ended.isEmpty()) {
-            throw new IllegalStateException("ended by itself: " + ended);
+            throw new IllegalStateException("exited on its own: " + ended);
         }
         cluster.awaitAllFollow();
     }

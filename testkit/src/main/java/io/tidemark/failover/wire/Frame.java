@@ -62,7 +62,7 @@ public final class Frame {
         try {
             return RemotingFrameCodec.decode(ByteBuffer.wrap(bytes, WORD_BYTES, bytes.length - WORD_BYTES));
         } catch (MalformedFrameException e) {
-            throw new IllegalStateException("a node or a client of this tree sent what is no frame", e);
+            throw new IllegalStateException("a node or a client of this tree sent an invalid frame", e);
         }
     }
 

@@ -48,7 +48,7 @@ public final class MalformedFrame {
         }
         all.add(json("a header nested 100,000 deep", "{\"a\":" + "[".repeat(100_000)));
         all.add(json("a header of 2,000 ext fields", "{\"code\":15,\"extFields\":{" + fields(2_000) + "}}"));
-        all.add(json("a header that is no JSON", "code=15"));
+        all.add(json("a header that is not JSON", "code=15"));
         all.add(json("an ext field that is an object", "{\"code\":15,\"extFields\":{\"topic\":{\"@type\":\"x\"}}}"));
         return all;
     }

@@ -92,7 +92,7 @@ public final class Mischief {
     /** Describes all faults that were injected. */
     @Override
     public synchronized String toString() {
-        return "%d requests delayed, %d overtaken, %d repeated, %d of them through another node, %d answers lost"
+        return "%d requests delayed, %d overtaken, %d repeated, %d of them through another node, %d responses lost"
                 .formatted(delayed, overtaken, repeated, repeatedElsewhere, responsesLost);
     }
 

@@ -32,7 +32,7 @@ public final class NodeLink implements Closeable {
         Socket socket = new Socket(node.host(), node.port());
         socket.setTcpNoDelay(true);
         NodeLink link = new NodeLink(socket);
-        Thread reader = new Thread(link::readResponses, "answers-of-" + node);
+        Thread reader = new Thread(link::readResponses, "responses-of-" + node);
         reader.setDaemon(true);
         reader.start();
         return link;

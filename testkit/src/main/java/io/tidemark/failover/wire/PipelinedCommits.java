@@ -82,7 +82,7 @@ public final class PipelinedCommits implements AutoCloseable {
         } catch (IOException e) {
             // closed, as above
         } catch (MalformedFrameException e) {
-            throw new IllegalStateException("an answer that is no frame", e);
+            throw new IllegalStateException("a response that is not a valid frame", e);
         }
     }
 

@@ -38,8 +38,8 @@ public record RaftAdminRequest(String what, String className, List<String> field
                 new RaftAdminRequest(
                         "reset the learners", CLASSES + "ResetLearnersRequest", List.of(group, self, peer)),
                 new RaftAdminRequest("take a snapshot", CLASSES + "SnapshotRequest", List.of(group, self)),
-                new RaftAdminRequest("tell the leader", CLASSES + "GetLeaderRequest", List.of(group, self)),
-                new RaftAdminRequest("tell the peers", CLASSES + "GetPeersRequest", List.of(group, self)));
+                new RaftAdminRequest("get the leader", CLASSES + "GetLeaderRequest", List.of(group, self)),
+                new RaftAdminRequest("get the peers", CLASSES + "GetPeersRequest", List.of(group, self)));
     }
 
     /** The message, as protobuf. */

@@ -103,7 +103,7 @@ public final class RaftPortClient implements AutoCloseable {
         byte[] header = new byte[in.readUnsignedShort()];
         int length = in.readInt();
         if (responseId != id || length < 0 || length > CONTENT_BYTES_MAX) {
-            throw new IOException("id=%d bytes=%d of an answer, expected id=%d".formatted(responseId, length, id));
+            throw new IOException("id=%d bytes=%d of a response, expected id=%d".formatted(responseId, length, id));
         }
         byte[] content = new byte[length];
         in.readFully(name);

@@ -56,7 +56,7 @@ public final class RawClient implements AutoCloseable {
         RemotingCommand response = receive();
         if (response.opaque() != request.opaque()) {
             throw new IllegalStateException(
-                    "opaque=" + response.opaque() + " of the answer, expected " + request.opaque() + ": " + response);
+                    "opaque=" + response.opaque() + " of the response, expected " + request.opaque() + ": " + response);
         }
         return response;
     }

@@ -144,7 +144,7 @@ class HistoryFileTest {
     void aMissingLineIsNamed() {
         requireRejected("line 3: the file ends here", HEADER, COMMIT);
         requireRejected("line 2: 0 operations, expected {\"operations\":1}", HEADER, END);
-        requireRejected("line 3: expected nothing behind this line", HEADER, COMMIT, END, COMMIT);
+        requireRejected("line 3: expected nothing after this line", HEADER, COMMIT, END, COMMIT);
     }
 
     @ParameterizedTest

@@ -100,7 +100,8 @@ class MonotoneCheckerTest {
     @Test
     void tooFewResponsesAreUndecided() {
         Verdicts.requireUnknown(
-                new MonotoneReplay(1).check(HistoryScript.of("w@n1  0..1  commit a=2  ok 1")), "only 0 answered reads");
+                new MonotoneReplay(1).check(HistoryScript.of("w@n1  0..1  commit a=2  ok 1")),
+                "only 0 completed reads");
     }
 
     @Test

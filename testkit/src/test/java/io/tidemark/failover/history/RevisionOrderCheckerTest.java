@@ -433,7 +433,7 @@ class RevisionOrderCheckerTest {
                     new RevisionOrderChecker(2)
                             .check(HistoryScript.of(
                                     "0..1  commit a=1  ok 1", "2..3  commit a=2  ok 2", "4..5  query a=2  ok 2")),
-                    "2 acknowledged commits and 1 answered queries");
+                    "2 acknowledged commits and 1 completed queries");
         }
 
         @Test
