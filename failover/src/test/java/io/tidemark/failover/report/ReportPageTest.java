@@ -67,7 +67,10 @@ class ReportPageTest {
 
         assertThat(new ReportPage(results(late)).write(directory))
                 .content()
-                .contains("| valid; limits exceeded, not enforced |", "## Not kept in F2", "gap p50 900 ms");
+                .contains(
+                        "| valid; limits exceeded, not enforced |",
+                        "## Limits exceeded in F2, not enforced",
+                        "gap p50 900 ms");
     }
 
     @Test
