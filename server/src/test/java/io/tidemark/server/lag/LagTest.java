@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
-import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
@@ -27,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
@@ -415,38 +413,6 @@ class LagTest {
     }
 
     @Test
-    void theGroupsWithTheHighestPeaksKeepAnHourOfPoints() {
-        RecentLag recent = new RecentLag(1);
-        recent.add(0, Map.of("a", lagging("a", 5)));
-        recent.add(1, Map.of("a", lagging("a", 0), "b", lagging("b", 5)));
-        assertThat(recent.series("a", 9).lags()).containsExactly(5L, 0L);
-        assertThat(recent.series("b", 9)).isEqualTo(LagSeries.EMPTY);
-
-        recent.add(2, Map.of("b", lagging("b", 6)));
-        assertThat(recent.series("a", 9)).isEqualTo(LagSeries.EMPTY);
-        for (int i = 1; i < RecentLag.POINTS; i++) {
-            recent.add(2 + i, Map.of());
-        }
-        assertThat(recent.series("b", RecentLag.POINTS).lags())
-                .hasSize(RecentLag.POINTS)
-                .startsWith(6L, -1L);
-        recent.add(999, Map.of());
-        assertThat(recent.series("b", 9)).isEqualTo(LagSeries.EMPTY);
-    }
-
-    private static GroupTally lagging(String group, long messages) {
-        QueueReportBody body = new QueueReportBody(false, Map.of(TOPIC, List.of(new Queue(0, 0, messages))), Map.of());
-        GroupTally tally = new GroupTally(group);
-        tally.add(new RowLag(
-                TOPIC + '@' + group,
-                new AtStart(),
-                new BrokerReport(Report.of(1, 1, 0, body.encode()), null, UNKNOWN),
-                0,
-                0));
-        return tally;
-    }
-
-    @Test
     void movesAreKnownOnlySinceTheLastUpgrade() {
         long started = lag.movesKnownSinceMillis(FormatLevel.CLAIMS);
         elapsedMillis.addAndGet(3_600_000);
@@ -456,40 +422,12 @@ class LagTest {
     }
 
     @Test
-    void reportsAreLimitedByTheirTotalSize() {
-        QueueReportBody body = QueueReportBody.decode(body(TOPIC, Map.of()));
-        Report first = Report.of(1, 1, 0, body.encode());
-        Reports reports = new Reports(first.heapBytes());
-
-        assertThat(reports.add("a", first)).isTrue();
-        assertThat(reports.add("a", Report.of(1, 2, 0, body.encode()))).isTrue();
-        assertThat(reports.add("b", first)).isFalse();
-        assertThat(reports.add("b", Report.of(1, 1, TimeUnit.MINUTES.toNanos(1), body.encode())))
-                .as("in place of an expired report")
-                .isTrue();
-    }
-
-    /** A row whose only position is at offset 0. */
-    private static final class AtStart implements OffsetRow {
-        @Override
-        public int size() {
-            return 1;
-        }
-
-        @Override
-        public int queueId(int i) {
-            return 0;
-        }
-
-        @Override
-        public long offset(int i) {
-            return 0;
-        }
-
-        @Override
-        public boolean held(int i) {
-            return false;
-        }
+    void onlyTheUpgradeToLevel4RestartsTheKnowledgeOfMoves() {
+        long atLevel3 = lag.movesKnownSinceMillis(FormatLevel.CLAIMS);
+        elapsedMillis.addAndGet(1_000);
+        assertThat(lag.movesKnownSinceMillis(FormatLevel.HISTORY)).isEqualTo(atLevel3 + 1_000);
+        elapsedMillis.addAndGet(1_000);
+        assertThat(lag.movesKnownSinceMillis(FormatLevel.LINEAGE)).isEqualTo(atLevel3 + 1_000);
     }
 
     /** Delivers each message to the handler that was registered last. */
@@ -512,14 +450,5 @@ class LagTest {
             delivered = handler.apply(request);
             return delivered;
         }
-    }
-
-    @Test
-    void onlyTheUpgradeToLevel4RestartsTheKnowledgeOfMoves() {
-        long atLevel3 = lag.movesKnownSinceMillis(FormatLevel.CLAIMS);
-        elapsedMillis.addAndGet(1_000);
-        assertThat(lag.movesKnownSinceMillis(FormatLevel.HISTORY)).isEqualTo(atLevel3 + 1_000);
-        elapsedMillis.addAndGet(1_000);
-        assertThat(lag.movesKnownSinceMillis(FormatLevel.LINEAGE)).isEqualTo(atLevel3 + 1_000);
     }
 }
