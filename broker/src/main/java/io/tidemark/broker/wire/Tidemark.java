@@ -33,6 +33,12 @@ public interface Tidemark extends Closeable {
     RowPage watch(long since, int waitMillis) throws IOException;
 
     /**
+     * Reads all changes with a revision above {@code since}, waiting up to {@code waitMillis} for one. A node of 0.3.0 or
+     * earlier rejects the request as {@code UNSUPPORTED}.
+     */
+    FeedPage follow(long since, int waitMillis) throws IOException;
+
+    /**
      * Stores a notice for operators with the broker's claim, whichever process holds it.
      *
      * @param informational whether to record it only in the history

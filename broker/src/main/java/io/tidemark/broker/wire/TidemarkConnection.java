@@ -23,6 +23,7 @@ public final class TidemarkConnection implements Tidemark {
     private static final int WATCH_BROKER = 11024;
     private static final int REPORT_QUEUES = 11041;
     private static final int NOTE_BROKER = 11050;
+    private static final int FOLLOW_BROKER = 11051;
 
     private final Cluster cluster;
     private final String brokerName;
@@ -104,6 +105,21 @@ public final class TidemarkConnection implements Tidemark {
         Request request =
                 request(WATCH_BROKER).field("since", since).fieldIf(waitMillis != 0, "waitMillis", waitMillis);
         return cluster.call(request, waitMillis, TidemarkConnection::decodePage);
+    }
+
+    @Override
+    public FeedPage follow(long since, int waitMillis) throws IOException {
+        Request request = request(FOLLOW_BROKER)
+                .fieldIf(since != FeedPage.NO_REVISION, "since", since)
+                .fieldIf(waitMillis != 0, "waitMillis", waitMillis);
+        return cluster.call(
+                request,
+                waitMillis,
+                response -> new FeedPage(
+                        response.number("revision"),
+                        decodeClaim(response),
+                        Bodies.decodeRows(response.body()),
+                        response.flag("relist")));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.QueueReport;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Rejection;
@@ -218,6 +219,11 @@ final class SimulatedTidemark {
         private boolean closed;
         private int restartsSeen = restarts;
 
+        /** The rows at the revision of the last response of the feed, by name. */
+        private Map<String, Row> followedRows = Map.of();
+
+        private long followedRevision = FeedPage.NO_REVISION;
+
         Connection(Store store, IntConsumer blocked) {
             this.store = store;
             this.blocked = blocked;
@@ -229,6 +235,7 @@ final class SimulatedTidemark {
             }
             if (restartsSeen != restarts) {
                 restartsSeen = restarts;
+                followedRevision = FeedPage.NO_REVISION;
                 throw new IOException("connection reset");
             }
             if (state == State.UP || requestsLeft-- > 0) {
@@ -321,9 +328,13 @@ final class SimulatedTidemark {
         @Override
         public RowPage list(String after) throws IOException {
             reach(null);
+            return new RowPage(revision(), readAll(), false, false);
+        }
+
+        private List<Row> readAll() {
             List<Row> rows = new ArrayList<>();
             table.freeze().forEachRowOfBrokerAfter(BROKER, "", (key, offsets) -> rows.addAll(read(key)));
-            return new RowPage(revision(), rows, false, false);
+            return rows;
         }
 
         @Override
@@ -341,6 +352,29 @@ final class SimulatedTidemark {
             reach(null);
             BrokerChanges unseen = table.read(view -> view.changes(BROKER, since));
             return new RowPage(revision(), decode(unseen.rows(), true), false, unseen.relist());
+        }
+
+        @Override
+        public FeedPage follow(long since, int waitMillis) throws IOException {
+            Claim claim = describeClaim();
+            if (level < FormatLevel.LINEAGE) {
+                throw new RejectedException("UNSUPPORTED", "unknown request");
+            }
+            boolean relist = since == FeedPage.NO_REVISION || since != followedRevision;
+            List<Row> changed = new ArrayList<>();
+            if (relist || since != revision()) {
+                Map<String, Row> gone = new HashMap<>(followedRows);
+                followedRows = new HashMap<>();
+                for (Row row : readAll()) {
+                    followedRows.put(row.key(), row);
+                    if (!row.equals(gone.remove(row.key()))) {
+                        changed.add(row);
+                    }
+                }
+                gone.keySet().forEach(name -> changed.add(new Row(name, true, new int[0], new long[0])));
+            }
+            followedRevision = revision();
+            return new FeedPage(revision(), claim, relist ? List.of() : changed, relist);
         }
 
         @Override

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.QueueReport;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Rejection;
@@ -52,6 +53,7 @@ final class FakeTidemark {
 
     volatile boolean down;
     volatile boolean keepsLineages = true;
+    volatile boolean hasFeed = true;
     /** The number of writes that still succeed. */
     volatile int writesLeft = Integer.MAX_VALUE;
 
@@ -307,6 +309,27 @@ final class FakeTidemark {
 
     private final class Connection implements Tidemark {
         private volatile boolean closed;
+        private Set<String> followedRows = Set.of();
+
+        @Override
+        public FeedPage follow(long since, int waitMillis) throws IOException {
+            synchronized (FakeTidemark.this) {
+                Claim current = describe();
+                if (!hasFeed) {
+                    throw new RejectedException("UNSUPPORTED", "unknown request");
+                }
+                Set<String> names = rowNames();
+                names.addAll(followedRows);
+                followedRows = rowNames();
+                boolean relist = since == FeedPage.NO_REVISION;
+                List<Row> changed = relist || since == revision
+                        ? List.of()
+                        : names.stream()
+                                .map(name -> FakeTidemark.this.row(name, true, queueId -> true))
+                                .toList();
+                return new FeedPage(revision, current, changed, relist);
+            }
+        }
 
         @Override
         public Claim describeClaim() throws IOException {
