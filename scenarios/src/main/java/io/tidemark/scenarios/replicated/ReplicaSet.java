@@ -26,9 +26,15 @@ public final class ReplicaSet {
 
     /** Starts the members, and waits until one is master and the others replicate its log. */
     public ReplicaSet(Side side, Replication replication) throws IOException {
+        this(side, replication, replication.installMembers(side));
+    }
+
+    /** As {@link #ReplicaSet(Side, Replication)}, with members that the caller has installed and configured further. */
+    public ReplicaSet(Side side, Replication replication, List<Broker> members) throws IOException {
         this.side = side;
         this.replication = replication;
-        this.members = replication.startMembers(side);
+        this.members = members;
+        replication.start(members);
         awaitReplicated(awaitMaster());
     }
 
@@ -56,7 +62,7 @@ public final class ReplicaSet {
     }
 
     /** Creates another group on all members. */
-    void createGroup(String group) throws IOException {
+    public void createGroup(String group) throws IOException {
         for (Broker member : members) {
             member.admin().createGroup(group);
         }
@@ -72,7 +78,7 @@ public final class ReplicaSet {
     }
 
     /** As {@link #awaitMaster()}, for a master that is one of the candidates. */
-    Broker awaitMasterAmong(List<Broker> candidates) {
+    public Broker awaitMasterAmong(List<Broker> candidates) {
         Broker master = awaitElected(candidates);
         awaitClaim(master);
         return master;
@@ -88,7 +94,7 @@ public final class ReplicaSet {
     }
 
     /** Waits until a broker is attached and owns the claim. Does nothing on the stock side. */
-    void awaitClaim(Broker master) {
+    public void awaitClaim(Broker master) {
         if (side.hasPlugin()) {
             master.awaitPluginState("ATTACHED");
             Tidemark.awaitValue(

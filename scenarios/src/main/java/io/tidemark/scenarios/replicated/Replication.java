@@ -11,11 +11,12 @@ import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/** A way to replicate a broker, with its settings. They shorten elections, and leave the handling of offsets alone. */
+/** A way to replicate a broker, with its settings. They leave the handling of offsets alone. */
 public sealed interface Replication {
     /** Starts the stage with one Tidemark node. */
     default void startStage(Stage stage) throws IOException {
@@ -27,8 +28,16 @@ public sealed interface Replication {
         return Map.of();
     }
 
-    /** Installs and starts the members. */
-    List<Broker> startMembers(Side side) throws IOException;
+    /** Installs and configures the members without starting them. */
+    List<Broker> installMembers(Side side) throws IOException;
+
+    /** Starts the installed members. */
+    default void start(List<Broker> members) throws IOException {
+        for (Broker member : members) {
+            member.launch();
+        }
+        members.forEach(Broker::awaitStarted);
+    }
 
     /** Returns whether a master keeps a set of in-sync slaves that can be queried. */
     default boolean reportsSlaves() {
@@ -36,53 +45,65 @@ public sealed interface Replication {
     }
 
     /** Two replicas, and a controller inside the name server. */
-    record Controller(int port, boolean electsLaggingSlaves) implements Replication {
+    record Controller(int port, boolean electsLaggingSlaves, Distribution release, Intervals intervals)
+            implements Replication {
         /** The time between two copies of the master's offsets. A slave checks every 3 s whether 10 s have passed. */
         public static final Duration SYNC_INTERVAL = Duration.ofSeconds(12);
 
         public static Controller onFreePort(boolean electsLaggingSlaves) throws IOException {
-            return new Controller(new FreePorts().next(HOST), electsLaggingSlaves);
+            return new Controller(new FreePorts().next(HOST), electsLaggingSlaves, Distribution.V5_3, Intervals.SHORT);
+        }
+
+        public static Controller withDefaultIntervals(Distribution release) throws IOException {
+            return new Controller(new FreePorts().next(HOST), false, release, Intervals.DEFAULT);
         }
 
         @Override
         public Map<String, String> nameServerSettings() {
-            return Map.of(
+            Map<String, String> settings = new HashMap<>(Map.of(
                     "enableControllerInNamesrv", "true",
                     "controllerDLegerGroup", "controller",
                     "controllerDLegerPeers", "n0-" + HOST + ":" + port,
                     "controllerDLegerSelfId", "n0",
                     "controllerThreadPoolNums", "4",
                     "mappedFileSize", Integer.toString(1 << 20),
-                    "scanNotActiveBrokerInterval", "500",
-                    "scanInactiveMasterInterval", "1000",
-                    "enableElectUncleanMaster", Boolean.toString(electsLaggingSlaves));
+                    "enableElectUncleanMaster", Boolean.toString(electsLaggingSlaves)));
+            if (intervals == Intervals.SHORT) {
+                settings.put("scanNotActiveBrokerInterval", "500");
+                settings.put("scanInactiveMasterInterval", "1000");
+            }
+            return settings;
         }
 
         @Override
-        public List<Broker> startMembers(Side side) throws IOException {
-            List<Broker> members = install(side, Distribution.V5_3, 2);
+        public List<Broker> installMembers(Side side) throws IOException {
+            List<Broker> members = install(side, release, intervals, 2);
             for (Broker member : members) {
                 member.set("enableControllerMode", true);
                 member.set("controllerAddr", HOST + ":" + port);
                 member.set("brokerId", -1);
                 member.set("brokerRole", "SLAVE");
-                member.set("controllerHeartBeatTimeoutMills", 6_000);
-                member.set("syncBrokerMetadataPeriod", 1_000);
-                member.set("checkSyncStateSetPeriod", 1_000);
-                member.launch();
+                if (intervals == Intervals.SHORT) {
+                    member.set("controllerHeartBeatTimeoutMills", 6_000);
+                    member.set("syncBrokerMetadataPeriod", 1_000);
+                    member.set("checkSyncStateSetPeriod", 1_000);
+                }
             }
-            members.forEach(Broker::awaitStarted);
             return members;
         }
     }
 
     /** A fixed master with one asynchronous slave, which serves consumers while the master is down. */
-    record MasterAndSlave(boolean slaveActsAsMaster) implements Replication {
+    record MasterAndSlave(boolean slaveActsAsMaster, Distribution release, Intervals intervals) implements Replication {
         /** The time between two copies of the master's offsets. */
         public static final Duration SYNC_INTERVAL = Duration.ofSeconds(60);
 
+        public MasterAndSlave(boolean slaveActsAsMaster) {
+            this(slaveActsAsMaster, Distribution.V5_3, Intervals.SHORT);
+        }
+
         /** Configures a stopped slave as master, as an operator does after the loss of the master. */
-        static void promote(Broker slave) {
+        public static void promote(Broker slave) {
             slave.set("brokerId", 0);
             slave.set("brokerRole", "ASYNC_MASTER");
         }
@@ -94,8 +115,8 @@ public sealed interface Replication {
         }
 
         @Override
-        public List<Broker> startMembers(Side side) throws IOException {
-            List<Broker> members = install(side, Distribution.V5_3, 2);
+        public List<Broker> installMembers(Side side) throws IOException {
+            List<Broker> members = install(side, release, intervals, 2);
             for (Broker member : members) {
                 member.set("slaveReadEnable", true);
                 member.set("totalReplicas", 2);
@@ -103,22 +124,29 @@ public sealed interface Replication {
                 // A returning master stays offline until it has copied the acting master's timer checkpoint.
                 member.set("timerWheelEnable", slaveActsAsMaster);
             }
-            Broker master = members.get(0);
             Broker slave = members.get(1);
             slave.set("brokerId", 1);
             slave.set("brokerRole", "SLAVE");
-            master.start();
-            slave.launch();
-            slave.awaitStarted();
             return members;
+        }
+
+        @Override
+        public void start(List<Broker> members) throws IOException {
+            members.get(0).start();
+            members.get(1).launch();
+            members.get(1).awaitStarted();
         }
     }
 
     /** Three members that replicate the log with Raft. */
-    record DLedger(Distribution release) implements Replication {
+    record DLedger(Distribution release, Intervals intervals) implements Replication {
+        public DLedger(Distribution release) {
+            this(release, Intervals.SHORT);
+        }
+
         @Override
-        public List<Broker> startMembers(Side side) throws IOException {
-            List<Broker> members = install(side, release, 3);
+        public List<Broker> installMembers(Side side) throws IOException {
+            List<Broker> members = install(side, release, intervals, 3);
             StringJoiner peers = new StringJoiner(";");
             for (int i = 0; i < members.size(); i++) {
                 members.get(i).set("dLegerSelfId", "n" + i);
@@ -128,9 +156,7 @@ public sealed interface Replication {
                 member.set("enableDLegerCommitLog", true);
                 member.set("dLegerGroup", member.name());
                 member.set("dLegerPeers", peers);
-                member.launch();
             }
-            members.forEach(Broker::awaitStarted);
             return members;
         }
 
@@ -140,13 +166,18 @@ public sealed interface Replication {
         }
     }
 
-    private static List<Broker> install(Side side, Distribution release, int count) throws IOException {
+    private static List<Broker> install(Side side, Distribution release, Intervals intervals, int count)
+            throws IOException {
         List<Broker> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             Broker member = side.broker("member" + i, release, JavaRuntime.current());
-            // The shortest period that RocketMQ accepts. A slave learns its master's address by registering.
-            member.set("registerNameServerPeriod", 10_000);
-            member.set("haSendHeartbeatInterval", 1_000);
+            if (intervals == Intervals.SHORT) {
+                // The shortest period that RocketMQ accepts. A slave learns its master's address by registering.
+                member.set("registerNameServerPeriod", 10_000);
+                member.set("haSendHeartbeatInterval", 1_000);
+            } else {
+                member.unset("registerNameServerPeriod");
+            }
             members.add(member);
         }
         return members;

@@ -3,6 +3,7 @@ package io.tidemark.scenarios.rocketmq;
 import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -10,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A broker with its home directory, settings and current process. Owned by one thread. Settings that concern offsets
@@ -64,6 +66,11 @@ public final class Broker implements AutoCloseable {
 
     public int port() {
         return server.port();
+    }
+
+    /** Returns the port on which a master serves its log to slaves. */
+    public int replicationPort() {
+        return port() + 1;
     }
 
     public String address() {
@@ -189,6 +196,18 @@ public final class Broker implements AutoCloseable {
     /** Returns the current process's output: broker.log, and the warnings of all other logs. */
     public List<String> log() {
         return process().printed();
+    }
+
+    /** Returns the notices and timed-out loads of all processes that this broker has had, oldest first. */
+    public List<PluginWarning> pluginWarnings() throws IOException {
+        Path console = installation.home().resolve("console.log");
+        if (!Files.exists(console)) {
+            return List.of();
+        }
+        // A killed process can leave half a UTF-8 character.
+        try (Stream<String> lines = Files.lines(console, StandardCharsets.ISO_8859_1)) {
+            return lines.flatMap(line -> PluginWarning.in(line).stream()).toList();
+        }
     }
 
     /** Returns the latest process, which may have exited. */

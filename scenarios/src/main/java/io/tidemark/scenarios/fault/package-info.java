@@ -1,0 +1,5 @@
+/** Faults of a broker's host and network. They need no privileges. */
+@NullMarked
+package io.tidemark.scenarios.fault;
+
+import org.jspecify.annotations.NullMarked;
