@@ -48,7 +48,7 @@ public final class ReplicaSet {
     }
 
     /** Waits until all slaves have copied the side's topic from their master. */
-    void awaitTopicCopied(Broker master) {
+    public void awaitTopicCopied(Broker master) {
         for (Broker slave : others(master)) {
             slave.process()
                     .await(
