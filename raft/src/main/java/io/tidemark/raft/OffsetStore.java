@@ -82,6 +82,14 @@ public interface OffsetStore {
     Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener);
 
     /**
+     * Reads a broker's claim and the rows that any entry has changed above {@code since}, and waits for a change like
+     * {@link #watch}.
+     *
+     * @param since negative to only start the feed, and learn its first revision
+     */
+    Watch follow(String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener);
+
+    /**
      * Reads a group's changes with a revision above {@code since}, and waits for one like {@link #watch}.
      *
      * @param since negative to only start the watch, and learn its first revision

@@ -253,6 +253,14 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
     }
 
     @Override
+    public Watch follow(String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener) {
+        Watches.Pending<?> watch =
+                parts.feedWatches.ofFeed(parts.brokerFeeds, RowKey.requireBroker(broker), since, wait, listener);
+        reads.submit(watch.firstRead(reads.deadlineFromNow()));
+        return watch;
+    }
+
+    @Override
     public Watch watchGroup(String group, long since, Duration wait, ReadListener<GroupChanges> listener) {
         Watches.Pending<?> watch =
                 parts.groupWatches.ofGroup(parts.feeds, RowKey.requireGroup(group), since, wait, listener);

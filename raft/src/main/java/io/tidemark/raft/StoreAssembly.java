@@ -33,6 +33,7 @@ import io.tidemark.raft.identity.NodeIdentity;
 import io.tidemark.raft.node.NodeState;
 import io.tidemark.raft.node.RaftOptionsFactory;
 import io.tidemark.raft.node.Replica;
+import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.ReadIndexGate;
 import io.tidemark.raft.read.SmallRead;
@@ -98,6 +99,12 @@ final class StoreAssembly {
     final Watches watches;
     final Watches groupWatches;
     final GroupFeeds feeds = new GroupFeeds(System::nanoTime);
+
+    /** The slaves' watches have their own thread, so that a large result does not delay a reset on its way to a master. */
+    final Watches feedWatches;
+
+    final BrokerFeeds brokerFeeds =
+            new BrokerFeeds(System::nanoTime, Runtime.getRuntime().maxMemory() / 16);
     final PeerChannels channels;
     final NodeAdministration administration;
     final NodeSnapshots snapshots;
@@ -155,6 +162,7 @@ final class StoreAssembly {
         batcher = createBatcher();
         watches = resources.add(new Watches(table, PARKED_WATCHES_MAX));
         groupWatches = resources.add(new Watches(table, PARKED_GROUP_WATCHES_MAX));
+        feedWatches = resources.add(new Watches(table, PARKED_WATCHES_MAX));
         channels =
                 new PeerChannels(rpc, groupId, members::addresses, peers::hasChannels, executor("tidemark-channels"));
         reads = new ReadIndexGate(
@@ -197,7 +205,8 @@ final class StoreAssembly {
                         new SmallRead<>(FormatLevel.HISTORY, OffsetView::summary, listener, reads.deadlineFromNow())),
                 channels,
                 host.troubles()));
-        EntryEffects effects = new EntryEffects(table, watches, groupWatches, feeds, history.recorder());
+        EntryEffects effects =
+                new EntryEffects(table, watches, groupWatches, feeds, feedWatches, brokerFeeds, history.recorder());
         stateMachine = new OffsetStateMachine(table, leadership, snapshots, effects, faults);
     }
 
@@ -317,6 +326,7 @@ final class StoreAssembly {
         } else {
             watches.leaderLost();
             groupWatches.leaderLost();
+            feedWatches.leaderLost();
         }
         if (view.isFollower()) {
             peers.forget(view.leaderPeer());

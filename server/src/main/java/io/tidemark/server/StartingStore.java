@@ -8,6 +8,7 @@ import io.tidemark.core.offset.TableSummary;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
 import io.tidemark.raft.BootstrapGate;
+import io.tidemark.raft.BrokerUpdate;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.FailureKind;
@@ -167,6 +168,11 @@ final class StartingStore implements OffsetStore {
     }
 
     @Override
+    public Watch follow(String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener) {
+        return trusted.follow(broker, since, wait, listener);
+    }
+
+    @Override
     public Watch watchGroup(String group, long since, Duration wait, ReadListener<GroupChanges> listener) {
         return trusted.watchGroup(group, since, wait, listener);
     }
@@ -280,6 +286,12 @@ final class StartingStore implements OffsetStore {
 
         @Override
         public Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
+            listener.failed(why.get());
+            return () -> {};
+        }
+
+        @Override
+        public Watch follow(String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener) {
             listener.failed(why.get());
             return () -> {};
         }

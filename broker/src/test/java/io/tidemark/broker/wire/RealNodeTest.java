@@ -51,6 +51,8 @@ class RealNodeTest {
 
             tidemark.claim(0, 3, "127.0.0.1:10911", 42, false);
             long token = tidemark.describeClaim().token;
+            FeedPage start = tidemark.follow(FeedPage.NO_REVISION, 10_000);
+            assertThat(start.relist).isTrue();
             Write write = new Write(
                     token, 1, token, 500, 7, 0, "1 log=a:b,", List.of(row("orders@billing", 10), row("a b@c", 1)));
 
@@ -60,6 +62,9 @@ class RealNodeTest {
             tidemark.note("other-log", "the cause", false);
             assertThat(tidemark.describeClaim().lineage).isEqualTo("1 log=a:b,");
             assertThat(tidemark.list("").rows).containsExactly(row("orders@billing", 10));
+            FeedPage fed = tidemark.follow(start.revision, 10_000);
+            assertThat(fed.claim.lineage).isEqualTo("1 log=a:b,");
+            assertThat(fed.rows).containsExactly(new Row("orders@billing", true, new int[] {0}, new long[] {10}));
             assertThat(tidemark.advance(token, 1, List.of(row("orders@billing", 20))))
                     .isEmpty();
             assertThat(tidemark.row("orders@billing").rows).containsExactly(row("orders@billing", 20));
@@ -79,7 +84,8 @@ class RealNodeTest {
     private LocalCluster startNode(String host, CertificateAuthority authority) throws IOException {
         IdentityFiles own = authority.issue("node", "IP:" + host).own();
         Path accounts = Files.writeString(
-                directory.resolve("accounts.conf"), "brokers.secretKey=secret-key-of-the-brokers\nbrokers.*@*=ADMIN\n");
+                directory.resolve("accounts.conf"),
+                "brokers.secretKey=secret-key-of-the-brokers\nbrokers.brokers=broker-*\n");
         LocalCluster cluster = new LocalCluster(
                 directory.resolve("cluster"),
                 List.of(host),

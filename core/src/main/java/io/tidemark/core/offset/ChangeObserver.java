@@ -30,4 +30,10 @@ public interface ChangeObserver {
      * @param after the offset after the entry, or {@link OffsetView#NONE} for a removed position
      */
     void changed(String row, int queueId, long before, long after);
+
+    /** Receives, at least once, each row in which the entry changes an offset or a held flag, or removes a position. */
+    default void rowChanged(String row) {}
+
+    /** Receives a broker whose claim the entry creates, writes under or removes. */
+    default void claimChanged(String broker) {}
 }

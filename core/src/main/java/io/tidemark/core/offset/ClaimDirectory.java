@@ -30,6 +30,7 @@ final class ClaimDirectory implements ClaimView {
     /** The claims for which the current entry has recorded a change or an overflow. */
     private final List<Slot> recorded = new ArrayList<>();
 
+    private ChangeObserver observer = ChangeObserver.NONE;
     private long revision;
     private long hash;
     private long heapBytes;
@@ -114,7 +115,8 @@ final class ClaimDirectory implements ClaimView {
         return unseen != null && unseen.wholeRowRevision() > 0;
     }
 
-    void beginChange(long index) {
+    void beginChange(long index, ChangeObserver entryObserver) {
+        observer = entryObserver;
         revision = index;
         recorded.clear();
         lastRow = "";
@@ -150,6 +152,7 @@ final class ClaimDirectory implements ClaimView {
      * count can rise and fall in an order that differs between replicas.
      */
     void endChange() {
+        observer = ChangeObserver.NONE;
         for (Slot slot : recorded) {
             update(slot, slot.claim.overflow(), slot.claim.notice());
             while (slot.unseenCount > Claim.UNSEEN_CHANGES_MAX) {
@@ -201,6 +204,7 @@ final class ClaimDirectory implements ClaimView {
                         before.notice(),
                         before.observing());
         publish(slots.computeIfAbsent(broker, name -> new Slot(claim)), claim);
+        observer.claimChanged(broker);
     }
 
     /** Adds a claim from a file. The caller has validated the claim and its changes. */
@@ -224,6 +228,7 @@ final class ClaimDirectory implements ClaimView {
             return false;
         }
         drop(broker);
+        observer.claimChanged(broker);
         if (!claim.lineage().isEmpty() && slots.size() < Claim.COUNT_MAX / 2) {
             load(
                     new Claim(
@@ -284,6 +289,7 @@ final class ClaimDirectory implements ClaimView {
                         lineage,
                         claim.notice(),
                         write.observing()));
+        observer.claimChanged(broker);
         return behind ? null : slot.unseen;
     }
 

@@ -16,9 +16,21 @@ final class EntryReport {
     private ChangeObserver observer = ChangeObserver.NONE;
     private boolean wantsAll;
 
+    /** The row that was last reported as changed. Saves calls, because positions arrive grouped by row. */
+    private @Nullable StoredRow lastChanged;
+
     void begin(ChangeObserver next) {
         observer = next;
         wantsAll = next.wantsAll();
+        lastChanged = null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // reporting a row twice is harmless
+    void changed(StoredRow row) {
+        if (row != lastChanged) {
+            lastChanged = row;
+            observer.rowChanged(row.key());
+        }
     }
 
     void written(String row, int queueId, long before, long after) {
@@ -30,6 +42,7 @@ final class EntryReport {
     /** Keeps a row that has left the table. */
     void removed(StoredRow row) {
         removed.putIfAbsent(row.key(), row);
+        changed(row);
     }
 
     /** Returns the row with this key that the current entry has removed, or null. */

@@ -84,7 +84,7 @@ public final class OffsetTable {
             long time = Math.max(before.timeMillis(), timeMillis);
             TableEditor editor = new TableEditor(table, index, time);
             table.rows().beginChange(time, observer);
-            table.claims().beginChange(index);
+            table.claims().beginChange(index, observer);
             change.accept(editor);
             table.claims().endChange();
             table.rows().endChange();

@@ -36,6 +36,14 @@ public interface OffsetView extends ClaimView {
     /** Returns the row with a valid {@linkplain RowKey key} as one replacing row, or no rows if it does not exist. */
     BrokerRows row(String key);
 
+    /**
+     * Returns rows of one broker as replacing rows. A row that does not exist has no positions.
+     *
+     * @return null if the rows have more than {@code positionsMax} positions
+     */
+    @Nullable
+    BrokerRows wholeRows(String broker, List<String> keys, int positionsMax);
+
     /** Returns the numbers of the positions in {@code rows} that the table does not have. */
     BitSet newPositions(BrokerRows rows);
 

@@ -187,6 +187,9 @@ final class RowDirectory {
         String row = target.key();
         long word = StoredRow.word(offset, hold);
         int at = target.find(queueId);
+        if (at < 0 || target.word(at) != word) {
+            report.changed(target);
+        }
         if (at < 0) {
             if (target.size() == 0) {
                 rowHeapBytes += heapBytes(row);
@@ -246,6 +249,7 @@ final class RowDirectory {
             int at = target.find(queueId);
             count(target, queueId, target.word(at), -1);
             target.release(at);
+            report.changed(target);
             count(target, queueId, target.word(at), 1);
             changed++;
         }
@@ -280,6 +284,7 @@ final class RowDirectory {
                 positions -= indexes.cardinality();
                 changed += indexes.cardinality();
                 row.remove(indexes);
+                report.changed(row);
             }
             shrunk.accept(key);
         });

@@ -116,6 +116,17 @@ final class TableContent implements OffsetView {
     }
 
     @Override
+    public @Nullable BrokerRows wholeRows(String broker, List<String> keys, int positionsMax) {
+        BrokerRows.Builder found = new BrokerRows.Builder(broker, keys.size(), keys.size());
+        for (String key : keys) {
+            if (found.addWholeRow(key, rows.find(key)).positions() > positionsMax) {
+                return null;
+            }
+        }
+        return found.build();
+    }
+
+    @Override
     public BitSet newPositions(BrokerRows listed) {
         return rows.missing(listed);
     }

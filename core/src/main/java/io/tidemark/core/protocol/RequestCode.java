@@ -198,5 +198,11 @@ public final class RequestCode {
     /** Stores a broker's notice to the operator in its claim; header {@link NoteBrokerRequestHeader}. */
     public static final int NOTE_BROKER = 11_050;
 
+    /**
+     * Waits for any change to a broker's rows or claim; header {@link FollowBrokerRequestHeader}, response
+     * {@link ClaimResponseHeader} with {@link FieldName#RELIST}, and {@link BrokerRowsBody}.
+     */
+    public static final int FOLLOW_BROKER = 11_051;
+
     private RequestCode() {}
 }

@@ -9,6 +9,7 @@ import io.tidemark.core.offset.BrokerRows;
 import io.tidemark.core.offset.ChangeObserver;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.Watches;
 import java.util.HashSet;
@@ -24,21 +25,38 @@ public final class EntryEffects {
     private final Watches brokerWatches;
     private final Watches groupWatches;
     private final GroupFeeds feeds;
+    private final Watches feedWatches;
+    private final BrokerFeeds brokerFeeds;
     private final AppliedEntries history;
 
     public EntryEffects(
-            OffsetTable table, Watches brokerWatches, Watches groupWatches, GroupFeeds feeds, AppliedEntries history) {
+            OffsetTable table,
+            Watches brokerWatches,
+            Watches groupWatches,
+            GroupFeeds feeds,
+            Watches feedWatches,
+            BrokerFeeds brokerFeeds,
+            AppliedEntries history) {
         this.table = table;
         this.brokerWatches = brokerWatches;
         this.groupWatches = groupWatches;
         this.feeds = feeds;
+        this.feedWatches = feedWatches;
+        this.brokerFeeds = brokerFeeds;
         this.history = history;
     }
 
     /** Returns effects that reach no watch and no history. */
     public static EntryEffects none(OffsetTable table) {
         Watches unused = new Watches(table, 0);
-        return new EntryEffects(table, unused, unused, new GroupFeeds(System::nanoTime), AppliedEntries.NONE);
+        return new EntryEffects(
+                table,
+                unused,
+                unused,
+                new GroupFeeds(System::nanoTime),
+                unused,
+                new BrokerFeeds(System::nanoTime, 0),
+                AppliedEntries.NONE);
     }
 
     /**
@@ -55,6 +73,7 @@ public final class EntryEffects {
         int changed = table.apply(index, term, timeMillis, command::applyTo, entry);
         table.forEachChangedBroker(brokerWatches::wake);
         entry.watchedGroups.forEach(groupWatches::wake);
+        brokerFeeds.forEachChangedBroker(feedWatches::wake);
         if (!rejected) {
             report(command, entry);
         }
@@ -82,6 +101,7 @@ public final class EntryEffects {
     void snapshotLoaded() {
         brokerWatches.wakeAll();
         groupWatches.wakeAll();
+        feedWatches.wakeAll();
         history.snapshotLoaded();
     }
 
@@ -106,8 +126,19 @@ public final class EntryEffects {
 
         @Override
         public boolean wantsAll() {
+            brokerFeeds.beginEntry(previousIndex, index);
             watched = feeds.beginEntry(previousIndex, index);
             return authored || watched;
+        }
+
+        @Override
+        public void rowChanged(String row) {
+            brokerFeeds.rowChanged(row);
+        }
+
+        @Override
+        public void claimChanged(String broker) {
+            brokerFeeds.claimChanged(broker);
         }
 
         @Override

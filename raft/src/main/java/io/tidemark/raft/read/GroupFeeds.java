@@ -28,16 +28,7 @@ public final class GroupFeeds {
     static final int CHANGES_MAX = 4_096;
 
     /** Twice the longest wait of a watch. */
-    private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
-
-    /** Thrown when a further group cannot be watched. */
-    static final class TooManyException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        TooManyException() {
-            super("this node already has watches for " + FEEDS_MAX + " groups; use another node, or end a watch");
-        }
-    }
+    static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private static final class Feed {
         final ArrayDeque<Change> changes = new ArrayDeque<>();
@@ -93,13 +84,13 @@ public final class GroupFeeds {
      * Returns a group's changes after {@code since}, and starts its feed if necessary.
      *
      * @param since negative to only start the feed
-     * @throws TooManyException if the group has no feed, and there are {@link #FEEDS_MAX}
+     * @throws TooManyFeedsException if the group has no feed, and there are {@link #FEEDS_MAX}
      */
     GroupChanges changes(String group, long since, long tableRevision) {
         skipTo(tableRevision);
         dropIdle();
         if (feeds.size() == FEEDS_MAX && !feeds.containsKey(group)) {
-            throw new TooManyException();
+            throw new TooManyFeedsException(FEEDS_MAX, "groups");
         }
         Feed feed = feeds.computeIfAbsent(group, absent -> new Feed(tableRevision));
         feed.readNanos = nanoTime.getAsLong();

@@ -5,6 +5,7 @@ import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.OffsetView;
 import io.tidemark.core.offset.TableSummary;
+import io.tidemark.raft.BrokerUpdate;
 import io.tidemark.raft.FailureKind;
 import io.tidemark.raft.GroupChanges;
 import io.tidemark.raft.ReadListener;
@@ -71,6 +72,14 @@ public final class Watches implements AutoCloseable {
             String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
         Query<BrokerChanges> query =
                 new Query<>(FormatLevel.CLAIMS, view -> view.changes(broker, since), BrokerChanges::isEmpty);
+        return new Pending<>(broker, query, wait, listener);
+    }
+
+    /** Creates a watch of all changes of a broker, which starts when its {@link Pending#firstRead} completes. */
+    public Pending<BrokerUpdate> ofFeed(
+            BrokerFeeds feeds, String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener) {
+        Query<BrokerUpdate> query =
+                new Query<>(FormatLevel.CLAIMS, view -> feeds.read(broker, since, view), BrokerUpdate::isEmpty);
         return new Pending<>(broker, query, wait, listener);
     }
 
@@ -205,7 +214,7 @@ public final class Watches implements AutoCloseable {
             try {
                 result = table.read(view ->
                         new Result<>(view.summary().index(), query.reader().apply(view)));
-            } catch (GroupFeeds.TooManyException e) {
+            } catch (TooManyFeedsException e) {
                 fail(new StoreFailure(FailureKind.BUSY, String.valueOf(e.getMessage())));
                 return;
             }

@@ -17,6 +17,7 @@ import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.OffsetTable;
 import io.tidemark.core.offset.RowSelection;
+import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.Watches;
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ class EntryEffectsTest implements AppliedEntries {
 
     private final OffsetTable table = OffsetTable.empty(FormatLevel.HISTORY);
     private final Watches watches = new Watches(table, 0);
-    private final EntryEffects effects = new EntryEffects(table, watches, watches, new GroupFeeds(() -> 0), this);
+    private final EntryEffects effects = new EntryEffects(
+            table, watches, watches, new GroupFeeds(() -> 0), watches, new BrokerFeeds(() -> 0, 0), this);
     private final List<String> announced = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
 

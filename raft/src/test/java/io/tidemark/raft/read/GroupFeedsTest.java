@@ -83,7 +83,7 @@ class GroupFeedsTest {
             read("g" + i, -1);
         }
 
-        assertThatThrownBy(() -> read("further", -1)).isInstanceOf(GroupFeeds.TooManyException.class);
+        assertThatThrownBy(() -> read("further", -1)).isInstanceOf(TooManyFeedsException.class);
         commit("t@g0");
         assertThat(read("g0", 10).changes()).hasSize(1);
 

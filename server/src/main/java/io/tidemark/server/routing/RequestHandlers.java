@@ -14,6 +14,7 @@ import io.tidemark.server.handler.admin.ReadSnapshotHandler;
 import io.tidemark.server.handler.admin.WriteSnapshotHandler;
 import io.tidemark.server.handler.broker.BrokerWriteHandlers;
 import io.tidemark.server.handler.broker.ClaimHandlers;
+import io.tidemark.server.handler.broker.FollowBrokerHandler;
 import io.tidemark.server.handler.broker.ListBrokerOffsetsHandler;
 import io.tidemark.server.handler.broker.WatchBrokerHandler;
 import io.tidemark.server.handler.group.BookmarkHandlers;
@@ -146,6 +147,7 @@ public final class RequestHandlers {
                 entry(RequestCode.WRITE_BROKER_OFFSETS, writes::write),
                 entry(RequestCode.ADVANCE_BROKER_OFFSETS, writes::advance),
                 entry(RequestCode.LIST_BROKER_OFFSETS, new ListBrokerOffsetsHandler(store, brokers, scans)),
+                entry(RequestCode.FOLLOW_BROKER, new FollowBrokerHandler(store, brokers, scans.bodyBytesMax())),
                 entry(RequestCode.WATCH_BROKER, new WatchBrokerHandler(store, brokers, scans.bodyBytesMax())));
     }
 

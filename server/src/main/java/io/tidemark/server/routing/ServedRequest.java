@@ -90,6 +90,7 @@ public enum ServedRequest {
     ADVANCE_BROKER_OFFSETS(RequestCode.ADVANCE_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
     LIST_BROKER_OFFSETS(RequestCode.LIST_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
     WATCH_BROKER(RequestCode.WATCH_BROKER, ADMIN, ServedRequest::broker),
+    FOLLOW_BROKER(RequestCode.FOLLOW_BROKER, ADMIN, ServedRequest::broker),
     REPORT_QUEUES(RequestCode.REPORT_QUEUES, ADMIN, ServedRequest::broker),
 
     READ_HISTORY(RequestCode.READ_HISTORY, GET, ServedRequest::history),
@@ -246,7 +247,12 @@ public enum ServedRequest {
             case WRITE_BROKER_OFFSETS ->
                 !BatchBounds.isTooLarge(request)
                         && !BrokerRowsBody.deletedRows(request.body()).isEmpty();
-            case DESCRIBE_CLAIM, ADVANCE_BROKER_OFFSETS, LIST_BROKER_OFFSETS, WATCH_BROKER, REPORT_QUEUES -> false;
+            case DESCRIBE_CLAIM,
+                    ADVANCE_BROKER_OFFSETS,
+                    LIST_BROKER_OFFSETS,
+                    WATCH_BROKER,
+                    FOLLOW_BROKER,
+                    REPORT_QUEUES -> false;
             default -> permission == ADMIN;
         };
     }

@@ -11,6 +11,7 @@ import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.FollowBrokerRequestHeader;
 import io.tidemark.core.protocol.ListBrokerRequestHeader;
 import io.tidemark.core.protocol.NoteBrokerRequestHeader;
 import io.tidemark.core.protocol.RejectionsBody;
@@ -191,6 +192,15 @@ public final class BrokerSession {
 
     public RemotingCommand watch(long since, long waitMillis) throws Exception {
         return client.call(watchRequest(since, waitMillis));
+    }
+
+    public RemotingCommand follow(long since) throws Exception {
+        return client.call(followRequest(since, 0));
+    }
+
+    RemotingCommand followRequest(long since, long waitMillis) {
+        return signed(served.request(
+                RequestCode.FOLLOW_BROKER, new FollowBrokerRequestHeader(broker, since, waitMillis).toFields()));
     }
 
     /** Starts a watch with the longest wait, and does not wait for its response. */

@@ -19,6 +19,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowSelection;
 import io.tidemark.raft.AdminListener;
 import io.tidemark.raft.AdminRequest;
+import io.tidemark.raft.BrokerUpdate;
 import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.CommitListener;
 import io.tidemark.raft.FailureKind;
@@ -39,6 +40,7 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.raft.TableListener;
 import io.tidemark.raft.Watch;
 import io.tidemark.raft.history.History;
+import io.tidemark.raft.read.BrokerFeeds;
 import io.tidemark.raft.read.GroupFeeds;
 import io.tidemark.raft.read.PendingRead;
 import io.tidemark.raft.read.SmallRead;
@@ -76,6 +78,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     private volatile int partBytes = 1;
     private volatile FreeCapacity capacity = FreeCapacity.UNLIMITED;
     private final GroupFeeds feeds = new GroupFeeds(System::nanoTime);
+    private final BrokerFeeds brokerFeeds = new BrokerFeeds(System::nanoTime, 16 << 20);
     private final Watches watches = new Watches(table, 100);
     private volatile History history = new ScriptedHistory();
     private volatile @Nullable Author lastAuthor;
@@ -201,7 +204,18 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
         int positions = table.apply(index, 1, 1_000, entry, new ChangeObserver() {
             @Override
             public boolean wantsAll() {
+                brokerFeeds.beginEntry(index - 1, index);
                 return feeds.beginEntry(index - 1, index);
+            }
+
+            @Override
+            public void rowChanged(String row) {
+                brokerFeeds.rowChanged(row);
+            }
+
+            @Override
+            public void claimChanged(String broker) {
+                brokerFeeds.claimChanged(broker);
             }
 
             @Override
@@ -213,6 +227,7 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
             }
         });
         table.forEachChangedBroker(watches::wake);
+        brokerFeeds.forEachChangedBroker(watches::wake);
         watchedGroups.forEach(watches::wake);
         return positions;
     }
@@ -293,6 +308,13 @@ public final class FakeOffsetStore implements OffsetStore, AutoCloseable {
     @Override
     public Watch watch(String broker, long since, Duration wait, ReadListener<BrokerChanges> listener) {
         Watches.Pending<?> watch = watches.ofBroker(broker, since, wait, listener);
+        read(watch.firstRead(0));
+        return watch;
+    }
+
+    @Override
+    public Watch follow(String broker, long since, Duration wait, ReadListener<BrokerUpdate> listener) {
+        Watches.Pending<?> watch = watches.ofFeed(brokerFeeds, broker, since, wait, listener);
         read(watch.firstRead(0));
         return watch;
     }

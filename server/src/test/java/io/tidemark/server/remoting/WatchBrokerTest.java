@@ -10,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.offset.RowSelection;
+import io.tidemark.core.protocol.ClaimResponseHeader;
 import io.tidemark.core.protocol.ErrorKind;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.RemotingCommand;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -174,5 +176,46 @@ class WatchBrokerTest {
         assertThat(WatchResponseHeader.from(response.extFields()).relist()).isTrue();
         assertThat(rowsOf(response)).startsWith("!t@g").hasSizeBetween(6_000, 7_999);
         assertThat(PageResponseHeader.from(succeeded(page).extFields()).more()).isTrue();
+    }
+
+    @Test
+    void aWaitingSlaveReceivesWholeRowsWithTheClaim() throws Exception {
+        ServedStore served = start();
+        BrokerSession master = new BrokerSession(served, BROKER).claimed();
+        BrokerSession slave = new BrokerSession(served, BROKER);
+        succeeded(master.write("t@g 0=5 1=5", "t@idle 0=1"));
+        assertThat(WatchResponseHeader.from(slave.follow(-1).extFields())).isEqualTo(new WatchResponseHeader(3, true));
+
+        slave.client.send(slave.followRequest(3, 30_000));
+        succeeded(master.write("t@g 1=6"));
+        RemotingCommand response = slave.client.receive();
+
+        assertThat(rowsOf(response)).containsExactly("!t@g 0=5 1=6");
+        assertThat(WatchResponseHeader.from(response.extFields())).isEqualTo(new WatchResponseHeader(4, false));
+        assertThat(ClaimResponseHeader.from(response.extFields()).sequence()).isEqualTo(2);
+
+        slave.client.send(slave.followRequest(4, 30_000));
+        succeeded(master.write());
+        assertThat(ClaimResponseHeader.from(slave.client.receive().extFields()).sequence())
+                .isEqualTo(3);
+        reset(served, 1, 2);
+        assertThat(rowsOf(slave.follow(5))).containsExactly("!t@g 0=5 1=2*");
+    }
+
+    @Test
+    void aSlaveMustRelistIfTheRowsExceedAFrame() throws Exception {
+        BrokerSession master = new BrokerSession(start(Duration.ofMinutes(2), 16_384, 64 << 10), BROKER).claimed();
+        succeeded(master.follow(-1));
+        for (String topic : List.of("a", "b", "c")) {
+            succeeded(master.write(IntStream.range(0, 300)
+                    .mapToObj(i -> topic.repeat(100) + "@g" + i + " 0=1")
+                    .toArray(String[]::new)));
+        }
+
+        RemotingCommand response = master.follow(2);
+
+        assertThat(rowsOf(response)).isEmpty();
+        assertThat(WatchResponseHeader.from(response.extFields()).relist()).isTrue();
+        assertThat(rowsOf(master.follow(4))).hasSize(300);
     }
 }

@@ -75,7 +75,7 @@ public final class ClaimHandlers {
                 : reason.substring(0, Author.TEXT_LENGTH_MAX - ELLIPSIS.length()) + ELLIPSIS;
     }
 
-    private static ClaimResponseHeader header(long revision, Optional<Claim> found) {
+    static ClaimResponseHeader header(long revision, Optional<Claim> found) {
         if (found.isEmpty()) {
             return ClaimResponseHeader.unclaimed(revision);
         }

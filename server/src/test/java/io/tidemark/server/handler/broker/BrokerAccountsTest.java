@@ -79,6 +79,7 @@ class BrokerAccountsTest {
         assertThat(rejectionsOf(master.write("t@payroll 0=1"))).isEmpty();
         succeeded(master.advance(2, 1, "t@payroll 0=2"));
         succeeded(master.watch(0, 0));
+        succeeded(master.follow(0));
         assertThat(master.listed()).containsExactly("t@payroll 0=2");
     }
 
@@ -94,6 +95,7 @@ class BrokerAccountsTest {
                         session.write("t@billing 0=1"),
                         session.advance(0, 0),
                         session.list("", ""),
+                        session.follow(0),
                         session.watch(0, 0)))
                 .extracting(RemotingCommand::remark)
                 .containsOnly(
@@ -141,6 +143,7 @@ class BrokerAccountsTest {
         succeeded(master.advance(2, 1, "t@g 0=2"));
         succeeded(master.list("", ""));
         succeeded(master.watch(0, 0));
+        succeeded(master.follow(0));
         assertThat(errorOf(master.claim(0, 5, 9))).isEqualTo(ErrorKind.FENCED);
         succeeded(master.write("t@g 0=3", "!u@g"));
 

@@ -257,6 +257,7 @@ class BrokerRequestsTest {
                             broker.advance(1, 1),
                             broker.list("", ""),
                             broker.list("", "t@g"),
+                            broker.follow(0),
                             broker.watch(0, 0)))
                     .allSatisfy(response -> {
                         assertThat(errorOf(response)).isEqualTo(ErrorKind.REFUSED);
