@@ -82,6 +82,8 @@ record Operations(Platform platform) implements Scenario {
                 "without the jar, the group continues from its offsets", () -> consumeOnlyNewMessages(traffic, broker));
         broker.stop();
 
+        // The offset file was written without the plug-in.
+        stage.allow("replaced-file");
         broker.installPlugin();
         broker.start();
         report.check("with the jar put back, the group is not rewound", () -> {

@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.catalog;
 
 import static io.tidemark.scenarios.catalog.IdleGroup.allAt;
+import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.run.Report.requireEqual;
 
 import io.tidemark.scenarios.rocketmq.Broker;
@@ -63,6 +64,7 @@ final class TidemarkOutage implements Scenario {
 
     @Override
     public void run(Stage stage) throws Exception {
+        stage.allow(TIMED_OUT_LOAD);
         stage.start(3);
         stage.report().compare("restart while Tidemark is down", stage.sideBySide(side -> {
             Broker broker = side.broker("broker", Distribution.V5_5, JavaRuntime.current());

@@ -1,5 +1,7 @@
 package io.tidemark.scenarios.replicated;
 
+import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
+
 import io.tidemark.client.TidemarkException;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Scenario;
@@ -51,6 +53,7 @@ record LaggingSlave(Variant variant) implements Scenario {
 
     @Override
     public void run(Stage stage) throws Exception {
+        stage.allow("short-log");
         Replication replication = variant == Variant.MANUAL
                 ? new Replication.MasterAndSlave(false)
                 : Replication.Controller.onFreePort(true);
@@ -69,6 +72,7 @@ record LaggingSlave(Variant variant) implements Scenario {
 
         boolean detached = side.hasPlugin() && variant == Variant.DETACHED;
         if (detached) {
+            side.stage().allow(TIMED_OUT_LOAD);
             side.stage().tidemark().cluster().killAll();
         }
         if (variant == Variant.MANUAL) {

@@ -1,5 +1,7 @@
 package io.tidemark.scenarios.replicated;
 
+import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
+
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
@@ -33,6 +35,7 @@ record SwitchOverDuringOutage() implements Scenario {
 
     @Override
     public void run(Stage stage) throws Exception {
+        stage.allow(TIMED_OUT_LOAD);
         Replication replication = Replication.Controller.onFreePort(false);
         replication.startStage(stage);
         stage.report().compare("switch-over while Tidemark is down", stage.sideBySide(side -> run(side, replication)));

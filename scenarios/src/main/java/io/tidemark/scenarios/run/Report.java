@@ -1,11 +1,13 @@
 package io.tidemark.scenarios.run;
 
+import io.tidemark.scenarios.rocketmq.PluginWarning;
 import io.tidemark.scenarios.traffic.Tally;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The results of one scenario. Each is printed as soon as it is known. Thread-safe. */
@@ -86,6 +88,17 @@ public final class Report {
     /** Adds a line to the table, without a target for duplicates. The plug-in must skip nothing. */
     public void compare(String label, Sides<Tally> tallies) {
         add(label, tallies, OptionalInt.empty());
+    }
+
+    /** Records a broker's warnings, and fails unless all are of the allowed kinds. */
+    void warnings(String broker, List<PluginWarning> warnings, Set<String> allowedKinds) {
+        for (PluginWarning warning : warnings) {
+            if (allowedKinds.contains(warning.kind())) {
+                note(broker + " has an expected warning: " + warning.kind());
+            } else {
+                fail(broker + " has an unexpected warning: " + warning.line());
+            }
+        }
     }
 
     /** Prints progress or a figure without a target. */

@@ -30,7 +30,11 @@ public record Runner(Path directory, Options options, PrintWriter out) {
         Report report = new Report(scenario.name(), options.judgeTiming(), out);
         Verdict verdict = Verdict.PASSED;
         try (Stage stage = new Stage(own, options, report)) {
-            scenario.run(stage);
+            try {
+                scenario.run(stage);
+            } finally {
+                stage.checkWarnings();
+            }
         } catch (MissingToolException e) {
             report.note("skipped: " + e.getMessage());
             verdict = Verdict.SKIPPED;

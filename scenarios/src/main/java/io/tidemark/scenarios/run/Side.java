@@ -187,13 +187,6 @@ public final class Side {
                 master.awaitPluginState("ATTACHED");
                 stage.tidemark().awaitOffsets(master, traffic.topic(), traffic.group(), ends);
             });
-            String notice = master.admin().runtimeInfo().getOrDefault("tidemarkNotice", "none");
-            if (!notice.equals("none")) {
-                stage.report().note("the broker's latest notice is " + notice);
-            }
-            if (master.log().stream().anyMatch(line -> line.contains("within tidemarkAttachTimeoutMillis"))) {
-                stage.report().note("the broker's load timed out, so it began with its own offsets");
-            }
         }
         return tally;
     }

@@ -2,11 +2,13 @@ package io.tidemark.scenarios.run;
 
 import static java.util.Objects.requireNonNull;
 
+import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.rocketmq.NameServer;
+import io.tidemark.scenarios.rocketmq.PluginWarning;
 import io.tidemark.scenarios.rocketmq.Remoting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +16,8 @@ import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -32,6 +36,7 @@ public final class Stage implements AutoCloseable {
     private final Options options;
     private final Report report;
     private final Deque<AutoCloseable> owned = new ConcurrentLinkedDeque<>();
+    private final Set<String> allowedWarnings = ConcurrentHashMap.newKeySet();
     private final Remoting remoting = new Remoting();
     private @Nullable NameServer nameServer;
     private @Nullable Tidemark tidemark;
@@ -103,6 +108,23 @@ public final class Stage implements AutoCloseable {
     public <T extends AutoCloseable> T own(T resource) {
         owned.push(resource);
         return resource;
+    }
+
+    /** Declares kinds of {@link PluginWarning} that the scenario's events justify. Any other fails it. Thread-safe. */
+    public void allow(String... kinds) {
+        allowedWarnings.addAll(List.of(kinds));
+    }
+
+    /** Reports the notices and timed-out loads of every process that the brokers have had. */
+    void checkWarnings() throws IOException {
+        for (AutoCloseable resource : owned) {
+            if (resource instanceof Broker broker) {
+                report.warnings(
+                        directory.relativize(broker.installation().home()).toString(),
+                        broker.pluginWarnings(),
+                        allowedWarnings);
+            }
+        }
     }
 
     public Path directory() {

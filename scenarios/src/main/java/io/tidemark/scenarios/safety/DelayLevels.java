@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 
@@ -55,6 +56,7 @@ public final class DelayLevels {
     }
 
     private static Received lagging(Trial trial) throws Exception {
+        trial.allow("short-log");
         Pair pair = Pair.install(trial.side());
         Broker master = pair.master();
         master.set(LEVELS, "1s 10s");
@@ -80,6 +82,7 @@ public final class DelayLevels {
     }
 
     private static Received wrongStore(Trial trial) throws Exception {
+        trial.allow("other-log", "short-log");
         Broker broker = begin(trial);
         trial.group().sendDelayed(broker, 2, BATCH);
         broker.stop();
@@ -98,6 +101,7 @@ public final class DelayLevels {
     }
 
     private static Received oldFile(Trial trial) throws Exception {
+        trial.allow("replaced-file");
         Broker broker = begin(trial);
         broker.awaitWrite(broker.delayOffsetFile());
         String older = Files.readString(broker.delayOffsetFile());
@@ -111,6 +115,7 @@ public final class DelayLevels {
     }
 
     private static Received outage(Trial trial) throws Exception {
+        trial.allow(TIMED_OUT_LOAD);
         Broker broker = begin(trial);
         trial.group().sendDelayed(broker, 2, BATCH);
         broker.stop();

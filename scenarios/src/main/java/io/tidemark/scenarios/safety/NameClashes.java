@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
 import static io.tidemark.scenarios.safety.Trial.LATE;
@@ -39,6 +40,8 @@ final class NameClashes {
     }
 
     private static Received run(Trial trial, boolean sameClusterName) throws Exception {
+        // A fenced broker cannot load.
+        trial.allow("name-clash", "other-log", TIMED_OUT_LOAD);
         Broker second = trial.install("second");
         if (!sameClusterName) {
             // Each message contains this name. With one of the same length, both logs also have the same length.

@@ -45,6 +45,7 @@ final class ReplacedStores {
     }
 
     private static Received lost(Trial trial) throws Exception {
+        trial.allow("other-log", "short-log");
         Broker broker = trial.begin(LATE);
         broker.kill();
         ClusterNode.deleteTree(broker.store());
@@ -60,6 +61,7 @@ final class ReplacedStores {
     }
 
     private static Received restored(Trial trial) throws Exception {
+        trial.allow("short-log");
         Broker broker = trial.begin(trial.install("broker"), 40, EARLY);
         trial.offsetFile(broker).awaitSaved(EARLY);
         Path snapshot = Directories.snapshot(broker);

@@ -59,6 +59,8 @@ final class SlaveFaults {
 
     /** Runs RocketMQ 4.9, whose slave copies its master's offsets within seconds instead of a minute. */
     private static Received masterWithoutJar(Trial trial) throws Exception {
+        // The slave has a table that was written without the plug-in.
+        trial.allow("replaced-file", "diverged");
         Side side = trial.side();
         Pair pair = Pair.install(side, Distribution.V4_9, JavaRuntime.find(8));
         Broker master = trial.begin(pair.master(), MESSAGES, EARLY);

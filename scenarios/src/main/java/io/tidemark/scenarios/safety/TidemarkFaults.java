@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
@@ -101,6 +102,7 @@ final class TidemarkFaults {
     }
 
     private static Received clockBehind(Trial trial) throws Exception {
+        trial.allow(TIMED_OUT_LOAD);
         ShiftedClock clock = new ShiftedClock(trial.side().directory().resolve("java"));
         Broker broker = trial.side().broker("broker", Distribution.V5_5, clock.java());
         trial.begin(broker, MESSAGES, EARLY);
@@ -129,6 +131,7 @@ final class TidemarkFaults {
     }
 
     private static Received contestedClaim(Trial trial) throws Exception {
+        trial.allow(TIMED_OUT_LOAD, "late-load");
         Broker moved = ReplacedStores.move(trial, trial.begin(LATE));
         moved.launch();
         moved.awaitStarted();

@@ -29,7 +29,8 @@ final class Trial {
     /** An offset that the group has later. It leaves a backlog, which a wrong offset would skip. */
     static final long LATE = 80;
 
-    private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(15);
+    /** The slowest notice, {@code stalled-slave}, comes after 30 s. */
+    private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(45);
 
     /** An attached broker writes to Tidemark every second. */
     private static final Duration TWO_WRITES = Duration.ofSeconds(3);
@@ -128,8 +129,14 @@ final class Trial {
         }
     }
 
+    /** Declares kinds of notice that the script's events justify, without requiring them. */
+    void allow(String... kinds) {
+        side.stage().allow(kinds);
+    }
+
     /** Checks that the plug-in gives notice of one of these kinds, in the broker's log and in Tidemark. */
     void checkNotice(Broker broker, String... kinds) throws InterruptedException {
+        allow(kinds);
         check("broker.log and the list of brokers have the notice " + String.join(" or ", kinds), () -> {
             holdsWithin(
                     NOTICE_TIMEOUT,

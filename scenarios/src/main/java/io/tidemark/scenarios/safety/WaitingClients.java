@@ -1,5 +1,6 @@
 package io.tidemark.scenarios.safety;
 
+import static io.tidemark.scenarios.rocketmq.PluginWarning.TIMED_OUT_LOAD;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.NONE;
 import static io.tidemark.scenarios.safety.Trial.EARLY;
@@ -43,6 +44,7 @@ final class WaitingClients {
     }
 
     private static Received attachWait(Trial trial) throws Exception {
+        trial.allow(TIMED_OUT_LOAD);
         Broker broker = trial.begin(EARLY);
         broker.stop();
         trial.withPlugin(trial.tidemark().cluster()::pauseAll);

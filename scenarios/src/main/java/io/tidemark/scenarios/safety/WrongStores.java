@@ -96,6 +96,8 @@ final class WrongStores {
     }
 
     private static Received stale(Trial trial, int messagesInCopy, String... notices) throws Exception {
+        // The real store returns after its copy has run.
+        trial.allow("diverged");
         Broker broker = trial.begin(trial.install("broker"), messagesInCopy, EARLY);
         trial.offsetFile(broker).awaitSaved(EARLY);
         Path copy = Directories.snapshot(broker);
