@@ -80,6 +80,8 @@
         <rocketmq4.version>4.9.7</rocketmq4.version>
         <!-- The last release that moves a pull beyond a queue's end to the queue's start. One scenario runs it. -->
         <rocketmq493.version>4.9.3</rocketmq493.version>
+        <!-- A release that is too old for the broker plug-in. One scenario runs it. -->
+        <rocketmq45.version>4.5.0</rocketmq45.version>
         <!-- Older 5.x releases and the gRPC client, which scripts/scenarios runs as processes. -->
         <rocketmq51.version>5.1.4</rocketmq51.version>
         <rocketmq53.version>5.3.3</rocketmq53.version>
@@ -100,8 +102,9 @@
 
         <!-- The release that scripts/test upgrades a cluster from. -->
         <previous-release.commit>31196eac7ddeee2844804f61f2ee07d73f679031</previous-release.commit>
-        <!-- The release whose broker plug-in and nodes must work together with today's. -->
+        <!-- The releases whose broker plug-in and nodes must work together with today's. -->
         <release2.commit>eb55283e9f4726e6c732abb5732597ede546b54b</release2.commit>
+        <release3.commit>8eec206c959ec80b40800386ac763d8d6f9b1d09</release3.commit>
 
         <!-- Supplied by the publisher; see docs/internals/publishing.md. -->
         <publish.url/>

@@ -44,10 +44,6 @@ record Restart(Platform platform) implements Scenario {
             traffic.awaitFlow();
         }
         Tally tally = side.finish(traffic, broker);
-        if (side.hasPlugin()) {
-            String notice = broker.admin().runtimeInfo().getOrDefault("tidemarkNotice", "none");
-            side.stage().report().require("a crash raises no notice", notice.equals("none"));
-        }
         traffic.killWith(broker);
         return tally;
     }

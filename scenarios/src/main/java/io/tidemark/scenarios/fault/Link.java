@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -18,6 +19,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /** A TCP relay to a loopback port, which can delay its traffic or fall silent. Thread-safe. */
 public final class Link implements AutoCloseable {
@@ -43,6 +46,7 @@ public final class Link implements AutoCloseable {
     private final int targetPort;
     private final ServerSocket listener;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+    private final AtomicLong deliveredBytes = new AtomicLong();
     private volatile Duration delay = Duration.ZERO;
 
     /** Guarded by this. */
@@ -61,6 +65,16 @@ public final class Link implements AutoCloseable {
 
     public String address() {
         return HOST + ":" + port();
+    }
+
+    /** Returns the addresses of several links, separated by commas. */
+    public static String addresses(List<Link> links) {
+        return links.stream().map(Link::address).collect(Collectors.joining(","));
+    }
+
+    /** Returns the number of bytes that the link has delivered, in both directions. */
+    public long deliveredBytes() {
+        return deliveredBytes.get();
     }
 
     /** Delays the following bytes by this time in each direction. */
@@ -192,6 +206,7 @@ public final class Link implements AutoCloseable {
                 TimeUnit.NANOSECONDS.sleep(chunk.dueNanos - System.nanoTime());
                 awaitHealed();
                 to.getOutputStream().write(chunk.bytes);
+                deliveredBytes.addAndGet(chunk.bytes.length);
             } while (chunk.bytes.length > 0);
             close();
         }

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Side;
-import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.run.Tidemark;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
@@ -146,11 +145,7 @@ public final class ReplicaSet {
     }
 
     private Optional<Broker> registeredMaster(List<Broker> candidates) throws IOException {
-        Stage stage = side.stage();
-        String address = stage.remoting()
-                .callForJson(stage.nameServer().address(), RequestCode.GET_BROKER_CLUSTER_INFO, Map.of())
-                .at("/brokerAddrTable/" + members.get(0).name() + "/brokerAddrs/0")
-                .asText();
+        String address = side.stage().nameServer().masterAddress(members.get(0).name());
         return candidates.stream()
                 .filter(candidate ->
                         candidate.isRunning() && candidate.address().equals(address))
@@ -165,7 +160,8 @@ public final class ReplicaSet {
                 .asInt();
     }
 
-    private static long offsetSyncs(Broker slave) {
+    /** Returns how often a broker's current process has copied its master's offsets. */
+    public static long offsetSyncs(Broker slave) {
         return slave.log().stream()
                 .filter(line -> line.contains(OFFSET_SYNC_LINE))
                 .count();

@@ -3,6 +3,8 @@ package io.tidemark.scenarios.rocketmq;
 import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.testkit.RocketMqServer;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,6 +150,15 @@ public final class Broker implements AutoCloseable {
         process().await(this + " responds", () -> !admin.runtimeInfo().isEmpty());
     }
 
+    /** Waits until the broker accepts connections, which is the first moment at which a client can ask for offsets. */
+    public void awaitListening() {
+        process().await(this + " listens", () -> {
+            try (Socket socket = new Socket(InetAddress.getAllByName(Installation.HOST)[0], port())) {
+                return socket.isConnected();
+            }
+        });
+    }
+
     /** Starts a master and waits for it. With the plug-in and a server setting, it must also attach to Tidemark. */
     public void start() throws IOException {
         launch();
@@ -183,6 +194,12 @@ public final class Broker implements AutoCloseable {
                         this + " writes " + file.getFileName(),
                         () -> timeOf(file).compareTo(before) > 0);
         return timeOf(file).toInstant();
+    }
+
+    /** Waits until this slave has the log that its master has now. */
+    public void awaitLogOf(Broker master) throws IOException {
+        long end = master.admin.logEnd();
+        process().await(this + " has the log up to " + end, () -> admin.logEnd() >= end);
     }
 
     /** Waits until the queues have an entry for each message of the log. */

@@ -136,10 +136,16 @@ public final class BrokerAdmin {
 
     /** Sends request 15, waits for the response, and requires success. */
     public void commit(String topic, String group, int queueId, long offset) throws IOException {
-        remoting.call(
-                address,
-                RequestCode.UPDATE_CONSUMER_OFFSET,
-                Map.of("topic", topic, "consumerGroup", group, "queueId", queueId, "commitOffset", offset));
+        remoting.call(address, RequestCode.UPDATE_CONSUMER_OFFSET, commitFields(topic, group, queueId, offset));
+    }
+
+    /** Sends request 15 and accepts any response, like a consumer's periodic commit, which gets none. */
+    public void commitUnchecked(String topic, String group, int queueId, long offset) throws IOException {
+        remoting.send(address, RequestCode.UPDATE_CONSUMER_OFFSET, commitFields(topic, group, queueId, offset), null);
+    }
+
+    private static Map<String, ?> commitFields(String topic, String group, int queueId, long offset) {
+        return Map.of("topic", topic, "consumerGroup", group, "queueId", queueId, "commitOffset", offset);
     }
 
     /** Does what {@code mqadmin resetOffsetByTime} does. Version 4 needs a running consumer for it. */
@@ -274,6 +280,17 @@ public final class BrokerAdmin {
         if (response.getCode() != ResponseCode.SUCCESS) {
             throw new IOException("cannot set " + key + " at " + address + ": " + response);
         }
+    }
+
+    /** Makes the broker register now instead of within 30 s. A slave learns its master's address by registering. */
+    public void register() throws IOException {
+        updateSetting("brokerPermission", 6);
+    }
+
+    /** Sends slaves to another port, until the broker restarts. The broker goes on listening on its own. */
+    public void advertiseReplicationPort(int port) throws IOException {
+        updateSetting("haListenPort", port);
+        register();
     }
 
     /** Returns the position after the last message of the commit log. */

@@ -12,7 +12,6 @@ import java.util.Optional;
 /** A built source tree of Tidemark, from which a scenario takes its nodes or its plug-in. */
 public record Build(Path tree) {
 
-    private static final String RELEASE_VARIABLE = "TIDEMARK_RELEASE_TREE";
     private static final String PLUGIN_VARIABLE = "TIDEMARK_PLUGIN_JAR";
 
     /** Returns the tree that contains these scenarios. */
@@ -25,12 +24,21 @@ public record Build(Path tree) {
      *
      * @throws MissingToolException if it has not been built
      */
-    public static Build released() {
-        Path tree = pathIn(RELEASE_VARIABLE).orElse(Machine.tree().resolve("target/release2"));
+    public static Build release2() {
+        return released("release2", "TIDEMARK_RELEASE_TREE");
+    }
+
+    /** As {@link #release2}, for {@code release3.commit}. */
+    public static Build release3() {
+        return released("release3", "TIDEMARK_RELEASE3_TREE");
+    }
+
+    private static Build released(String name, String variable) {
+        Path tree = pathIn(variable).orElse(Machine.tree().resolve("target/" + name));
         if (!Files.isDirectory(tree.resolve("server/target/lib"))
                 || !Files.isDirectory(tree.resolve("broker/target"))) {
             throw new MissingToolException("needs the released server and plug-in in " + tree
-                    + "; build them with scripts/test --all, or set " + RELEASE_VARIABLE);
+                    + "; build them with scripts/test --all, or set " + variable);
         }
         return new Build(tree);
     }

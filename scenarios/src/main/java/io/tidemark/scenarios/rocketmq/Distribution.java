@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The jars of a RocketMQ release. Maven copies them into {@code scenarios/target} on first use. Thread-safe. */
 public enum Distribution {
+    /** A broker that the plug-in does not support. */
+    V4_5("server", "rocketmq45.version"),
     /** Broker and name server. */
     V4_9_3("server", "rocketmq493.version"),
     /** Broker, name server and {@code mqadmin}. */

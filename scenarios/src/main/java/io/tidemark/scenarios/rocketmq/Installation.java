@@ -33,7 +33,7 @@ public final class Installation {
         for (Path jar : distribution.jars()) {
             Files.createSymbolicLink(lib().resolve(jar.getFileName()), jar);
         }
-        if (distribution == Distribution.V4_9 || distribution == Distribution.V4_9_3) {
+        if (distribution.version().startsWith("4.")) {
             copyResource("logback4.xml", "logback_broker.xml");
             copyResource("logback4.xml", "logback_namesrv.xml");
             copyResource("logback4.xml", "logback_tools.xml");

@@ -38,6 +38,13 @@ public final class NameServer implements AutoCloseable {
                                         addresses.path("0").asText().equals(broker.address())));
     }
 
+    /** Returns the address of the master with a broker name, or an empty string. */
+    public String masterAddress(String brokerName) throws IOException {
+        return remoting.callForJson(address(), RequestCode.GET_BROKER_CLUSTER_INFO, Map.of())
+                .at("/brokerAddrTable/" + brokerName + "/brokerAddrs/0")
+                .asText();
+    }
+
     public JsonNode route(String topic) throws IOException {
         return remoting.callForJson(address(), RequestCode.GET_ROUTEINFO_BY_TOPIC, Map.of("topic", topic));
     }

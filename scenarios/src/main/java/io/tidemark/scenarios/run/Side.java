@@ -1,5 +1,7 @@
 package io.tidemark.scenarios.run;
 
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.scenarios.fault.Link;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.Installation;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -91,6 +94,18 @@ public final class Side {
             pluginSettings.forEach(broker::set);
         }
         return broker;
+    }
+
+    /** Routes a broker's following starts to each Tidemark node through a link. Returns no links on the stock side. */
+    public List<Link> linkToTidemark(Broker broker) throws IOException {
+        List<Link> links = new ArrayList<>();
+        if (hasPlugin()) {
+            for (ClusterNode node : stage.tidemark().cluster().nodes()) {
+                links.add(stage.own(new Link(node.address().port())));
+            }
+            broker.set("tidemarkServers", Link.addresses(links));
+        }
+        return links;
     }
 
     /** Adds a setting of the plug-in to the brokers that this side installs from now on. The stock side ignores it. */

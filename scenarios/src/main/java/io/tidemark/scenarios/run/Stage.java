@@ -67,6 +67,13 @@ public final class Stage implements AutoCloseable {
         tidemark().cluster().awaitAllFollow();
     }
 
+    /** Starts a second Tidemark cluster, of one node, and waits for it. */
+    public Tidemark startOtherTidemark() {
+        Tidemark other = own(new Tidemark(directory.resolve("other-tidemark"), Build.current(), 1, remoting));
+        other.cluster().awaitAllFollow();
+        return other;
+    }
+
     /** Runs a script on the stock side and on the plug-in's side at the same time, each in its own thread. */
     public <T> Sides<T> sideBySide(Script<T> script) throws Exception {
         Map<BrokerKind, T> results = onEach(List.of(BrokerKind.STOCK, BrokerKind.PLUGIN), script);

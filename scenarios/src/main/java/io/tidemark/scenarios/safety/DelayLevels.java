@@ -5,7 +5,6 @@ import static io.tidemark.scenarios.safety.Repeats.AS_STOCK;
 import static io.tidemark.scenarios.safety.Repeats.AT_MOST_STOCK;
 
 import io.tidemark.scenarios.rocketmq.Broker;
-import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,18 +61,18 @@ public final class DelayLevels {
         master.set(LEVELS, "1s 10s");
         pair.slave().set(LEVELS, RELEASING);
         pair.begin(trial, Trial.MESSAGES);
-        deliver(trial, master, 1, BATCH);
+        trial.deliver(master, 1, BATCH);
         trial.advance(master, Trial.MESSAGES + BATCH);
         trial.group().sendDelayed(master, 2, BATCH);
         pair.awaitReplicated();
         pair.slave().kill();
-        report(trial)
+        trial.report()
                 .target(
                         trial.side().name() + ": the slave stops before level 2 is delivered",
                         master.admin().delayOffset(2) == 0);
         // The group reads nothing of the lost tail, so only the next master can deliver level 2 to it.
-        deliver(trial, master, 1, BATCH);
-        awaitDelivered(master, 2);
+        trial.deliver(master, 1, BATCH);
+        Trial.awaitDelivered(master, 2);
         trial.letPublish(master);
         Broker promoted = pair.failOver();
         // These messages get the offsets of the lost ones.
@@ -91,8 +90,8 @@ public final class DelayLevels {
         broker.start();
         trial.side().createTopicAndGroup(broker);
         // On the real store, this offset of level 1 would repeat messages, and that of level 2 would skip them.
-        deliver(trial, broker, 1, BATCH / 2);
-        deliver(trial, broker, 2, BATCH);
+        trial.deliver(broker, 1, BATCH / 2);
+        trial.deliver(broker, 2, BATCH);
         trial.letPublish(broker);
         broker.stop();
         Directories.replace(broker.store(), real);
@@ -105,7 +104,7 @@ public final class DelayLevels {
         Broker broker = begin(trial);
         broker.awaitWrite(broker.delayOffsetFile());
         String older = Files.readString(broker.delayOffsetFile());
-        deliver(trial, broker, 1, BATCH);
+        trial.deliver(broker, 1, BATCH);
         trial.advance(broker, 2 * BATCH);
         trial.letPublish(broker);
         broker.stop();
@@ -126,8 +125,8 @@ public final class DelayLevels {
         Instant started = Instant.now();
         broker.process().await(broker + " delivers", () -> broker.admin().delayOffset(2) > 0);
         Duration wait = Duration.between(started, Instant.now());
-        report(trial).delay(trial.side().name() + ": first delivery after the start", wait, Duration.ofMillis(2_500));
-        awaitDelivered(broker, 2);
+        trial.report().delay(trial.side().name() + ": first delivery after the start", wait, Duration.ofMillis(2_500));
+        Trial.awaitDelivered(broker, 2);
         trial.withPlugin(trial.tidemark().cluster()::resumeAll);
         broker.awaitAttachedIfConfigured();
         return finish(trial, broker);
@@ -139,7 +138,7 @@ public final class DelayLevels {
         broker.set(LEVELS, HOLDING);
         broker.start();
         trial.side().createTopicAndGroup(broker);
-        deliver(trial, broker, 1, BATCH);
+        trial.deliver(broker, 1, BATCH);
         trial.advance(broker, BATCH);
         return broker;
     }
@@ -147,26 +146,9 @@ public final class DelayLevels {
     /** Consumes the rest. Every message in the broker's schedule topic must have reached the group. */
     private static Received finish(Trial trial, Broker broker) throws IOException, InterruptedException {
         for (int level = 1; level <= 2; level++) {
-            awaitDelivered(broker, level);
+            Trial.awaitDelivered(broker, level);
             trial.group().expectScheduled(broker, level);
         }
         return trial.finish(broker);
-    }
-
-    private static void deliver(Trial trial, Broker broker, int level, int messages) throws IOException {
-        trial.group().sendDelayed(broker, level, messages);
-        awaitDelivered(broker, level);
-    }
-
-    private static void awaitDelivered(Broker broker, int level) {
-        broker.process()
-                .await(
-                        broker + " has delivered level " + level,
-                        () -> broker.admin().hasDelivered(level));
-        broker.awaitDispatched();
-    }
-
-    private static Report report(Trial trial) {
-        return trial.side().stage().report();
     }
 }

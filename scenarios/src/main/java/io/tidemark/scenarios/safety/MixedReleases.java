@@ -8,8 +8,10 @@ import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -19,43 +21,92 @@ final class MixedReleases {
 
     private MixedReleases() {}
 
-    static List<SafetyScenario> all() {
+    static List<Scenario> all() {
         return List.of(
                 new SafetyScenario(
                         "released-jar",
-                        "the released jar with today's nodes; the broker is killed",
+                        "the 0.2.0 jar with today's nodes; the broker is killed",
                         NONE,
-                        MixedReleases::startWithRelease,
-                        MixedReleases::releasedJar),
+                        stage -> startWith(Build.release2(), stage),
+                        trial -> releasedJar(trial, Build.release2())),
                 new SafetyScenario(
                         "released-nodes",
-                        "today's jar with the released nodes; the broker is killed",
+                        "today's jar with 0.2.0 nodes; the broker is killed",
                         NONE,
-                        stage -> stage.start(Build.released(), 1, Distribution.V5_5, Map.of()),
+                        stage -> stage.start(Build.release2(), 1, Distribution.V5_5, Map.of()),
                         trial -> restart(trial, trial.install("broker"))),
                 new SafetyScenario(
                         "released-master",
-                        "a master with the released jar is killed, and a slave with today's is promoted",
+                        "a master with the 0.2.0 jar is killed, and a slave with today's is promoted",
                         NONE,
-                        MixedReleases::startWithRelease,
+                        stage -> startWith(Build.release2(), stage),
                         trial -> failOver(trial, Pair::master)),
                 new SafetyScenario(
                         "released-slave",
-                        "a master with today's jar is killed, and a slave with the released one is promoted",
+                        "a master with today's jar is killed, and a slave with the 0.2.0 jar is promoted",
                         NONE,
-                        MixedReleases::startWithRelease,
-                        trial -> failOver(trial, Pair::slave)));
+                        stage -> startWith(Build.release2(), stage),
+                        trial -> failOver(trial, Pair::slave)),
+                new SafetyScenario(
+                        "jar-0.3.0",
+                        "the 0.3.0 jar with today's nodes; the broker is killed",
+                        NONE,
+                        stage -> startWith(Build.release3(), stage),
+                        trial -> releasedJar(trial, Build.release3())),
+                new SafetyScenario(
+                        "nodes-0.3.0",
+                        "today's jar with 0.3.0 nodes; the broker is killed",
+                        NONE,
+                        stage -> stage.start(Build.release3(), 1, Distribution.V5_5, Map.of()),
+                        trial -> restart(trial, trial.install("broker"))),
+                new ElectionScenario(
+                        "pair-nodes-0.3.0",
+                        "a failover and back, with today's jars and 0.3.0 nodes",
+                        NONE,
+                        Distribution.V5_3,
+                        Build::release3,
+                        1,
+                        MixedReleases::overAndBack),
+                mixedPair("master", ElectedPair::first),
+                mixedPair("slave", ElectedPair::second));
+    }
+
+    private static Scenario mixedPair(String role, Function<ElectedPair, Broker> withReleasedJar) {
+        return new ElectionScenario(
+                role + "-0.3.0",
+                "a failover and back; the first " + role + " has the 0.3.0 jar",
+                NONE,
+                Distribution.V5_3,
+                (trial, pair) -> {
+                    Path jar = Build.release3().plugin();
+                    trial.withPlugin(() -> withReleasedJar.apply(pair).installPlugin(jar));
+                    // 0.3.0 can raise it when a healthy slave joins.
+                    trial.allow("stalled-slave");
+                    return overAndBack(trial, pair);
+                });
+    }
+
+    private static Received overAndBack(Trial trial, ElectedPair pair) throws Exception {
+        pair.begin(EARLY);
+        pair.awaitOffsetCopy();
+        trial.advance(pair.master(), 2 * EARLY);
+        trial.advance(pair.failOver(), 3 * EARLY);
+        trial.sendUnrelated(pair.master());
+        pair.startSlave();
+        pair.awaitOffsetCopy();
+        commitLast(trial, pair.master());
+        return trial.finish(pair.failOver());
     }
 
     /** Skips the scenario before any process starts if the release is missing. */
-    private static void startWithRelease(Stage stage) throws IOException {
-        stage.report().note("released jar: " + Build.released().plugin());
+    private static void startWith(Build release, Stage stage) throws IOException {
+        stage.report().note("released jar: " + release.plugin());
         stage.start(1);
     }
 
-    private static Received releasedJar(Trial trial) throws Exception {
+    private static Received releasedJar(Trial trial, Build release) throws Exception {
         Broker broker = trial.install("broker");
-        trial.withPlugin(() -> broker.installPlugin(Build.released().plugin()));
+        trial.withPlugin(() -> broker.installPlugin(release.plugin()));
         return restart(trial, broker);
     }
 
@@ -70,7 +121,7 @@ final class MixedReleases {
     private static Received failOver(Trial trial, Function<Pair, Broker> withReleasedJar) throws Exception {
         Pair pair = Pair.install(trial.side());
         trial.withPlugin(
-                () -> withReleasedJar.apply(pair).installPlugin(Build.released().plugin()));
+                () -> withReleasedJar.apply(pair).installPlugin(Build.release2().plugin()));
         pair.begin(trial, EARLY);
         commitLast(trial, pair.master());
         return trial.finish(pair.failOver());

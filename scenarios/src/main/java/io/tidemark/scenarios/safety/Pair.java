@@ -47,9 +47,7 @@ record Pair(Broker master, Broker slave) {
 
     /** Waits until the slave has the log that the master has now. */
     void awaitReplicated() throws IOException {
-        long end = master.admin().logEnd();
-        slave.process()
-                .await(slave + " has the log up to " + end, () -> slave.admin().logEnd() >= end);
+        slave.awaitLogOf(master);
     }
 
     /** Stops both, starts each in the other's role, and returns the new pair. */

@@ -28,7 +28,7 @@ import org.apache.rocketmq.remoting.protocol.ResponseCode;
  * A producer and a consumer group, made of single requests. The group has no memory: like a new consumer, it asks the
  * broker for its offsets each time. All counts and offsets are per queue. Owned by one thread.
  */
-final class RawGroup {
+public final class RawGroup {
 
     /** The Go client's timeout for an offset query, the shortest of RocketMQ's clients. */
     static final Duration QUERY_TIMEOUT = Duration.ofSeconds(3);
@@ -52,7 +52,7 @@ final class RawGroup {
     }
 
     /** Returns the same offset for each queue. */
-    static Map<Integer, Long> allAt(long offset) {
+    public static Map<Integer, Long> allAt(long offset) {
         Map<Integer, Long> offsets = new TreeMap<>();
         for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
             offsets.put(queueId, offset);
@@ -65,7 +65,7 @@ final class RawGroup {
     }
 
     /** Sends messages to each queue, and waits until a consumer can read them. */
-    void send(Broker broker, int messages) throws IOException {
+    public void send(Broker broker, int messages) throws IOException {
         long end = broker.admin().ends(topic, 1).getOrDefault(0, 0L) + messages;
         send(broker, messages, Map.of());
         broker.process()
@@ -75,9 +75,15 @@ final class RawGroup {
     }
 
     /** Sends messages with a delay level to each queue, and waits until the schedule topic has them. */
-    void sendDelayed(Broker broker, int level, int messages) throws IOException {
+    public void sendDelayed(Broker broker, int level, int messages) throws IOException {
         send(broker, messages, Map.of(MessageConst.PROPERTY_DELAY_TIME_LEVEL, Integer.toString(level)));
         broker.awaitDispatched();
+    }
+
+    /** Sends one message to each queue, and consumes what has arrived. */
+    public void sendAndConsume(Broker broker) throws IOException {
+        send(broker, 1, Map.of());
+        consumeUpTo(broker, Long.MAX_VALUE);
     }
 
     /** Adds the messages of a delay level in a broker's log to those that the group has to receive. */
@@ -88,7 +94,7 @@ final class RawGroup {
     }
 
     /** Consumes each queue up to an offset. Commits with a pull, which never waits for Tidemark. */
-    void consumeUpTo(Broker broker, long end) throws IOException {
+    public void consumeUpTo(Broker broker, long end) throws IOException {
         consume(broker, end, queueId -> {
             Optional<Long> committed = broker.admin().queryOffset(topic, name, queueId);
             return OptionalLong.of(committed.isPresent() ? committed.get() : queueEnd(broker, queueId));
@@ -124,14 +130,14 @@ final class RawGroup {
     }
 
     /** Commits an offset for each queue with a synchronous request 15. */
-    void commit(Broker broker, long offset) throws IOException {
+    public void commit(Broker broker, long offset) throws IOException {
         for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
             broker.admin().commit(topic, name, queueId, offset);
         }
     }
 
     /** Consumes the rest of a broker's log, and returns all that the group has received from any broker. */
-    Received drain(Broker broker) throws IOException {
+    public Received drain(Broker broker) throws IOException {
         consumeUpTo(broker, Long.MAX_VALUE);
         stored.addAll(storedIn(broker));
         return new Received(Set.copyOf(stored), List.copyOf(deliveries));

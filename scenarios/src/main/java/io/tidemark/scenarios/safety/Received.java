@@ -11,9 +11,9 @@ import java.util.Set;
  * @param stored the messages that the group had to receive
  * @param deliveries the messages that it received, with repeats
  */
-record Received(Collection<Long> stored, List<Long> deliveries) {
+public record Received(Collection<Long> stored, List<Long> deliveries) {
 
-    Tally tally() {
+    public Tally tally() {
         return Tally.of(stored, deliveries);
     }
 

@@ -1,7 +1,7 @@
 package io.tidemark.scenarios.safety;
 
 /** How many messages the plug-in may deliver again. */
-enum Repeats {
+public enum Repeats {
     AT_MOST_STOCK("at most as many as stock"),
     /** Tidemark has the last commit, and the log is intact. */
     NONE("none with the plug-in"),

@@ -8,7 +8,6 @@ import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.scenarios.rocketmq.Broker;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -36,14 +35,6 @@ final class ReplacedStores {
                         ReplacedStores::restored));
     }
 
-    /** Kills a broker, and returns one with another address and the same store, not yet started. */
-    static Broker move(Trial trial, Broker broker) throws IOException {
-        broker.kill();
-        Broker moved = trial.install("moved");
-        Directories.replace(moved.store(), broker.store());
-        return moved;
-    }
-
     private static Received lost(Trial trial) throws Exception {
         trial.allow("other-log", "short-log");
         Broker broker = trial.begin(LATE);
@@ -55,7 +46,7 @@ final class ReplacedStores {
     }
 
     private static Received moved(Trial trial) throws Exception {
-        Broker moved = move(trial, trial.begin(LATE));
+        Broker moved = trial.move(trial.begin(LATE));
         moved.start();
         return trial.finish(moved);
     }

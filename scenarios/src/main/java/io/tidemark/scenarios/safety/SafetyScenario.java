@@ -8,21 +8,21 @@ import io.tidemark.scenarios.traffic.Tally;
 import java.io.IOException;
 
 /** One script that runs on a stock broker and on one with the plug-in, and the comparison of what their groups received. */
-record SafetyScenario(String name, String description, Repeats repeats, Setup setup, Script script)
+public record SafetyScenario(String name, String description, Repeats repeats, Setup setup, Script script)
         implements Scenario {
 
     /** Starts the stage. */
-    interface Setup {
+    public interface Setup {
         void start(Stage stage) throws IOException;
     }
 
     /** The events on one side. */
-    interface Script {
+    public interface Script {
         Received run(Trial trial) throws Exception;
     }
 
     /** Creates a scenario with one Tidemark node. */
-    SafetyScenario(String name, String description, Repeats repeats, Script script) {
+    public SafetyScenario(String name, String description, Repeats repeats, Script script) {
         this(name, description, repeats, stage -> stage.start(1), script);
     }
 

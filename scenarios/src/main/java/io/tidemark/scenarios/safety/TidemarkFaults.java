@@ -132,7 +132,7 @@ final class TidemarkFaults {
 
     private static Received contestedClaim(Trial trial) throws Exception {
         trial.allow(TIMED_OUT_LOAD, "late-load");
-        Broker moved = ReplacedStores.move(trial, trial.begin(LATE));
+        Broker moved = trial.move(trial.begin(LATE));
         moved.launch();
         moved.awaitStarted();
         trial.withPlugin(() -> {

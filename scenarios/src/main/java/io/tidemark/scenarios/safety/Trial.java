@@ -18,16 +18,16 @@ import java.util.stream.Stream;
  * One side of a safety scenario: its brokers, its group, and the steps that most scripts share. Steps that concern only
  * Tidemark do nothing on the stock side. Owned by one thread.
  */
-final class Trial {
+public final class Trial {
 
     /** The number of messages per queue with which most scripts begin. */
-    static final int MESSAGES = 100;
+    public static final int MESSAGES = 100;
 
     /** An offset that the group has early in a script. */
-    static final long EARLY = 20;
+    public static final long EARLY = 20;
 
     /** An offset that the group has later. It leaves a backlog, which a wrong offset would skip. */
-    static final long LATE = 80;
+    public static final long LATE = 80;
 
     /** The slowest notice, {@code stalled-slave}, comes after 30 s. */
     private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(45);
@@ -38,35 +38,39 @@ final class Trial {
     private final Side side;
     private final RawGroup group;
 
-    Trial(Side side) {
+    public Trial(Side side) {
         this.side = side;
         this.group = new RawGroup(side);
     }
 
-    Side side() {
+    public Side side() {
         return side;
     }
 
-    RawGroup group() {
+    public RawGroup group() {
         return group;
     }
 
-    Tidemark tidemark() {
+    public Tidemark tidemark() {
         return side.stage().tidemark();
     }
 
+    public Report report() {
+        return side.stage().report();
+    }
+
     /** Installs a broker of the newest release without starting it. */
-    Broker install(String instance) throws IOException {
+    public Broker install(String instance) throws IOException {
         return side.broker(instance, Distribution.V5_5, JavaRuntime.current());
     }
 
     /** Installs a broker, and {@linkplain #begin(Broker, int, long) begins} with {@link #MESSAGES}. */
-    Broker begin(long consumed) throws IOException {
+    public Broker begin(long consumed) throws IOException {
         return begin(install("broker"), MESSAGES, consumed);
     }
 
     /** Starts a new broker, sends messages, and consumes some of them. */
-    Broker begin(Broker broker, int messages, long consumed) throws IOException {
+    public Broker begin(Broker broker, int messages, long consumed) throws IOException {
         broker.start();
         side.createTopicAndGroup(broker);
         group.send(broker, messages);
@@ -75,15 +79,60 @@ final class Trial {
     }
 
     /** Consumes up to an offset, and waits until Tidemark has that offset. */
-    void advance(Broker broker, long offset) throws IOException {
+    public void advance(Broker broker, long offset) throws IOException {
         group.consumeUpTo(broker, offset);
         awaitInTidemark(broker, offset);
     }
 
-    void awaitInTidemark(Broker broker, long offset) {
+    public void awaitInTidemark(Broker broker, long offset) {
         if (side.hasPlugin()) {
             tidemark().awaitOffsets(broker, side.topic(), side.group(), RawGroup.allAt(offset));
         }
+    }
+
+    /** Sends messages with a delay level, and waits until a consumer can read them. */
+    public void deliver(Broker broker, int level, int messages) throws IOException {
+        group.sendDelayed(broker, level, messages);
+        awaitDelivered(broker, level);
+    }
+
+    public static void awaitDelivered(Broker broker, int level) {
+        broker.process()
+                .await(
+                        broker + " has delivered level " + level,
+                        () -> broker.admin().hasDelivered(level));
+        broker.awaitDispatched();
+    }
+
+    /** Extends the log by one message, of a topic that the group does not read. */
+    public void sendUnrelated(Broker broker) throws IOException {
+        sendUnrelated(broker, Map.of());
+    }
+
+    public void sendUnrelated(Broker broker, Map<String, String> properties) throws IOException {
+        // Each broker has a topic with its own name.
+        broker.admin().send(broker.name(), 0, properties, new byte[1]);
+    }
+
+    /**
+     * Sends an unrelated message, and waits until Tidemark's checkpoint covers it. The checkpoint moves only with an
+     * offset, so another group makes its first commit.
+     */
+    public void checkpointUnrelated(Broker broker) throws IOException {
+        sendUnrelated(broker);
+        broker.awaitDispatched();
+        broker.admin().sendPull(broker.name(), "unrelated", 0, 0, 1, true);
+        if (side.hasPlugin()) {
+            tidemark().awaitOffsets(broker, broker.name(), "unrelated", Map.of(0, 0L));
+        }
+    }
+
+    /** Kills a broker, and returns one with another address and the same store, not yet started. */
+    public Broker move(Broker broker) throws IOException {
+        broker.kill();
+        Broker moved = install("moved");
+        Directories.replace(moved.store(), broker.store());
+        return moved;
     }
 
     /** Returns whether Tidemark has this offset for each queue. */
@@ -97,7 +146,7 @@ final class Trial {
     }
 
     /** Gives the plug-in the time to send its present state to Tidemark. It may rightly send nothing. */
-    void letPublish(Broker broker) throws Exception {
+    public void letPublish(Broker broker) throws Exception {
         if (side.hasPlugin()) {
             long before = sequence(broker);
             holdsWithin(TWO_WRITES, () -> sequence(broker) >= before + 2);
@@ -105,7 +154,7 @@ final class Trial {
     }
 
     /** Consumes the rest of the log. The plug-in must then be attached, and Tidemark must have the broker's offsets. */
-    Received finish(Broker broker) throws IOException, InterruptedException {
+    public Received finish(Broker broker) throws IOException, InterruptedException {
         Received received = group.drain(broker);
         Map<Integer, Long> offsets = broker.admin().offsets(side.topic(), side.group());
         check("the broker is attached, and Tidemark has its offsets " + offsets.values(), () -> {
@@ -116,26 +165,26 @@ final class Trial {
     }
 
     /** Runs steps on the plug-in's side only. */
-    void withPlugin(Report.Check steps) throws Exception {
+    public void withPlugin(Report.Check steps) throws Exception {
         if (side.hasPlugin()) {
             steps.run();
         }
     }
 
     /** Runs a check on the plug-in's side only. The script continues if the check fails. */
-    void check(String claim, Report.Check check) throws InterruptedException {
+    public void check(String claim, Report.Check check) throws InterruptedException {
         if (side.hasPlugin()) {
-            side.stage().report().check(claim, check);
+            report().check(claim, check);
         }
     }
 
     /** Declares kinds of notice that the script's events justify, without requiring them. */
-    void allow(String... kinds) {
+    public void allow(String... kinds) {
         side.stage().allow(kinds);
     }
 
     /** Checks that the plug-in gives notice of one of these kinds, in the broker's log and in Tidemark. */
-    void checkNotice(Broker broker, String... kinds) throws InterruptedException {
+    public void checkNotice(Broker broker, String... kinds) throws InterruptedException {
         allow(kinds);
         check("broker.log and the list of brokers have the notice " + String.join(" or ", kinds), () -> {
             holdsWithin(
@@ -150,12 +199,12 @@ final class Trial {
     }
 
     /** Returns the broker's {@code tidemarkState}, or an empty string without the plug-in. */
-    static String state(Broker broker) throws IOException {
+    public static String state(Broker broker) throws IOException {
         return broker.admin().runtimeInfo().getOrDefault("tidemarkState", "");
     }
 
     /** Polls a condition that need not come true, and returns whether it did. */
-    static boolean holdsWithin(Duration timeout, Callable<Boolean> condition) throws Exception {
+    public static boolean holdsWithin(Duration timeout, Callable<Boolean> condition) throws Exception {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
         while (!condition.call()) {
             if (System.nanoTime() - deadlineNanos >= 0) {

@@ -10,13 +10,10 @@ import static io.tidemark.scenarios.safety.Trial.MESSAGES;
 import io.tidemark.scenarios.replicated.ReplicaSet;
 import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
-import io.tidemark.scenarios.rocketmq.Installation;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -49,11 +46,7 @@ final class WaitingClients {
         broker.stop();
         trial.withPlugin(trial.tidemark().cluster()::pauseAll);
         broker.launch();
-        broker.process().await(broker + " listens", () -> {
-            try (Socket socket = new Socket(InetAddress.getAllByName(Installation.HOST)[0], broker.port())) {
-                return socket.isConnected();
-            }
-        });
+        broker.awaitListening();
         // Only the first queries wait for the whole time, so both languages must ask at once.
         FutureTask<Optional<RemotingCommand>> cpp =
                 new FutureTask<>(() -> trial.group().query(LanguageCode.CPP, broker, 0));

@@ -2,9 +2,12 @@ package io.tidemark.scenarios.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.scenarios.rocketmq.PluginWarning;
 import io.tidemark.scenarios.traffic.Tally;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +32,16 @@ class ReportTest {
         Report report = new Report("restart", judgeTiming, new PrintWriter(output));
 
         report.compare("restart", new Sides<>(STOCK, new Tally(consumed, skipped, duplicates)), 10);
+
+        assertThat(report.hasFailed()).isEqualTo(fails);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"short-log, false", "diverged, true", "timed-out load, true"})
+    void aWarningFailsUnlessItsKindIsAllowed(String kind, boolean fails) {
+        Report report = new Report("lagging", false, new PrintWriter(output));
+
+        report.warnings("slave", List.of(new PluginWarning(kind, "a line")), Set.of("short-log"));
 
         assertThat(report.hasFailed()).isEqualTo(fails);
     }
