@@ -43,6 +43,11 @@ final class CostCommand implements Callable<Integer> {
                     + "the broker (${DEFAULT-VALUE}).")
     private int seconds;
 
+    @Option(
+            names = "--slaves",
+            description = "Give each broker a slave, and also show the CPU time of the plug-in's threads there.")
+    private boolean slaves;
+
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
@@ -58,7 +63,7 @@ final class CostCommand implements Callable<Integer> {
                     "--rounds=" + rounds + " --seconds=" + seconds + ", expected at least 1 for each");
         }
         Runner.Result result = new Runner(directory.path(), new Options(1, false), out)
-                .run(new CostBenchmark(rounds, Duration.ofSeconds(seconds)));
+                .run(new CostBenchmark(rounds, Duration.ofSeconds(seconds), slaves));
         return result.verdict() == Runner.Verdict.PASSED ? 0 : 1;
     }
 }

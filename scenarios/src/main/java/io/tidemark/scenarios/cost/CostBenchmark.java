@@ -2,15 +2,14 @@ package io.tidemark.scenarios.cost;
 
 import static java.util.Objects.requireNonNull;
 
-import io.tidemark.client.GroupSummary;
 import io.tidemark.failover.report.Machine;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.IdlePositions;
 import io.tidemark.scenarios.run.Report;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Sides;
 import io.tidemark.scenarios.run.Stage;
-import io.tidemark.scenarios.run.Tidemark;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,8 +25,9 @@ import java.util.regex.Pattern;
  * pairs of rounds, and times the plug-in's load. The order within a pair alternates, so that a drift of the machine affects both brokers alike.
  *
  * @param period the time for sending, and for consuming, in each round
+ * @param withSlaves whether each of the two brokers has a slave during the rounds
  */
-public record CostBenchmark(int pairs, Duration period) implements Scenario {
+public record CostBenchmark(int pairs, Duration period, boolean withSlaves) implements Scenario {
 
     private static final int WARM_UP_PAIRS = 2;
     private static final Duration IDLE_PERIOD = Duration.ofSeconds(20);
@@ -53,8 +53,6 @@ public record CostBenchmark(int pairs, Duration period) implements Scenario {
         report.note("commit " + Machine.commit() + ", " + Machine.description());
         stage.start(1);
         Map<BrokerKind, LoadedBroker> all = stage.onEach(List.of(BrokerKind.values()), LoadedBroker::new);
-        Tidemark.awaitValue(
-                "the idle positions in Tidemark", () -> idlePositions(stage), (long) LoadedBroker.POSITIONS);
         // A broker first writes its offsets 10 s after its start, and then compiles that code.
         Thread.sleep(IDLE_PERIOD.toMillis());
         for (Map.Entry<BrokerKind, LoadedBroker> broker : all.entrySet()) {
@@ -66,6 +64,13 @@ public record CostBenchmark(int pairs, Duration period) implements Scenario {
         requireNonNull(all.get(BrokerKind.TUNED)).broker().kill();
         Sides<LoadedBroker> brokers =
                 new Sides<>(requireNonNull(all.get(BrokerKind.STOCK)), requireNonNull(all.get(BrokerKind.PLUGIN)));
+        if (withSlaves) {
+            long pid = brokers.plugin().addSlave().process().process().pid();
+            brokers.stock().addSlave();
+            Thread.sleep(IDLE_PERIOD.toMillis());
+            report.note("idle, slave with the plug-in: "
+                    + IdleCost.measure(pid, IDLE_PERIOD).describe());
+        }
 
         List<Sides<Round>> rounds = new ArrayList<>();
         for (int number = -WARM_UP_PAIRS; number < pairs; number++) {
@@ -91,18 +96,13 @@ public record CostBenchmark(int pairs, Duration period) implements Scenario {
                 "consume",
                 rounds.stream().map(pair -> pair.map(Round::consume)).toList());
 
+        brokers.stock().killSlave();
+        brokers.plugin().killSlave();
         brokers.stock().broker().kill();
         for (int i = 0; i < LOADS; i++) {
             Duration load = timeLoad(brokers.plugin().broker());
-            report.delay("load of " + LoadedBroker.POSITIONS + " positions at start", load, Duration.ofSeconds(1));
+            report.delay("load of " + IdlePositions.COUNT + " positions at start", load, Duration.ofSeconds(1));
         }
-    }
-
-    private static long idlePositions(Stage stage) throws Exception {
-        return stage.tidemark().client().listGroups().stream()
-                .filter(group -> group.group().startsWith("group-"))
-                .mapToLong(GroupSummary::positions)
-                .sum();
     }
 
     private Sides<Round> pair(Sides<LoadedBroker> brokers, boolean stockFirst) throws Exception {
@@ -115,7 +115,7 @@ public record CostBenchmark(int pairs, Duration period) implements Scenario {
         return new Round(broker.send(period), broker.consume(period));
     }
 
-    private static void summarize(Report report, String what, List<Sides<Sample>> pairs) {
+    private void summarize(Report report, String what, List<Sides<Sample>> pairs) {
         ToDoubleFunction<Sides<Sample>> ratio =
                 pair -> pair.plugin().messagesPerSecond() / pair.stock().messagesPerSecond();
         report.note(format(
@@ -130,6 +130,11 @@ public record CostBenchmark(int pairs, Duration period) implements Scenario {
                 what,
                 median(pairs, pair -> pair.plugin().pluginMillisPerSecond()),
                 median(pairs, pair -> pair.plugin().tidemarkMillisPerSecond())));
+        if (withSlaves) {
+            report.note(format(
+                    "%s, median CPU time per second: %.1f ms in the plug-in's threads of the slave",
+                    what, median(pairs, pair -> pair.plugin().slavePluginMillisPerSecond())));
+        }
         report.target(
                 format(
                         "%s throughput: median %.1f %% of stock (pairs: %.1f to %.1f %%), target %.0f %%",

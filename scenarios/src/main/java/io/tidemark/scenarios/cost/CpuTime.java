@@ -17,12 +17,12 @@ final class CpuTime {
                 .orElseThrow(() -> new IOException("process " + pid + " has exited, or its CPU time is unknown"));
     }
 
-    /** Returns the sum over the live threads whose names start with {@code prefix}. Needs Linux. */
-    static Duration ofThreads(long pid, String prefix) throws IOException {
+    /** Returns the sum over the plug-in's live threads. Needs Linux. */
+    static Duration ofPluginThreads(long pid) throws IOException {
         long nanos = 0;
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc/" + pid + "/task"))) {
             for (Path thread : threads) {
-                nanos += nanosIfNamed(thread, prefix);
+                nanos += nanosIfNamed(thread, "tidemark-");
             }
         }
         return Duration.ofNanos(nanos);

@@ -1,15 +1,14 @@
 package io.tidemark.scenarios.cost;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.run.IdlePositions;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -18,14 +17,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.Nullable;
 
 /** A broker with 100,000 idle positions, and the load that the benchmark puts on it. Owned by one thread. */
 final class LoadedBroker {
-
-    private static final int TOPICS = 50;
-    private static final int GROUPS = 500;
-
-    static final int POSITIONS = TOPICS * GROUPS * Traffic.QUEUES;
 
     private static final int MESSAGE_BYTES = 128;
 
@@ -37,24 +32,40 @@ final class LoadedBroker {
     private final Side side;
     private final Broker broker;
     private final AtomicLongArray consumed = new AtomicLongArray(Traffic.QUEUES);
+    private @Nullable Broker slave;
 
-    /** Fills the store as a stock broker, and starts the broker with the positions in its offset file. */
+    /** Installs and starts the broker. */
     LoadedBroker(Side side) throws IOException, InterruptedException {
         this.side = side;
-        broker = side.broker("broker", Distribution.V5_5, JavaRuntime.current());
+        broker = install(side, "broker");
+        IdlePositions.startWith(side, broker);
+    }
+
+    private static Broker install(Side side, String instance) throws IOException {
+        Broker broker = side.broker(instance, Distribution.V5_5, JavaRuntime.current());
         List.of("-Xms1g", "-Xmx1g", "-XX:TieredStopAtLevel=4").forEach(broker::addJvmOption);
         broker.set("mappedFileSizeCommitLog", 256 << 20);
         broker.set("mappedFileSizeConsumeQueue", 6_000_000);
-        broker.unset("tidemarkServers");
-        broker.start();
-        side.createTopicAndGroup(broker);
-        Map<String, Map<Integer, Long>> table = createIdleTopics();
-        broker.stop();
-        new ObjectMapper().writeValue(broker.offsetFile().toFile(), Map.of("offsetTable", table));
-        if (side.hasPlugin()) {
-            broker.set("tidemarkServers", side.stage().tidemark().servers());
+        return broker;
+    }
+
+    /** Starts an asynchronous slave, and waits until it has the log. */
+    Broker addSlave() throws IOException {
+        Broker added = install(side, "slave");
+        added.set("brokerId", 1);
+        added.set("brokerRole", "SLAVE");
+        added.launch();
+        added.awaitStarted();
+        added.awaitLogOf(broker);
+        slave = added;
+        return added;
+    }
+
+    void killSlave() {
+        if (slave != null) {
+            slave.kill();
+            slave = null;
         }
-        broker.start();
     }
 
     Broker broker() {
@@ -81,30 +92,13 @@ final class LoadedBroker {
         });
     }
 
-    /** Each queue gets a message and each position is 1, so that the plug-in's clamp has to look at the queues. */
-    private Map<String, Map<Integer, Long>> createIdleTopics() throws IOException {
-        Map<String, Map<Integer, Long>> table = new HashMap<>();
-        for (int number = 0; number < TOPICS; number++) {
-            String topic = "idle-" + side.name() + "-" + number;
-            broker.admin().createTopic(topic, Traffic.QUEUES);
-            Map<Integer, Long> offsets = new HashMap<>();
-            for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
-                broker.admin().send(topic, queueId, Map.of(), new byte[1]);
-                offsets.put(queueId, 1L);
-            }
-            for (int group = 0; group < GROUPS; group++) {
-                table.put(topic + "@group-" + group, offsets);
-            }
-        }
-        return table;
-    }
-
     private Sample measure(Duration period, Request request)
             throws IOException, InterruptedException, ExecutionException {
         long pid = broker.process().process().pid();
         long node = side.stage().tidemark().cluster().nodes().get(0).pid();
         Duration brokerCpu = CpuTime.ofProcess(pid);
-        Duration pluginCpu = CpuTime.ofThreads(pid, "tidemark-");
+        Duration pluginCpu = CpuTime.ofPluginThreads(pid);
+        Duration slavePluginCpu = slavePluginCpu();
         Duration tidemarkCpu = CpuTime.ofProcess(node);
         long start = System.nanoTime();
         long messages = repeatUntil(start + period.toNanos(), request);
@@ -112,8 +106,15 @@ final class LoadedBroker {
                 messages,
                 Duration.ofNanos(System.nanoTime() - start),
                 CpuTime.ofProcess(pid).minus(brokerCpu),
-                CpuTime.ofThreads(pid, "tidemark-").minus(pluginCpu),
+                CpuTime.ofPluginThreads(pid).minus(pluginCpu),
+                slavePluginCpu().minus(slavePluginCpu),
                 CpuTime.ofProcess(node).minus(tidemarkCpu));
+    }
+
+    private Duration slavePluginCpu() throws IOException {
+        return slave == null
+                ? Duration.ZERO
+                : CpuTime.ofPluginThreads(slave.process().process().pid());
     }
 
     private static long repeatUntil(long endNanos, Request request) throws InterruptedException, ExecutionException {

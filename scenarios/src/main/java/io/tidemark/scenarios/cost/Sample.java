@@ -7,9 +7,16 @@ import java.time.Duration;
  *
  * @param brokerCpu the CPU time of the broker's process, which includes {@code pluginCpu}
  * @param pluginCpu the CPU time of the plug-in's threads
+ * @param slavePluginCpu the CPU time of the plug-in's threads in the slave; zero without a slave
  * @param tidemarkCpu the CPU time of the Tidemark node
  */
-record Sample(long messages, Duration elapsed, Duration brokerCpu, Duration pluginCpu, Duration tidemarkCpu) {
+record Sample(
+        long messages,
+        Duration elapsed,
+        Duration brokerCpu,
+        Duration pluginCpu,
+        Duration slavePluginCpu,
+        Duration tidemarkCpu) {
 
     double messagesPerSecond() {
         return messages * 1e9 / elapsed.toNanos();
@@ -21,6 +28,10 @@ record Sample(long messages, Duration elapsed, Duration brokerCpu, Duration plug
 
     double pluginMillisPerSecond() {
         return pluginCpu.toNanos() * 1e3 / elapsed.toNanos();
+    }
+
+    double slavePluginMillisPerSecond() {
+        return slavePluginCpu.toNanos() * 1e3 / elapsed.toNanos();
     }
 
     double tidemarkMillisPerSecond() {
