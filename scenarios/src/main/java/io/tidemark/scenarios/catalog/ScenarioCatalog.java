@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.catalog;
 
 import io.tidemark.scenarios.clients.ClientScenarios;
+import io.tidemark.scenarios.failures.FailureScenarios;
 import io.tidemark.scenarios.lag.LagScenario;
 import io.tidemark.scenarios.lag.ManualScenario;
 import io.tidemark.scenarios.playground.PlaygroundTour;
@@ -35,6 +36,7 @@ public final class ScenarioCatalog {
         all.add(new PlaygroundTour());
         all.addAll(ReplicatedScenarios.all());
         all.addAll(SafetyScenarios.all());
+        all.addAll(FailureScenarios.all());
         all.addAll(delayed());
         all.add(new Observe());
         return all;

@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.cli;
 
 import io.tidemark.scenarios.catalog.ScenarioCatalog;
+import io.tidemark.scenarios.failures.FailureScenarios;
 import io.tidemark.scenarios.run.Comparison;
 import io.tidemark.scenarios.run.Options;
 import io.tidemark.scenarios.run.ResultsTable;
@@ -40,6 +41,7 @@ final class RunCommand implements Callable<Integer> {
             arity = "1..*",
             description =
                     "Scenario names from 'list'; 'safety' for those that show that the plug-in is never worse than stock; "
+                            + "'failures' for power cuts, partitions, pauses and fail-backs; "
                             + "'delayed' for those with delayed, retried, timer and transactional messages; or 'all'.")
     private List<String> names = new ArrayList<>();
 
@@ -93,6 +95,7 @@ final class RunCommand implements Callable<Integer> {
             List<Scenario> matches = switch (name) {
                 case "all" -> ScenarioCatalog.all();
                 case "safety" -> SafetyScenarios.all();
+                case "failures" -> FailureScenarios.all();
                 case "delayed" -> ScenarioCatalog.delayed();
                 default ->
                     ScenarioCatalog.all().stream()
