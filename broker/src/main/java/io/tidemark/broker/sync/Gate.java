@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
@@ -30,6 +31,9 @@ final class Gate {
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
     private volatile Mode mode;
+
+    /** When the first request was delayed since {@link #restart}. Guarded by this gate. */
+    private OptionalLong firstDelayNanos = OptionalLong.empty();
 
     /** A delayed request. Only the first attempt to end its wait has an effect. */
     private static final class Waiting {
@@ -63,6 +67,7 @@ final class Gate {
         }
         synchronized (this) {
             if (mode != Mode.OPEN && waiting.size() < WAITING_MAX) {
+                firstDelayNanos = OptionalLong.of(firstDelayNanos.orElse(nowNanos));
                 return waiting.add(new Waiting(nowNanos + delayNanos, request));
             }
             if (mode != Mode.CLOSED) {
@@ -82,6 +87,16 @@ final class Gate {
     synchronized boolean delayFor(Predicate<Runnable> work, DelayedRequest request, long nowNanos) {
         Waiting delayed = new Waiting(nowNanos + delayNanos, request);
         return waiting.size() < WAITING_MAX && work.test(() -> delayed.end(true)) && waiting.add(delayed);
+    }
+
+    /** Whether the gate has been delaying requests for at least this long. */
+    synchronized boolean hasDelayedFor(long durationNanos, long nowNanos) {
+        return firstDelayNanos.isPresent() && nowNanos - firstDelayNanos.getAsLong() >= durationNanos;
+    }
+
+    /** Starts to measure the delay again, for a new role. */
+    synchronized void restart() {
+        firstDelayNanos = OptionalLong.empty();
     }
 
     /** Sets the mode, and ends the wait of the requests that need not or cannot wait any longer. */

@@ -64,6 +64,10 @@ final class Notices {
         unsentObservation = text;
     }
 
+    synchronized boolean hasUnsent() {
+        return !unsent.isEmpty();
+    }
+
     /** Sends what Tidemark does not have yet. */
     void send(Tidemark tidemark) throws IOException {
         for (Map.Entry<Notice, String> notice = oldest(); notice != null; notice = oldest()) {

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -30,6 +31,9 @@ public final class Replicator {
 
     /** The term for {@link #role}, or null if that role needs none. */
     private volatile @Nullable Term term;
+
+    /** The connection that sends notices while there is no term. A new role closes it, so that its term starts at once. */
+    private volatile @Nullable Tidemark noticeConnection;
     /** Whether the broker has locked its store and has had a role. */
     private volatile boolean started;
 
@@ -234,6 +238,8 @@ public final class Replicator {
         Term current = term;
         if (current instanceof MasterTerm) {
             serve((MasterTerm) current, nanos);
+        } else if (current == null && gate.hasDelayedFor(context.attachTimeoutNanos, nanos)) {
+            serveWithoutRole();
         }
         gate.update(gateMode(nanos), nanos);
         long heldNanos = context.delivery.poll(nanos);
@@ -266,6 +272,15 @@ public final class Replicator {
         }
     }
 
+    /** Bounds the wait of a broker that accepts requests although the plug-in cannot tell its role. */
+    private void serveWithoutRole() {
+        if (!serving && !strict) {
+            serving = true;
+            context.mark.setChangedOnSlave();
+        }
+        context.notices.raise(Notice.NO_ROLE, "address=" + context.broker.address());
+    }
+
     private Gate.Mode gateMode(long nanos) {
         if (serving) {
             return Gate.Mode.OPEN;
@@ -281,6 +296,7 @@ public final class Replicator {
             context.delivery.stopped();
         }
         roleNanos = context.nanos();
+        gate.restart();
         gate.update(gateMode(roleNanos), roleNanos);
         Term old = term;
         term = null;
@@ -300,6 +316,10 @@ public final class Replicator {
             term = now.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, now);
         }
         role = now;
+        Tidemark sending = noticeConnection;
+        if (sending != null) {
+            sending.close();
+        }
     }
 
     private void report() {
@@ -323,13 +343,31 @@ public final class Replicator {
                 old.finish(false);
             }
             recordSave();
-            long pauseMillis = current != null && current.equals(term) ? current.step() : POLL_MILLIS;
+            long pauseMillis =
+                    current == null ? stepWithoutRole() : current.equals(term) ? current.step() : POLL_MILLIS;
             stepFailed = false;
             return pauseMillis;
         } catch (RuntimeException | Error e) {
             stepFailed = true;
             failed(e);
             return RETRY_MILLIS;
+        }
+    }
+
+    private long stepWithoutRole() {
+        if (!context.notices.hasUnsent()) {
+            return POLL_MILLIS;
+        }
+        try (Tidemark tidemark = context.connect()) {
+            noticeConnection = tidemark;
+            if (term == null) {
+                context.notices.send(tidemark);
+            }
+            starting.cause = "";
+            return POLL_MILLIS;
+        } catch (IOException e) {
+            starting.cause = String.valueOf(e.getMessage());
+            return 20 * POLL_MILLIS;
         }
     }
 

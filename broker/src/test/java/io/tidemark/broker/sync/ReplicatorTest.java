@@ -191,4 +191,18 @@ class ReplicatorTest {
         start(60_000, false);
         await().until(() -> tidemark.offset(ROW, 0) == 110);
     }
+
+    @ParameterizedTest
+    @CsvSource({"false, served 7", "true, rejected"})
+    void aBrokerThatNeverGetsARoleStopsDelayingQueriesAndReportsIt(boolean strict, String result) {
+        broker.role = Role.STARTING;
+        broker.commit(ROW, 0, 7);
+        Replicator replicator = start(50, strict);
+
+        assertThat(query(replicator).join()).isEqualTo(result);
+
+        await().until(() -> tidemark.notices.contains("no-role"));
+        assertThat(query(replicator).join()).isEqualTo(result);
+        await().until(() -> strict || query(replicator).isDone());
+    }
 }
