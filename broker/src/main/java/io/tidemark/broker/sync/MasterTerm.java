@@ -56,6 +56,12 @@ final class MasterTerm implements Term {
     /** The last sequence number that an earlier publisher of this term used. */
     private long sequence;
 
+    /** Whether a merge has begun, and no write has told Tidemark yet that its resets have arrived. */
+    private boolean mergeUnconfirmed;
+
+    /** Whether an internal error has followed such a merge, so that the next merge gets the same resets again. */
+    private boolean retriesMerge;
+
     private long retryMillis = RETRY_MILLIS_MIN;
     private long countedNanos;
     private long prunedNanos;
@@ -130,6 +136,7 @@ final class MasterTerm implements Term {
         } catch (IOException e) {
             return fail(String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
+            retriesMerge = mergeUnconfirmed;
             // The step may have been left half done, so the next merge must not rely on it.
             detach(UNKNOWN_MARK);
             throw e;
@@ -166,6 +173,8 @@ final class MasterTerm implements Term {
         if (written) {
             status.writtenNanos = context.nanos();
             status.skipped = current.skipped();
+            mergeUnconfirmed = false;
+            retriesMerge = false;
             status.cause = "";
             status.state = Status.State.ATTACHED;
             retryMillis = RETRY_MILLIS_MIN;
@@ -230,7 +239,7 @@ final class MasterTerm implements Term {
     }
 
     private void attach(Claim claim, Evidence evidence) throws IOException {
-        StoredOffsets stored = new StoredOffsets(tidemark, claim, claim.mark == 0 ? 0 : origin.seen);
+        StoredOffsets stored = new StoredOffsets(tidemark, claim, claim.mark == 0 && !retriesMerge ? 0 : origin.seen);
         TableCopy before = Objects.requireNonNull(baseline);
         // The merge uses the baseline up. If it fails, the next one must keep the broker's offsets.
         baseline = null;
@@ -243,7 +252,8 @@ final class MasterTerm implements Term {
         long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
                 ? stored.revision
                 : Math.min(Math.max(origin.seen, evidence.lineage.seen), stored.revision);
-        Merge merge = new Merge(context, stored, evidence, cut, before, served);
+        Merge merge = new Merge(context, stored, evidence, cut, before, served, retriesMerge);
+        mergeUnconfirmed = true;
         TableCopy copy;
         try {
             copy = merge.run();

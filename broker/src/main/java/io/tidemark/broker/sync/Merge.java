@@ -30,6 +30,7 @@ final class Merge {
     private final StoredOffsets stored;
     private final Evidence evidence;
     private final long cut;
+    private final boolean isRetry;
     private final ServedOffsets served;
     private final Map<String, Row> moved;
     /** By row name, the held queues whose reset was in the broker's table when the broker became master. */
@@ -50,6 +51,7 @@ final class Merge {
     /**
      * @param cut the end of the log when the broker became master
      * @param baseline the broker's table when it became master; used up by this call
+     * @param isRetry whether an earlier merge may have applied the held resets before an internal error
      */
     Merge(
             Context context,
@@ -57,7 +59,9 @@ final class Merge {
             Evidence evidence,
             long cut,
             TableCopy baseline,
-            ServedOffsets served) {
+            ServedOffsets served,
+            boolean isRetry) {
+        this.isRetry = isRetry;
         this.context = context;
         this.stored = stored;
         this.evidence = evidence;
@@ -140,7 +144,7 @@ final class Merge {
                 // Only a write releases the position.
                 copy.resend(name, Collections.singleton(queueId));
                 // Without a claim, Tidemark has not recorded whether any master saw the reset.
-                droppedChanges += stored.claim.mark == 0 ? 1 : 0;
+                droppedChanges += stored.claim.mark == 0 || isRetry ? 1 : 0;
             } else if (isMoved) {
                 overruled |= !Objects.equals(own, row.offset(i));
             } else {
@@ -159,8 +163,8 @@ final class Merge {
             // Beyond a short log, the offset is lowered only for the consumer that asks.
             return context.log.contains(RowNames.topic(name), queueId, target, cut);
         }
-        if (stored.overflowed) {
-            return true;
+        if (isRetry || stored.overflowed) {
+            return !isRetry;
         }
         if (!isMoved
                 && (evidence.table == Decision.Table.OLDER || (own == null && evidence.action.takes(null, target)))) {

@@ -3,7 +3,10 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A master retries after an internal error. If the error persists, each retry must not move consumers back again. */
 class InternalErrorTest extends TermFixture {
@@ -22,12 +25,38 @@ class InternalErrorTest extends TermFixture {
     @Test
     void aResetThatFailsInTheMergeIsNotAppliedAgain() {
         FakeBroker restarted = first.broker.saved();
-        restarted.resetFailure = missingClass;
         tidemark.reset(ROW, 0, 10);
-        Running second = new Running(restarted);
-        assertThatThrownBy(() -> second.run(1)).isSameAs(missingClass);
 
-        assertConsumerKeepsItsProgress(second);
+        assertConsumerKeepsItsProgress(failToAttach(restarted));
+    }
+
+    @Test
+    void aResetThatFailsAfterAnOverflowIsNotAppliedAgain() {
+        FakeBroker restarted = first.broker.saved();
+        tidemark.reset(ROW, 0, 10);
+        tidemark.overflow();
+
+        assertConsumerKeepsItsProgress(failToAttach(restarted));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aResetThatFailsAtTheFirstAttachIsNotAppliedAgain(boolean afterTheClaim) throws IOException {
+        tidemark.forget();
+        FakeBroker broker = new FakeBroker();
+        if (afterTheClaim) {
+            tidemark.connect().claim(0, 0, broker.address, 1, false);
+        }
+        tidemark.reset(ROW, 0, 10);
+
+        assertConsumerKeepsItsProgress(failToAttach(broker));
+    }
+
+    private Running failToAttach(FakeBroker broker) {
+        broker.resetFailure = missingClass;
+        Running master = new Running(broker);
+        assertThatThrownBy(() -> master.run(1)).isSameAs(missingClass);
+        return master;
     }
 
     private void assertConsumerKeepsItsProgress(Running master) {
