@@ -188,6 +188,15 @@ final class RequestHooks {
                 exchange.respond(response);
             }
 
+            @Override
+            public void notStorable() {
+                if (replicator.isStrict()) {
+                    CommitListener.super.notStorable();
+                } else {
+                    exchange.respond(response);
+                }
+            }
+
             /** An admin command stops at the first error, which would leave its reset half done. */
             @Override
             public void notDurable(String reason) {

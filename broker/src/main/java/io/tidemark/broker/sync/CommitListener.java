@@ -4,6 +4,11 @@ package io.tidemark.broker.sync;
 public interface CommitListener {
     void durable();
 
+    /** Reports that the offset is in the broker's table, and that Tidemark cannot store its position. */
+    default void notStorable() {
+        notDurable("Tidemark cannot store the position; the broker's log has the reason");
+    }
+
     /** Reports that the offset is in the broker's table, but is not known to be in Tidemark. */
     void notDurable(String reason);
 }

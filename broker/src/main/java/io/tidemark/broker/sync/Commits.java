@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** Hands the commits that arrive as request 15 from the broker's threads to the plug-in's thread. Thread-safe. */
 final class Commits {
     /** How long a commit waits to become durable. A client that times out, after 3 s or more, closes its connection. */
-    private static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
+    static final long TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
     private static final int WAITING_MAX = 65_536;
 
@@ -46,6 +46,12 @@ final class Commits {
         void succeed() {
             if (done.compareAndSet(false, true)) {
                 listener.durable();
+            }
+        }
+
+        void skip() {
+            if (done.compareAndSet(false, true)) {
+                listener.notStorable();
             }
         }
 

@@ -35,6 +35,9 @@ enum Notice {
                     + " remove them with: tidemark offsets delete"),
     STALLED_SLAVE("a connected slave does not keep up, so offsets are sent once the log is on this broker's disk, and a"
             + " failover to that slave will use its own offsets. Check the slave and its network"),
+    SKIPPED_POSITIONS(
+            "Tidemark cannot store some of the broker's positions, so they are only as safe as in a stock broker. The"
+                    + " broker's log has each reason; rename the group or topic, or raise the limit that it names"),
     NO_ROLE(
             "requests have waited for tidemarkAttachTimeoutMillis, but the broker is neither master nor slave yet. It serves its"
                     + " own offsets meanwhile, or none with tidemarkStrict=true. Check that it reaches its controller and its replicas"),

@@ -131,7 +131,7 @@ final class Publisher {
         this.copy = copy;
         this.held = new HeldPositions(context.offsets, copy);
         this.incoming = new IncomingChanges(context, copy, held);
-        this.skipped = new SkippedPositions(context.logger);
+        this.skipped = new SkippedPositions(context.logger, context.notices);
         this.adminWrites = new AdminWrites(context, copy, stored.claim);
         copy.follow(context.resetsInFlight);
         this.seen = stored.revision;

@@ -81,7 +81,11 @@ public final class Replicator {
     /** Like {@link #delay}, for a query of one position. A slave also delays the query while it asks Tidemark. */
     public boolean delayQuery(String row, int queueId, DelayedRequest request) {
         Term current = term;
-        if (current instanceof SlaveTerm && RowNames.isReplicated(row) && !hasFailed() && !context.observes) {
+        if (current instanceof SlaveTerm
+                && RowNames.isReplicated(row)
+                && RowNames.isStorable(row)
+                && !hasFailed()
+                && !context.observes) {
             return gate.delayFor(done -> ((SlaveTerm) current).lookUp(row, queueId, done), request, context.nanos());
         }
         return delay(request);
@@ -120,6 +124,10 @@ public final class Replicator {
             current.served().remove(row, queueId);
         }
         context.touched.add(row, queueId);
+        if (listener != null && !RowNames.isStorable(row)) {
+            listener.notStorable();
+            return;
+        }
         Status.State state = state();
         // The consumers of an observing slave have started from its old copy, so their commits could undo a reset.
         boolean unconfirmed = context.observes && state == Status.State.SLAVE;

@@ -1,7 +1,12 @@
 package io.tidemark.broker.sync;
 
+import java.util.regex.Pattern;
+
 /** Parses the names of the broker's rows, {@code topic@group}. */
 public final class RowNames {
+    private static final Pattern STORABLE =
+            Pattern.compile("(?:%RETRY%[-%|\\w.+]{0,383}|%DLQ%[-%|\\w.]{0,385}|[-%|\\w.]{1,127})@[-%|\\w]{1,255}");
+
     private RowNames() {}
 
     public static String of(String topic, String group) {
@@ -25,5 +30,10 @@ public final class RowNames {
         int at = row.indexOf('@');
         boolean broadcast = row.endsWith("@broadcast") && row.lastIndexOf('@') > at;
         return !broadcast && !row.startsWith("CID_RMQ_SYS_", at + 1) && !row.startsWith("%LMQ%");
+    }
+
+    /** Whether the nodes accept a row's name. RocketMQ 4.9 also stores offsets under names that its clients reject. */
+    public static boolean isStorable(String row) {
+        return STORABLE.matcher(row).matches();
     }
 }

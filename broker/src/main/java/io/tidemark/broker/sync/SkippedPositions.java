@@ -21,11 +21,13 @@ final class SkippedPositions {
     private static final int WARNINGS_MAX = 20;
 
     private final PluginLog logger;
+    private final Notices notices;
     private final Map<String, Set<Integer>> rows = new HashMap<>();
     private int count;
     private int warnings;
 
-    SkippedPositions(PluginLog logger) {
+    SkippedPositions(PluginLog logger, Notices notices) {
+        this.notices = notices;
         this.logger = logger;
     }
 
@@ -33,11 +35,15 @@ final class SkippedPositions {
         return count;
     }
 
-    /** Responds to commits that have been written, with an error if their position was skipped. */
+    boolean has(String row, int queueId) {
+        return rows.getOrDefault(row, Collections.emptySet()).contains(queueId);
+    }
+
+    /** Responds to commits that have been written. */
     void respond(List<Commits.Waiter> waiters) {
         for (Commits.Waiter waiter : waiters) {
-            if (rows.getOrDefault(waiter.row, Collections.emptySet()).contains(waiter.queueId)) {
-                waiter.fail("Tidemark rejected the position; the broker's log has the reason");
+            if (has(waiter.row, waiter.queueId)) {
+                waiter.skip();
             } else {
                 waiter.succeed();
             }
@@ -81,6 +87,12 @@ final class SkippedPositions {
             }
             count += after.size() - before.size();
             rows.compute(row.key(), (name, old) -> after.isEmpty() ? null : after);
+        }
+        if (!rows.isEmpty()) {
+            notices.raise(
+                    Notice.SKIPPED_POSITIONS,
+                    "positions=" + count + " example="
+                            + rows.keySet().iterator().next());
         }
     }
 

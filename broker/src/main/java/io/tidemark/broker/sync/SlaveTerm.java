@@ -76,7 +76,7 @@ final class SlaveTerm implements Term {
     SlaveTerm(Context context) {
         this.context = context;
         this.tidemark = context.connect();
-        this.skipped = new SkippedPositions(context.logger);
+        this.skipped = new SkippedPositions(context.logger, context.notices);
         this.served = new ServedOffsets(context);
         this.copies = new MasterCopies(context);
         this.checkedNanos = context.nanos();
@@ -269,7 +269,9 @@ final class SlaveTerm implements Term {
         // Tidemark ignores a smaller offset and a held position without a rejection, so the result is read back.
         for (Commits.Waiter waiter : waiters) {
             Long own = context.ownOffset(waiter.row, waiter.queueId);
-            if (own != null && own.equals(storedRow(waiter.row).get(waiter.queueId))) {
+            if (skipped.has(waiter.row, waiter.queueId)) {
+                waiter.skip();
+            } else if (own != null && own.equals(storedRow(waiter.row).get(waiter.queueId))) {
                 waiter.succeed();
             } else {
                 waiter.fail("this broker is a slave, and can only move a position forward that is not held");

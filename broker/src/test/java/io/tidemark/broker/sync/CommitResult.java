@@ -13,4 +13,9 @@ final class CommitResult implements CommitListener {
     public void notDurable(String reason) {
         text = reason;
     }
+
+    @Override
+    public void notStorable() {
+        text = "not storable";
+    }
 }

@@ -96,7 +96,8 @@ class PublishingTest extends TermFixture {
         broker.commit(ROW, 0, 200);
         master.run(2);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(200);
-        assertThat(result.text).contains("rejected");
+        assertThat(result.text).isEqualTo("not storable");
+        assertThat(tidemark.notices).containsExactly("skipped-positions");
         assertThat(master.term.status().skipped).isEqualTo(2);
         assertThat(log.lines).anyMatch(line -> line.contains(OTHER) && line.contains("the table is full"));
 

@@ -205,4 +205,18 @@ class ReplicatorTest {
         assertThat(query(replicator).join()).isEqualTo(result);
         await().until(() -> strict || query(replicator).isDone());
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aGroupThatTidemarkCannotStoreNeverWaitsForIt(boolean onSlave) {
+        tidemark.down = !onSlave;
+        broker.role = onSlave ? Role.SLAVE : Role.master(0);
+        Replicator replicator = start(50, false);
+        awaitState(replicator, onSlave ? "SLAVE" : "DETACHED");
+        CommitResult result = new CommitResult();
+
+        replicator.committed("orders@billing.v2", 0, result);
+
+        assertThat(result.text).isEqualTo("not storable");
+    }
 }
