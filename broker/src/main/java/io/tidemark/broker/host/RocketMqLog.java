@@ -46,6 +46,7 @@ final class RocketMqLog implements MessageLog {
     private final @Nullable Object replication;
 
     private final ReflectiveAccess.@Nullable Call epochEntries;
+    private final ReflectiveAccess.@Nullable Call wakeReplication;
     private final AtomicInteger slaves;
     private final AtomicLong slavePosition;
     private long nextFlushNanos = System.nanoTime();
@@ -64,6 +65,9 @@ final class RocketMqLog implements MessageLog {
         files = (MappedFileQueue) ReflectiveAccess.field(store.getCommitLog(), "mappedFileQueue");
         replication = ReflectiveAccess.getIfPresent(store, "getHaService");
         epochEntries = replication == null ? null : ReflectiveAccess.optionalMethod(replication, "getEpochEntries");
+        wakeReplication = replication == null
+                ? null
+                : ReflectiveAccess.method(ReflectiveAccess.get(replication, "getWaitNotifyObject"), "wakeupAll");
         slaves = replication == null
                 ? new AtomicInteger()
                 : (AtomicInteger) ReflectiveAccess.get(replication, "getConnectionCount");
@@ -127,8 +131,20 @@ final class RocketMqLog implements MessageLog {
         return Math.min(slavePosition.get(), epochEntries == null ? end() : Math.max(0, store.getConfirmOffset()));
     }
 
+    /** An asynchronous master sends only every 100 ms. A slave would then have a whole round more than Tidemark's offsets cover. */
+    @Override
+    public void replicate() {
+        if (wakeReplication != null) {
+            wakeReplication.invoke();
+        }
+    }
+
     @Override
     public boolean isFlushed(long position) {
+        if (config.isEnableDLegerCommitLog()) {
+            // A member that loses its tail gets it back from the majority before it can lead.
+            return true;
+        }
         if (files.getFlushedWhere() < position && config.getFlushDiskType() == FlushDiskType.ASYNC_FLUSH) {
             flushIfDue();
         }

@@ -1,25 +1,45 @@
 package io.tidemark.broker.sync;
 
 import java.util.concurrent.TimeUnit;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the log is safe up to a position: when a replica has it or, without a replica that keeps up, when it is on
- * disk. An offset that is sent earlier would be of no use, because the next master's log might lack its {@link Checkpoint}.
- * Not thread-safe.
+ * Decides when the log is safe up to a position: when it is on this broker's disk, and a replica that keeps up has it too. Either
+ * broker can be the next master, and needs the {@link Checkpoint} to take the offsets. Not thread-safe.
  */
 final class HoldBack {
-    /** How long to wait for a replica. Shorter than the timeout of a synchronous commit. */
-    private static final long REPLICA_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(2_000);
+    /** How long to wait for a replica. A synchronous commit must still have time to become durable. */
+    private static final long REPLICA_WAIT_NANOS = Commits.TIMEOUT_NANOS * 4 / 5;
 
-    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    /** A stalled replica counts again once it gets a position this quickly. */
+    private static final long RECOVERED_NANOS = REPLICA_WAIT_NANOS / 2;
+
+    /** Several times the 5 s that a healthy slave can take for its first report. */
+    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private enum Replica {
+        /** There is no replica, or it has all that it was asked for. */
+        CURRENT,
+        /** Offsets wait for the replica. */
+        AWAITED,
+        /** The replica has taken too long, and offsets are sent without it. */
+        STALLED
+    }
 
     private final Context context;
     private long safePosition;
+
     /** The highest position, up to {@link #safePosition}, that a replica is known to have had. */
     private long replicatedPosition;
-    /** Since when the replica has lacked what was asked for; null while it keeps up. */
-    private @Nullable Long behindNanos;
+
+    private Replica replica = Replica.CURRENT;
+
+    /** When the replica was last {@link Replica#CURRENT}. */
+    private long currentNanos;
+
+    /** A position that the replica lacks, and since when. Under traffic, it never has the newest one. */
+    private long probePosition;
+
+    private long probeNanos;
 
     HoldBack(Context context) {
         this.context = context;
@@ -37,20 +57,13 @@ final class HoldBack {
     /** May flush the log, so it can block on the disk. */
     boolean isSafe(long position) {
         long replicated = context.log.replicatedEnd();
-        boolean hasReplica = context.log.hasReplica();
-        // After a stall, the replica has caught up once it has all that was sent without it.
-        boolean caughtUp = replicated >= position || (replicated >= safePosition && safePosition > replicatedPosition);
-        if (!hasReplica || caughtUp) {
-            behindNanos = null;
-        }
-        boolean isReplicated = hasReplica && replicated >= position;
-        boolean waitsForReplica = hasReplica && !isReplicated && !isStalled(replicated);
-        boolean safe = position <= safePosition || isReplicated || (!waitsForReplica && isLocallySafe(position));
-        if (safe) {
-            safePosition = Math.max(safePosition, position);
+        followReplica(position, replicated);
+        // The flush comes first, so that it runs while the replica receives.
+        if (position > safePosition && isLocallySafe(position) && replica != Replica.AWAITED) {
+            safePosition = position;
         }
         replicatedPosition = Math.max(replicatedPosition, Math.min(replicated, safePosition));
-        return safe;
+        return position <= safePosition;
     }
 
     /** An observer may not flush the log. If a power cut takes its checkpoint, the next master keeps its own offsets. */
@@ -58,14 +71,29 @@ final class HoldBack {
         return context.observes ? context.log.end() >= position : context.log.isFlushed(position);
     }
 
-    private boolean isStalled(long replicated) {
-        long now = context.nanos();
-        if (behindNanos == null) {
-            behindNanos = now;
+    private void followReplica(long position, long replicated) {
+        if (replicated >= position || !context.log.hasReplica()) {
+            replica = Replica.CURRENT;
+            return;
         }
-        if (now - behindNanos >= NOTICE_NANOS) {
+        long now = context.nanos();
+        boolean hasProbe = replicated >= probePosition;
+        boolean keepsUp = replica == Replica.CURRENT || (hasProbe && now - probeNanos <= RECOVERED_NANOS);
+        if (keepsUp || hasProbe) {
+            probePosition = position;
+            probeNanos = now;
+        }
+        if (keepsUp) {
+            replica = Replica.AWAITED;
+            currentNanos = now;
+            if (!context.observes) {
+                context.log.replicate();
+            }
+        } else if (now - currentNanos >= REPLICA_WAIT_NANOS) {
+            replica = Replica.STALLED;
+        }
+        if (now - currentNanos >= NOTICE_NANOS) {
             context.notices.raise(Notice.STALLED_SLAVE, "behindBytes=" + (context.log.writtenEnd() - replicated));
         }
-        return now - behindNanos >= REPLICA_WAIT_NANOS;
     }
 }

@@ -17,6 +17,9 @@ public interface MessageLog {
     /** Returns the log position up to which a replica has the log, or had it when it was last connected. */
     long replicatedEnd();
 
+    /** Makes a log that replicates on a timer send its new messages now. Does not block. */
+    default void replicate() {}
+
     /** Whether the log up to a position is on disk. May flush the log, so it can block on the disk. */
     boolean isFlushed(long position);
 

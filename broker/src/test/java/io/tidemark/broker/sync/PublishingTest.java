@@ -68,6 +68,8 @@ class PublishingTest extends TermFixture {
 
         master.run(6);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(200);
+        assertThat(tidemark.notices).as("a joining slave may take this long").isEmpty();
+        master.run(26);
         assertThat(tidemark.notices).containsExactly("stalled-slave");
 
         broker.replicatedEnd = broker.end;
@@ -241,5 +243,32 @@ class PublishingTest extends TermFixture {
         CommitResult result = master.commitAndWait(ROW, 102);
         master.stepAfter(1);
         assertThat(result.text).isEqualTo("durable");
+    }
+
+    @Test
+    void anOffsetWaitsForTheMastersDiskEvenIfTheSlaveHasTheLog() {
+        broker.hasReplica = true;
+        broker.safe = broker.end;
+        broker.end = 1_010;
+        broker.replicatedEnd = broker.end;
+        broker.commit(ROW, 0, 200);
+
+        master.run(2);
+
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
+    }
+
+    @Test
+    void aDistantSlaveCountsAgainAfterOnePause() {
+        broker.hasReplica = true;
+        for (int step = 0; step < 400; step++) {
+            broker.end++;
+            boolean paused = step < 120;
+            broker.replicatedEnd = paused ? 1_000 : broker.end - 10;
+            broker.commit(ROW, 0, broker.end);
+            master.stepAfter(25);
+        }
+
+        assertThat(tidemark.offset(ROW, 0)).isBetween(broker.replicatedEnd - 20, broker.replicatedEnd);
     }
 }
