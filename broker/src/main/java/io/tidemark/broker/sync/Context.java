@@ -32,7 +32,7 @@ final class Context {
 
     final TouchedPositions touched = new TouchedPositions();
     private final Supplier<Tidemark> connections;
-    /** Whether the broker loaded no offsets, and not because an operator gave it an empty file. */
+    /** Whether the broker loaded no offsets. A start that fails early leaves such a file, so it is no operator's edit. */
     private final boolean startedBlank;
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
@@ -57,7 +57,7 @@ final class Context {
         this.attachTimeoutNanos = TimeUnit.MILLISECONDS.toNanos(attachTimeoutMillis);
         this.delivery = new DelayedDelivery(broker.delayLevels(), !observes, logger);
         this.connections = connections;
-        this.startedBlank = !hasOffsets() && !store.loadedUnknownFile();
+        this.startedBlank = !hasOffsets() && !store.hasOnlyDelaysReplaced();
     }
 
     /** Trusts a loaded table that names no store, if it is empty or a plug-in without lineages has saved it. */

@@ -350,7 +350,6 @@ public final class Replicator {
             for (Term old = ended.poll(); old != null; old = ended.poll()) {
                 old.finish(false);
             }
-            recordSave();
             long pauseMillis =
                     current == null ? stepWithoutRole() : current.equals(term) ? current.step() : POLL_MILLIS;
             stepFailed = false;

@@ -7,13 +7,20 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * The threads of a {@link Replicator}. The thread {@code tidemark-sync} may wait for Tidemark or the disk. The thread {@code
- * tidemark-timer} never waits, so role changes and timeouts are on time during an outage. Thread-safe.
+ * The threads of a {@link Replicator}. The thread {@code tidemark-sync} may wait for Tidemark or the disk, and {@code
+ * tidemark-store} only for the disk. The thread {@code tidemark-timer} never waits, so role changes and timeouts are on time
+ * during an outage. Thread-safe.
  */
 public final class ReplicatorThreads implements AutoCloseable {
     private static final long POLL_MILLIS = 10;
     private static final long FLUSH_MILLIS = 2_000;
-    /** How long a stopping broker may take to write its offset file for the last time. */
+    /** How long saves are recorded after a stop. Only the JVM of a broker container lives that long. */
+    private static final long RECORDING_MILLIS = 30 * 60_000;
+
+    /** The name of the thread in which a broker or a broker container stops when the JVM ends. */
+    private static final String BROKERS_HOOK = "ShutdownHook";
+
+    /** How long a stopping broker may take to write its offset file, if {@link #BROKERS_HOOK} does not show its progress. */
     private static final long LAST_SAVE_MILLIS = 15_000;
 
     private final Replicator replicator;
@@ -22,6 +29,7 @@ public final class ReplicatorThreads implements AutoCloseable {
     /** Must never be interrupted, because that would close the broker's files that it flushes. */
     private final Thread sync = new Thread(this::runSync, "tidemark-sync");
 
+    private final Thread store = new Thread(this::runStore, "tidemark-store");
     private final CountDownLatch finished = new CountDownLatch(1);
     private final CountDownLatch lastSave = new CountDownLatch(1);
 
@@ -32,7 +40,7 @@ public final class ReplicatorThreads implements AutoCloseable {
 
     /** Starts the threads. They do nothing until the broker has started, and end when it stops. */
     public void start() {
-        for (Thread thread : Arrays.asList(timer, sync)) {
+        for (Thread thread : Arrays.asList(timer, sync, store)) {
             thread.setDaemon(true);
             thread.setUncaughtExceptionHandler((dead, cause) -> logger.error(dead.getName() + " failed", cause));
             thread.start();
@@ -48,16 +56,25 @@ public final class ReplicatorThreads implements AutoCloseable {
         try {
             repeat(replicator::step);
             replicator.finish();
+        } finally {
             finished.countDown();
-            // A file that the plug-in has not seen the broker write counts as replaced at the next start.
-            for (long waited = 0; waited < LAST_SAVE_MILLIS; waited += POLL_MILLIS) {
-                if (replicator.recordSave() || !replicator.expectsLastSave()) {
+        }
+    }
+
+    /** A file that the plug-in has not seen the broker write counts as replaced at the next start. */
+    private void runStore() {
+        try {
+            repeat(() -> {
+                replicator.recordSave();
+                return POLL_MILLIS;
+            });
+            for (long waited = 0; waited < RECORDING_MILLIS && replicator.expectsLastSave(); waited += POLL_MILLIS) {
+                if (replicator.recordSave()) {
                     lastSave.countDown();
                 }
                 pause(POLL_MILLIS);
             }
         } finally {
-            finished.countDown();
             lastSave.countDown();
         }
     }
@@ -84,7 +101,7 @@ public final class ReplicatorThreads implements AutoCloseable {
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
     }
 
-    /** Stops replicating. Waits briefly for the remaining changes to be sent, and for the broker's last save. */
+    /** Stops replicating. Waits briefly for the remaining changes to be sent, and then for the broker's last save. */
     @Override
     public void close() {
         replicator.stop();
@@ -93,7 +110,14 @@ public final class ReplicatorThreads implements AutoCloseable {
             if (!finished.await(FLUSH_MILLIS, TimeUnit.MILLISECONDS)) {
                 replicator.abort();
             }
-            if (!lastSave.await(LAST_SAVE_MILLIS, TimeUnit.MILLISECONDS)) {
+            boolean saved = lastSave.await(LAST_SAVE_MILLIS, TimeUnit.MILLISECONDS);
+            // The JVM waits for that thread anyway. A graceful stop takes over a minute, and saves many times.
+            for (Thread thread : Thread.getAllStackTraces().keySet()) {
+                if (thread.getName().equals(BROKERS_HOOK)) {
+                    thread.join();
+                }
+            }
+            if (!replicator.recordSave() && !saved && lastSave.getCount() > 0) {
                 logger.info("the broker has not written its offset file; the next start may keep its own offsets");
             }
         } catch (InterruptedException e) {

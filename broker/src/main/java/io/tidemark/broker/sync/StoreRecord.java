@@ -36,7 +36,7 @@ final class StoreRecord {
     private final LongSupplier newId;
     private final PluginLog logger;
     private final Source source;
-    private boolean loadedUnknownDelays;
+    private boolean onlyDelaysReplaced;
 
     /** Whether the delay file was replaced, and Tidemark may still have the offsets from before. */
     private volatile boolean doubtsDelays;
@@ -101,10 +101,10 @@ final class StoreRecord {
             savedMark = Long.parseLong(record.group(3));
             offsetFile.set(Long.parseLong(record.group(4)), Long.parseLong(record.group(5)));
             delayFile.set(Long.parseLong(record.group(6)), Long.parseLong(record.group(7)));
-            loadedUnknownDelays = !delayFile.includeLoaded();
-            doubtsDelays = loadedUnknownDelays;
+            doubtsDelays = !delayFile.includeLoaded();
+            onlyDelaysReplaced = doubtsDelays && offsetFile.includeLoaded();
             topicDeletedPosition = Math.min(Long.parseLong(record.group(8)), logEnd);
-            boolean saved = offsetFile.includeLoaded() && !loadedUnknownDelays && loadedMark >= savedMark;
+            boolean saved = offsetFile.includeLoaded() && !doubtsDelays && loadedMark >= savedMark;
             source = saved ? Source.RECORDED : Source.UNKNOWN;
         } else {
             boolean unversioned = files.record().startsWith(UNVERSIONED) && files.recordFollowsLastStart();
@@ -122,12 +122,9 @@ final class StoreRecord {
         return source;
     }
 
-    /** Whether the broker loaded a file of offsets that it had not saved itself. */
-    boolean loadedUnknownFile() {
-        return loadedUnknownDelays
-                || (source == Source.UNKNOWN
-                        && files.hasOffsetFile()
-                        && files.offsetFile().loadedDigest() != SavedFile.MISSING);
+    /** Whether the delay file was replaced on its own. A start that fails rewrites both files. */
+    boolean hasOnlyDelaysReplaced() {
+        return onlyDelaysReplaced;
     }
 
     long id() {

@@ -146,10 +146,12 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         }
         if (plugin != null) {
             plugin.tick();
+            plugin.recordSave();
             for (int steps = 0; steps < STEPS_MAX && nextStepMillis <= world.millis; steps++) {
                 long pauseMillis = plugin.step();
                 nextStepMillis = Math.max(nextStepMillis, world.millis) + pauseMillis;
             }
+            plugin.recordSave();
             if (world.setup.bug() == Setup.Bug.CLAMP_SAVED && isMaster()) {
                 Position.GROUPS.forEach(group -> plugin.beforePop(RowNames.of(Position.TOPIC, group)));
             }

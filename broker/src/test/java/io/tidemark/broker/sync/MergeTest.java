@@ -424,4 +424,14 @@ class MergeTest extends TermFixture {
         start(broker);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(800);
     }
+
+    @Test
+    void theEmptyFileOfAFailedStartIsALossAndNoEdit() {
+        FakeBroker restarted = new FakeBroker();
+        restarted.record = first.broker.record;
+        restarted.fileDigest = 2;
+
+        assertThat(start(restarted).query()).isEqualTo(100);
+        assertThat(tidemark.notices).isEmpty();
+    }
 }

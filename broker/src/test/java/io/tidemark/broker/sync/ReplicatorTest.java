@@ -219,4 +219,19 @@ class ReplicatorTest {
 
         assertThat(result.text).isEqualTo("not storable");
     }
+
+    @Test
+    void savesAreRecordedWhileTidemarkHangs() {
+        awaitState(start(60_000, false), "ATTACHED");
+
+        synchronized (tidemark) {
+            broker.commit(ROW, 0, 7);
+            await().until(() -> Thread.getAllStackTraces().keySet().stream()
+                    .anyMatch(thread ->
+                            thread.getName().equals("tidemark-sync") && thread.getState() == Thread.State.BLOCKED));
+            broker.saves = true;
+
+            await().until(() -> broker.record.contains(" file=1 "));
+        }
+    }
 }
