@@ -11,6 +11,7 @@ import io.tidemark.broker.sync.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.AdminCommand.Kind;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
@@ -196,14 +198,15 @@ final class AdminHooks {
     @Nullable
     RemotingCommand deleteGroup(Exchange exchange) throws Exception {
         String group = exchange.field("groupName");
-        RemotingCommand response = delete(
-                exchange,
-                Kind.DELETE,
-                group,
-                "group deleted at the broker",
-                row -> RowNames.group(row).equals(group),
-                Exchange::process);
-        replicator.deleted();
+        Predicate<String> ofGroup = row -> RowNames.group(row).equals(group);
+        Set<String> deleted = rows(ofGroup).collect(Collectors.toCollection(HashSet::new));
+        RemotingCommand response =
+                delete(exchange, Kind.DELETE, group, "group deleted at the broker", ofGroup, Exchange::process);
+        deleted.removeIf(offsets.rows()::containsKey);
+        if (!deleted.isEmpty()
+                || (Exchange.succeeded(response) && Boolean.parseBoolean(exchange.field("cleanOffset")))) {
+            replicator.deletedGroup(group, deleted);
+        }
         return response;
     }
 
@@ -223,7 +226,7 @@ final class AdminHooks {
                     return stock;
                 });
         if (Exchange.succeeded(response)) {
-            replicator.deletedTopic();
+            replicator.deletedTopic(topic);
         }
         return response;
     }

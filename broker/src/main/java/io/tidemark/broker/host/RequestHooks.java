@@ -167,12 +167,16 @@ final class RequestHooks {
         if (!byTool) {
             lag.requested(row, queueId, exchange.connection.channel());
         }
+        boolean movedBack = offset(row, queueId) < before;
         if (exchange.request.isOnewayRPC()) {
+            if (movedBack) {
+                replicator.movedBack(row);
+            }
             replicator.committed(row, queueId, null);
             return response;
         }
         resets.afterSynchronousCommit(row, queueId);
-        boolean movedBack = offset(row, queueId) < before;
+
         boolean byAdmin = byTool
                 && (movedBack || AdminSession.of(exchange.connection.channel()).isPrepared());
         if (movedBack || byAdmin) {

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.DefaultMessageStore;
@@ -36,6 +37,7 @@ final class RocketMqLog implements MessageLog {
 
     private final MessageStoreConfig config;
     private final boolean restartsQueues;
+    private final Predicate<String> topics;
     /** Returns the mapping of a static topic, or null for any other. Null before 5.0. */
     private final ReflectiveAccess.@Nullable Call staticTopicMapping;
 
@@ -53,6 +55,7 @@ final class RocketMqLog implements MessageLog {
 
     RocketMqLog(BrokerController controller, RocketMqVersion version) {
         restartsQueues = version.restartsQueues();
+        topics = topic -> controller.getTopicConfigManager().selectTopicConfig(topic) != null;
         Object mappings = ReflectiveAccess.getIfPresent(controller, "getTopicQueueMappingManager");
         staticTopicMapping =
                 mappings == null ? null : ReflectiveAccess.method(mappings, "getTopicQueueMapping", String.class);
@@ -190,6 +193,11 @@ final class RocketMqLog implements MessageLog {
         } finally {
             bytes.release();
         }
+    }
+
+    @Override
+    public boolean hasTopic(String topic) {
+        return topics.test(topic);
     }
 
     @Override

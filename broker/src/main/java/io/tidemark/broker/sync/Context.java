@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import java.util.Collection;
@@ -31,6 +32,7 @@ final class Context {
     final long attachTimeoutNanos;
 
     final TouchedPositions touched = new TouchedPositions();
+    final RetainedRows retained = new RetainedRows();
     private final Supplier<Tidemark> connections;
     /** Whether the broker loaded no offsets. A start that fails early leaves such a file, so it is no operator's edit. */
     private final boolean startedBlank;
@@ -47,7 +49,7 @@ final class Context {
         this.offsets = broker.offsets();
         this.log = broker.log();
         this.environment = environment;
-        this.mark = new TableMark(offsets, environment::wallMillis);
+        this.mark = new TableMark(offsets, environment);
         this.store = new StoreRecord(broker.files(), this::newId, mark.read().version.mark, log.end(), logger);
         this.notices = new Notices(logger, environment::nanos);
         this.adminChanges = new AdminChanges(logger, environment::nanos);
@@ -82,6 +84,14 @@ final class Context {
         if (!resets.isEmpty()) {
             adminChanges.overrule(resets);
         }
+    }
+
+    /**
+     * @param own the table's row when the broker got its role
+     * @param cut the end of the log at that time
+     */
+    Evidence evidence(Claim claim, TableState own, long cut) {
+        return new Evidence(broker, store, claim, own, mark.read().merged, cut);
     }
 
     /** Returns a new connection, which opens on first use. */

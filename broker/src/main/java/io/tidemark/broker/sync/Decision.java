@@ -3,13 +3,13 @@ package io.tidemark.broker.sync;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker does with the offsets that Tidemark has for it. {@link #of} is the whole rule: the broker takes an offset
- * only with proof that it refers to this broker's log and is later than the broker's own.
+ * What a broker does with an offset that Tidemark has for it. The broker takes an offset only with proof that it refers to this
+ * broker's log and is later than the broker's own. {@link Evidence} collects the inputs of these pure functions.
  */
 enum Decision {
     /** Takes Tidemark's offsets and deletes. */
     LOAD,
-    /** Takes the higher offset of each position. Neither copy has a reset that the other lacks. */
+    /** Takes the higher offset of each position. The broker has no reset that Tidemark lacks. */
     HIGHER,
     /** Takes only the positions that the broker lacks. */
     FILL,
@@ -39,22 +39,45 @@ enum Decision {
         NEWER,
         /** Tidemark's offsets do not descend from the table, nor is the table known to descend from them. */
         DIVERGED,
+        /** Tidemark's offsets depend on POP records that only another store has. */
+        LACKS_POP_RECORDS,
         /** The table was put back, edited, or written by a broker without the plug-in. */
         REPLACED
     }
 
+    /** How the resets and deletes of one row compare. */
+    enum Resets {
+        /** Both copies have the same {@linkplain Stamps stamp}. */
+        SAME,
+        /** Tidemark has all that the broker has, and perhaps later ones. */
+        INCLUDED,
+        /** The broker may have one that Tidemark lacks. */
+        UNKNOWN
+    }
+
     /** @param merged whether the table has been merged with Tidemark's copy before */
-    static Decision of(Log log, Table table, boolean merged) {
+    static Decision of(Log log, Table table, Resets resets, boolean merged) {
         if (log == Log.UNCLAIMED) {
             return merged ? KEEP : FILL;
         }
-        if (log != Log.OTHER && table == Table.LOST) {
-            return FILL;
+        if (log == Log.OTHER || table == Table.LACKS_POP_RECORDS || table == Table.REPLACED) {
+            return KEEP;
         }
-        if (log == Log.SAME && table == Table.OLDER) {
-            return LOAD;
+        if (log == Log.SAME && resets != Resets.UNKNOWN) {
+            return resets == Resets.INCLUDED && table == Table.OLDER ? LOAD : HIGHER;
         }
-        return log == Log.SAME && table == Table.EQUAL ? HIGHER : KEEP;
+        return table == Table.LOST ? FILL : KEEP;
+    }
+
+    /**
+     * Whether the broker follows the resets and deletes that wait in Tidemark for a row. They must be meant for this log and table. A
+     * replaced table may be months later than they are, as after a run without the plug-in.
+     */
+    static boolean acceptsChanges(Log log, Table table, Resets resets) {
+        if (table == Table.REPLACED) {
+            return log == Log.UNCLAIMED;
+        }
+        return log != Log.OTHER && (table != Table.DIVERGED || resets != Resets.UNKNOWN);
     }
 
     /** Whether Tidemark's offset replaces the broker's own, which is null if the broker lacks the position. */

@@ -2,89 +2,84 @@ package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Claim;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Compares a broker's log and table with the {@link Lineage} of Tidemark's offsets. Immutable.
- *
- * <p>There is no lineage if the nodes or the previous master are of a release without lineages. The length of the log and the
- * size of the mark then stand in for it, as they do in that release.
- */
+/** Compares a broker's log and table with the {@link Lineage} of Tidemark's offsets, for a {@link Decision}. Immutable. */
 final class Evidence {
     final Decision.Log log;
     final Decision.Table table;
+
+    /** The decision for the rows whose stamps differ. */
     final Decision decision;
 
-    /** What the broker does: the decision, or {@link Decision#KEEP} if it only observes. */
-    final Decision action;
     /** The log position up to which the broker's log is known to be the log of Tidemark's offsets. */
     final long provenPosition;
+
     /** The lineage, without the checkpoints that the broker's log lacks. */
     final Lineage lineage;
 
-    final TableMark.State own;
-
-    private final Claim claim;
+    final TableState own;
+    final Claim claim;
     private final MessageLog messages;
     private final String cluster;
-    private final boolean observes;
-    /** Whether Tidemark's offsets depend on POP records in another store. */
-    private final boolean lacksPopRecords;
+    private final boolean merged;
+
+    /** How the table would relate to Tidemark's offsets if it were trusted. */
+    private final Decision.Table order;
+
+    /** How the resets of the rows compare whose stamps differ. */
+    private final Decision.Resets otherResets;
 
     /**
      * @param own the table's row when the broker got its role
-     * @param cut the end of the log when the broker got its role
+     * @param cut the end of the log at that time
      */
-    Evidence(Context context, Claim claim, TableMark.State own, long cut) {
+    Evidence(Broker broker, StoreRecord store, Claim claim, TableState own, boolean merged, long cut) {
         this.claim = claim;
         this.own = own;
-        this.messages = context.log;
-        this.cluster = Lineage.clusterName(context.broker.cluster());
+        this.merged = merged;
+        this.messages = broker.log();
+        this.cluster = Lineage.clusterName(broker.cluster());
+        boolean lacksPopRecords;
+        boolean included;
         if (hasLineage()) {
             Lineage stored = Lineage.parse(claim.lineage);
             List<Checkpoint> proven = new ArrayList<>(stored.checkpoints);
-            while (!proven.isEmpty() && !proven.get(0).isIn(context.log, cut)) {
+            while (!proven.isEmpty() && !proven.get(0).isIn(messages, cut)) {
                 proven.remove(0);
             }
             lineage = stored.withCheckpoints(proven);
             provenPosition = proven.isEmpty() ? 0 : proven.get(0).position;
             boolean complete = !proven.isEmpty() && proven.size() == stored.checkpoints.size();
             log = complete ? Decision.Log.SAME : provenPosition > 0 ? Decision.Log.SHORT : Decision.Log.OTHER;
-            lacksPopRecords = stored.localPopRecords && stored.store != context.store.id();
+            lacksPopRecords = stored.localPopRecords && stored.store != store.id();
+            order = order(own, lineage);
+            included = own.version.mark != 0 && lineage.markOn(own.version.branch) >= Math.max(1, own.resetMark);
         } else {
-            lineage = Lineage.EMPTY.withVersions(
-                    Collections.singletonList(new Version(Version.UNKNOWN_BRANCH, claim.mark)));
-            provenPosition = claim.mark == 0 ? cut : Math.min(cut, claim.logPosition);
-            log = compareLengths(claim, cut);
-            lacksPopRecords = context.broker.hasLocalPopRecords() && context.broker.isReplica();
+            lineage = WithoutLineage.lineage(claim);
+            provenPosition = WithoutLineage.provenPosition(claim, cut);
+            log = WithoutLineage.log(claim, cut);
+            lacksPopRecords = broker.hasLocalPopRecords() && broker.isReplica();
+            order = WithoutLineage.order(claim, own);
+            included = order == Decision.Table.OLDER || order == Decision.Table.EQUAL;
         }
-        boolean trusted = own.store == context.store.id() && !context.store.isOlderThan(lineage);
-        table = !trusted ? Decision.Table.REPLACED : lacksPopRecords ? Decision.Table.DIVERGED : order();
-        decision = Decision.of(log, table, context.mark.read().merged);
-        observes = context.observes;
-        action = observes ? Decision.KEEP : decision;
+        boolean trusted = own.store == store.id() && !store.isOlderThan(lineage);
+        table = !trusted ? Decision.Table.REPLACED : lacksPopRecords ? Decision.Table.LACKS_POP_RECORDS : order;
+        otherResets = included ? Decision.Resets.INCLUDED : Decision.Resets.UNKNOWN;
+        decision = Decision.of(log, table, otherResets, merged);
     }
 
-    private static Decision.Log compareLengths(Claim claim, long cut) {
-        if (claim.mark == 0) {
-            return Decision.Log.UNCLAIMED;
-        }
-        if ((claim.logPosition == 0) != (cut == 0)) {
-            return Decision.Log.OTHER;
-        }
-        return claim.logPosition <= cut ? Decision.Log.SAME : Decision.Log.SHORT;
-    }
-
-    private Decision.Table order() {
-        int at = hasLineage() ? lineage.indexOf(own.version.branch) : own.isDetached() ? -1 : 0;
-        long ahead =
-                at < 0 || own.version.mark == 0 ? Long.MAX_VALUE : own.version.mark - lineage.versions.get(at).mark;
-        if (ahead <= TableMark.LAST_STEP) {
-            return ahead < 0 && !(own.isChangedOnSlave() && hasLineage()) ? Decision.Table.OLDER : Decision.Table.EQUAL;
+    private static Decision.Table order(TableState own, Lineage lineage) {
+        int at = lineage.indexOf(own.version.branch);
+        long ahead = own.version.mark - lineage.markOn(own.version.branch);
+        if (at >= 0 && own.version.mark != 0 && ahead <= TableMark.LAST_STEP) {
+            return ahead < 0 && !own.isChangedOnSlave() ? Decision.Table.OLDER : Decision.Table.EQUAL;
         }
         if (own.isLost()) {
             return Decision.Table.LOST;
@@ -96,21 +91,35 @@ final class Evidence {
         return !claim.lineage.isEmpty();
     }
 
+    boolean isTrusted() {
+        return table != Decision.Table.REPLACED;
+    }
+
     /** Whether the offsets belong to a broker of the same name in another RocketMQ cluster. */
     boolean isOfOtherCluster() {
         return provenPosition == 0 && !lineage.cluster.isEmpty() && !lineage.cluster.equals(cluster);
     }
 
+    Decision.Resets resets(String row) {
+        return own.stamps.agree(lineage.stamps, Stamps.bucket(row)) ? Decision.Resets.SAME : otherResets;
+    }
+
+    Decision decide(String row) {
+        return Decision.of(log, table, resets(row), merged);
+    }
+
+    boolean acceptsChanges(String row) {
+        return Decision.acceptsChanges(log, table, resets(row));
+    }
+
     /**
-     * Returns the offset that replaces the broker's own, or null if the broker keeps its own.
+     * Returns Tidemark's offset as far as this log proves it, or null.
      *
      * @param dependency a log position that the offset may depend on although the lineage does not say so, or 0
      */
     @Nullable
-    Long offsetToTake(String row, int queueId, @Nullable Long ownOffset, long stored, long dependency) {
-        if (!decision.takes(ownOffset, stored)) {
-            return null;
-        }
+    Long provenOffset(String row, int queueId, long stored, long dependency) {
+        Invariant.PROVEN_LOG.check(log != Decision.Log.OTHER);
         String topic = RowNames.topic(row);
         boolean isShort = log == Decision.Log.SHORT;
         if (messages.contains(
@@ -118,15 +127,13 @@ final class Evidence {
             return stored;
         }
         // On a complete log, an offset beyond its queue belongs to a topic that has been deleted and created again.
-        return isShort && ownOffset == null ? messages.clamp(topic, queueId, stored, provenPosition) : null;
+        return isShort ? messages.clamp(topic, queueId, stored, provenPosition) : null;
     }
 
-    /** Returns Tidemark's delay offsets as far as they are proven. They only move forward, so the higher one is later. */
+    /** Returns Tidemark's delay offsets as far as they are proven. Only a replaced file moves them back, so the higher one is later. */
     DelayOffsets delaysToTake() {
         Map<Integer, Long> taken = new HashMap<>();
-        // A table that is ahead on Tidemark's own branch was saved just before a crash. The delay file is still older.
-        boolean justSaved = table == Decision.Table.NEWER && lineage.indexOf(own.version.branch) == 0;
-        if (log == Decision.Log.SAME && (decision != Decision.KEEP || justSaved)) {
+        if (log == Decision.Log.SAME && isTrusted()) {
             lineage.delays.byLevel.forEach((level, offset) -> {
                 if (messages.contains(DelayLevels.TOPIC, level - 1, offset, provenPosition)) {
                     taken.put(level, messages.resumeAt(DelayLevels.TOPIC, level - 1, offset, provenPosition));
@@ -136,79 +143,58 @@ final class Evidence {
         return new DelayOffsets(taken);
     }
 
-    /** Whether the table has the mark of Tidemark's offsets themselves, so that a higher offset in it is later progress. */
-    boolean isTiedWithLatest() {
-        return table == Decision.Table.EQUAL && !own.isChangedOnSlave() && lineage.indexOf(own.version.branch) <= 0;
+    /** Whether the table's version is that of Tidemark's offsets, or a later one of their branch. */
+    boolean isUpToDate() {
+        boolean sameBranch = !hasLineage() || lineage.indexOf(own.version.branch) == 0;
+        return sameBranch
+                && (order == Decision.Table.NEWER
+                        || (table == Decision.Table.EQUAL && own.version.mark >= lineage.latest().mark));
     }
 
-    /** Whether the table precedes one of the resets that Tidemark holds, as far as that can be shown. */
-    boolean lacksSomeReset() {
-        boolean descends =
-                table == Decision.Table.OLDER || table == Decision.Table.EQUAL || table == Decision.Table.LOST;
+    /** Whether a row may precede the reset that Tidemark holds for it, as far as that can be shown. */
+    boolean mayLackReset(String row) {
         if (log == Decision.Log.UNCLAIMED) {
             return decision == Decision.FILL;
         }
-        return descends && (!hasLineage() || own.seen < lineage.seen);
-    }
-
-    /**
-     * Whether the broker follows the resets and deletes that Tidemark holds. They must be meant for this log and table. A
-     * replaced table may be months later than they are, as after a run without the plug-in.
-     */
-    boolean acceptsChanges() {
-        if (table == Decision.Table.REPLACED && log != Decision.Log.UNCLAIMED) {
-            return false;
-        }
-        return !observes && log != Decision.Log.OTHER && (table != Decision.Table.DIVERGED || lacksPopRecords);
+        boolean precedes = resets(row) == Decision.Resets.INCLUDED
+                || (table == Decision.Table.LOST && resets(row) != Decision.Resets.SAME);
+        return precedes && (!hasLineage() || own.seen < lineage.seen);
     }
 
     /**
      * Returns the versions that the merged table descends from, newest first.
      *
      * @param latest the table's version just before the merge
-     * @param overruled see {@link Merge#hasOverruled}
+     * @param includesStored whether the merged table includes all of Tidemark's offsets
      */
-    List<Version> ancestors(Version latest, boolean overruled) {
+    List<Version> ancestors(Version latest, boolean includesStored) {
         List<Version> ancestors = new ArrayList<>();
-        if (table == Decision.Table.REPLACED || log == Decision.Log.SHORT || log == Decision.Log.OTHER) {
+        if (!isTrusted() || log == Decision.Log.SHORT || log == Decision.Log.OTHER) {
             return ancestors;
         }
-        boolean branched = latest.branch != own.version.branch;
-        if (branched) {
-            ancestors.add(latest);
+        List<Version> candidates = new ArrayList<>(Arrays.asList(latest, own.version));
+        int at = lineage.indexOf(own.version.branch);
+        if (includesStored && log == Decision.Log.SAME) {
+            candidates.removeIf(version -> version.mark <= lineage.markOn(version.branch));
+            candidates.addAll(lineage.versions);
+        } else if (at >= 0) {
+            candidates.addAll(lineage.versions.subList(at + 1, lineage.versions.size()));
         }
-        if (action != Decision.KEEP && log == Decision.Log.SAME && !overruled) {
-            ancestors.addAll(lineage.versions);
-        } else if (own.version.mark != 0) {
-            ancestors.add(branched ? own.version : latest);
-            int at = lineage.indexOf(own.version.branch);
-            if (at >= 0) {
-                ancestors.addAll(lineage.versions.subList(at + 1, lineage.versions.size()));
-            }
-        }
+        Set<Long> branches = new HashSet<>();
+        candidates.stream()
+                .filter(version -> version.mark != 0 && branches.add(version.branch))
+                .forEach(ancestors::add);
         return ancestors;
     }
 
-    /** Returns why the broker declines offsets that Tidemark has, or null if it has overtaken them or only observes. */
-    @Nullable
+    /** Returns why the broker declines offsets that Tidemark has, if it does. */
     Notice objection() {
-        if (observes) {
-            return null;
+        if (log != Decision.Log.SAME) {
+            return log == Decision.Log.SHORT ? Notice.SHORT_LOG : Notice.OTHER_LOG;
         }
-        if (log == Decision.Log.OTHER) {
-            return Notice.OTHER_LOG;
-        }
-        if (log == Decision.Log.SHORT) {
-            return Notice.SHORT_LOG;
-        }
-        // While Tidemark hangs, the plug-in is slow to record saves. Such a table is untrusted, but plainly later.
-        boolean isAhead = order() == Decision.Table.NEWER && (table == Decision.Table.NEWER || !own.isDetached());
-        if (log == Decision.Log.UNCLAIMED || decision != Decision.KEEP || isAhead) {
-            return null;
-        }
-        return table == Decision.Table.REPLACED
+        return !isTrusted()
                 ? Notice.REPLACED_FILE
-                : lacksPopRecords ? Notice.POP_RECORDS : Notice.DIVERGED;
+                : table == Decision.Table.LACKS_POP_RECORDS ? Notice.POP_RECORDS : Notice.DIVERGED;
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -45,12 +47,14 @@ final class IncomingChanges {
      */
     boolean apply(RowPage changes, Map<String, Row> batch) {
         boolean changed = false;
-        boolean reset = false;
+        List<String> reset = new ArrayList<>();
         try {
             for (Row change : changes.rows) {
                 if (RowNames.isReplicated(change.key())) {
                     changed = true;
-                    reset |= Rows.isReset(change);
+                    if (Rows.isReset(change)) {
+                        reset.add(change.key());
+                    }
                     if (context.observes) {
                         decline(change, batch);
                     } else {
@@ -61,9 +65,9 @@ final class IncomingChanges {
             context.overruleAdmins(changes.rows);
         } finally {
             // Even after an internal error, or every retry would move the consumers back again.
-            if (reset) {
+            if (!reset.isEmpty()) {
                 context.mark.setSeen(changes.revision);
-                context.mark.advance();
+                context.mark.renewAndAdvance(Stamps.bucketsOf(reset));
             }
         }
         replacedEarlier = replaced;
@@ -106,6 +110,9 @@ final class IncomingChanges {
                 resets.put(queueId, clamp(name, queueId, change.offset(i)));
                 ownChanges.remove(queueId);
             } else if (!movedHere) {
+                if (own != null && change.offset(i) < own) {
+                    context.mark.renew(name);
+                }
                 context.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
             }
         }

@@ -2,6 +2,7 @@ package io.tidemark.broker.sync;
 
 import java.util.AbstractMap;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +18,8 @@ import java.util.regex.Pattern;
  */
 final class Lineage {
     /** Proves nothing. Stands for text that this plug-in cannot read. */
-    static final Lineage EMPTY =
-            new Lineage("", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), DelayOffsets.NONE);
+    static final Lineage EMPTY = new Lineage(
+            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), DelayOffsets.NONE, Stamps.NONE);
 
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
@@ -26,9 +27,9 @@ final class Lineage {
     private static final int RADIX = Character.MAX_RADIX;
     private static final String NUMBER = "-?[0-9a-z]{1,12}";
     private static final String PAIRS = "((?:" + NUMBER + ":" + NUMBER + ",){0,16})";
-    private static final Pattern TEXT = Pattern.compile(
-            "1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS
-                    + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:" + NUMBER + ",)*+))?(?: .*)?");
+    private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
+            + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:"
+            + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: .*)?");
 
     /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
     final String cluster;
@@ -36,7 +37,7 @@ final class Lineage {
     final long store;
     /** See {@link StoreRecord#saves}. */
     final long saves;
-    /** See {@link TableMark.State#seen}. */
+    /** See {@link TableState#seen}. */
     final long seen;
     /** Whether the offsets also depend on POP records that only the master's store has. */
     final boolean localPopRecords;
@@ -48,6 +49,9 @@ final class Lineage {
     /** The delayed messages whose copies the first checkpoint covers. The text has the lowest levels, as many as fit. */
     final DelayOffsets delays;
 
+    /** The text has them only if they fit after the delay offsets. */
+    final Stamps stamps;
+
     Lineage(
             String cluster,
             long store,
@@ -56,7 +60,9 @@ final class Lineage {
             boolean localPopRecords,
             List<Checkpoint> checkpoints,
             List<Version> versions,
-            DelayOffsets delays) {
+            DelayOffsets delays,
+            Stamps stamps) {
+        this.stamps = stamps;
         this.delays = delays;
         this.cluster = cluster;
         this.store = store;
@@ -68,11 +74,11 @@ final class Lineage {
     }
 
     Lineage withCheckpoints(List<Checkpoint> others) {
-        return new Lineage(cluster, store, saves, seen, localPopRecords, others, versions, delays);
+        return new Lineage(cluster, store, saves, seen, localPopRecords, others, versions, delays, stamps);
     }
 
     Lineage withVersions(List<Version> others) {
-        return new Lineage(cluster, store, saves, seen, localPopRecords, checkpoints, others, delays);
+        return new Lineage(cluster, store, saves, seen, localPopRecords, checkpoints, others, delays, stamps);
     }
 
     /** Returns a cluster's name in printable ASCII without blanks. */
@@ -103,7 +109,15 @@ final class Lineage {
                 fields.group(5).equals("1"),
                 pairs(fields.group(6), Checkpoint::new),
                 pairs(fields.group(7), Version::new),
-                new DelayOffsets(delays));
+                new DelayOffsets(delays),
+                fields.group(9) == null ? Stamps.NONE : parseStamps(fields.group(9)));
+    }
+
+    private static Stamps parseStamps(String text) {
+        long[] stamps = new long[Stamps.BUCKETS];
+        pairs(text, AbstractMap.SimpleEntry::new)
+                .forEach(run -> Arrays.fill(stamps, run.getKey().intValue(), stamps.length, run.getValue()));
+        return new Stamps(bucket -> stamps[bucket]);
     }
 
     private static <T> List<T> pairs(String text, BiFunction<Long, Long, T> pair) {
@@ -134,7 +148,21 @@ final class Lineage {
             text.append(item);
             separator = "";
         }
-        return text.toString();
+        int withoutStamps = text.length();
+        appendStamps(text);
+        return text.substring(0, text.length() > LENGTH_MAX ? withoutStamps : text.length());
+    }
+
+    /** Appends each bucket whose stamp differs from the previous bucket's. */
+    private void appendStamps(StringBuilder text) {
+        String separator = " stamps=";
+        long previous = Stamps.UNKNOWN;
+        for (int bucket = 0; bucket < Stamps.BUCKETS; previous = stamps.of(bucket++)) {
+            if (stamps.of(bucket) != previous) {
+                appendPair(text.append(separator), bucket, stamps.of(bucket)).append(',');
+                separator = "";
+            }
+        }
     }
 
     private static StringBuilder appendPair(StringBuilder text, long first, long second) {
@@ -149,5 +177,16 @@ final class Lineage {
             }
         }
         return -1;
+    }
+
+    /** Returns the version of the offsets. */
+    Version latest() {
+        return versions.isEmpty() ? Version.NONE : versions.get(0);
+    }
+
+    /** Returns the last mark of a branch that the offsets include, or 0. */
+    long markOn(long branch) {
+        int at = indexOf(branch);
+        return at < 0 ? 0 : versions.get(at).mark;
     }
 }

@@ -29,6 +29,9 @@ final class LineageWriter {
     /** Whether all of Tidemark's offsets refer to this broker's log. */
     private boolean ownsAll;
 
+    /** The stamps of the last write. */
+    private Stamps stamps;
+
     private String durable;
     private long durableMark;
     private long marks;
@@ -41,10 +44,11 @@ final class LineageWriter {
         this.ancestors = ancestors;
         this.durable = claim.lineage;
         this.ownsAll = evidence.log == Decision.Log.SAME;
-        this.versions = evidence.action == Decision.LOAD ? evidence.lineage.versions : Collections.emptyList();
+        this.stamps = evidence.lineage.stamps;
+        Decision action = context.observes ? Decision.KEEP : evidence.decision;
+        this.versions = action == Decision.LOAD ? evidence.lineage.versions : Collections.emptyList();
         // A table of unknown history may have seen a topic's deletion.
-        List<Checkpoint> proven =
-                evidence.action == Decision.KEEP ? Collections.emptyList() : evidence.lineage.checkpoints;
+        List<Checkpoint> proven = action == Decision.KEEP ? Collections.emptyList() : evidence.lineage.checkpoints;
         older.addAll(proven.subList(Math.max(0, proven.size() - OLDER_CHECKPOINTS), proven.size()));
     }
 
@@ -54,7 +58,8 @@ final class LineageWriter {
     }
 
     /** @param mark the mark that the write completes, or 0 if more writes of its batch follow */
-    String next(HoldBack holdBack, long mark, DelayOffsets delays) {
+    String next(HoldBack holdBack, long mark, DelayOffsets delays, Stamps ofBatch) {
+        stamps = mark == 0 ? stamps.sharedWith(ofBatch) : ofBatch;
         latest = at(holdBack.safePosition(), latest);
         replicated = at(
                 holdBack.replicatedPosition(), holdBack.replicatedPosition() == latest.position ? latest : replicated);
@@ -77,11 +82,12 @@ final class LineageWriter {
                         cluster,
                         context.store.id(),
                         context.store.saves(),
-                        context.mark.read().seen,
+                        context.mark.seen(),
                         context.broker.hasLocalPopRecords(),
                         checkpoints,
                         mark == 0 ? versions : versionsAt(mark),
-                        delays)
+                        delays,
+                        stamps)
                 .format();
     }
 

@@ -2,7 +2,6 @@ package io.tidemark.broker.sync;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,9 +18,6 @@ final class MasterCopies {
     /** How long a copy may stay unconfirmed while Tidemark is reachable, before the slave logs that. */
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** How long a branch must have been written before the slave stops waiting for a copy, which is due within 60 s. */
-    private static final long OVERDUE_NANOS = TimeUnit.SECONDS.toNanos(75);
-
     private final Context context;
     /** The table's row objects. A copy replaces them, and a commit does not. */
     private final Map<String, Object> rows = new HashMap<>();
@@ -37,10 +33,6 @@ final class MasterCopies {
     private @Nullable Long unconfirmedNanos;
 
     private boolean warned;
-    /** The branch of Tidemark's offsets, and when this slave first saw it. */
-    private long branch = Version.UNKNOWN_BRANCH;
-
-    private long branchNanos;
 
     MasterCopies(Context context) {
         this.context = context;
@@ -79,28 +71,6 @@ final class MasterCopies {
             context.store.disown();
         }
         unconfirmedNanos = confirmed ? null : now;
-    }
-
-    /**
-     * Reports a master's write. A slave of RocketMQ 5.5.0 stops getting copies once a consumer has pulled, so its table would
-     * drop out of the lineage. If a master has long been writing on this slave's log, the table counts as that master's past.
-     */
-    synchronized void written(Evidence evidence) {
-        List<Version> versions = evidence.lineage.versions;
-        long latest = versions.isEmpty() ? Version.UNKNOWN_BRANCH : versions.get(0).branch;
-        if (latest != branch) {
-            branch = latest;
-            branchNanos = context.nanos();
-        }
-        if (branch != Version.UNKNOWN_BRANCH
-                && context.nanos() - branchNanos >= OVERDUE_NANOS
-                && evidence.own.version.branch != branch
-                && evidence.log == Decision.Log.SAME
-                && evidence.provenPosition > 0
-                && context.hasOffsets()) {
-            context.mark.precede(branch);
-            vouch();
-        }
     }
 
     private void vouch() {

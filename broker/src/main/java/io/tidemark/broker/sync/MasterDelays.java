@@ -34,7 +34,7 @@ final class MasterDelays {
             long declined = loaded == null
                     ? 0
                     : evidence.lineage.delays.leadOver(toPublish().max(loaded));
-            if (objection != null && declined > 0) {
+            if (declined > 0) {
                 context.notices.raise(
                         objection, "repeatedDelayedMessages=" + declined + " address=" + context.broker.address());
             }
@@ -63,7 +63,7 @@ final class MasterDelays {
     /** An acting master delivers to other brokers, whose logs no checkpoint covers, so it only passes on what it took. */
     DelayOffsets toPublish() {
         DelayOffsets current = role.isActing() ? DelayOffsets.NONE : context.delivery.offsets();
-        own = current.byLevel.isEmpty() ? own : current;
+        own = own.max(current);
         return own.max(taken);
     }
 }

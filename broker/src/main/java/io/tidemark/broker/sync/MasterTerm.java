@@ -6,8 +6,8 @@ import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The term of a master: claims the broker, merges Tidemark's offsets, then publishes, and repeats that after failures. */
@@ -17,7 +17,6 @@ final class MasterTerm implements Term {
     /** The pause while a batch waits for the log, and between two writes. */
     private static final long BUSY_MILLIS = 2;
 
-    private static final long UNKNOWN_MARK = 0;
     private static final long RETRY_MILLIS_MIN = 20;
     private static final long RETRY_MILLIS_MAX = 500;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -36,21 +35,39 @@ final class MasterTerm implements Term {
     private final MasterDelays delays;
     private final TableSaves saves;
 
-    /** The table's row when the term began, or as Tidemark last had it. */
-    private volatile TableMark.State origin;
-    /** The end of the log at the time of {@link #origin}. */
-    private long cut;
+    private enum Phase {
+        /** The queues do not list all messages yet. */
+        STARTING,
+        /** The broker needs the claim and a merge, which starts from {@link #origin}. */
+        MERGING,
+        /** The {@link #publisher} and the {@link #watcher} run. */
+        PUBLISHING,
+        /** A request has failed. The {@link #publisher} continues if the claim is still its own. */
+        RECONNECTING
+    }
+
+    /** What a master that drops its publisher knows about Tidemark's offsets. */
+    private enum Stored {
+        /** They include all that the publisher has sent. */
+        LATER,
+        /** They are later, but too many have changed to tell which. */
+        OVERFLOWED,
+        /** They may be older, as after a restore. */
+        UNKNOWN
+    }
+
+    /** The table's row when the term began. */
+    private final TableState first;
+
     /** Whether the table is on a branch of this term. */
     private volatile boolean branched;
 
-    /** The number of positions that were beyond their queues when the term began; -1 until that is known. */
-    private int lowered = -1;
-    /** The broker's table at the time of {@link #origin}. Null while there is a {@link #publisher}. */
-    private @Nullable TableCopy baseline;
+    /** Whether any offset was beyond its queue when the term began. */
+    private boolean lowered;
 
+    private Phase phase = Phase.STARTING;
+    private @Nullable Origin origin;
     private @Nullable Publisher publisher;
-
-    /** Null after a failure, until the claim has been checked again. */
     private Environment.@Nullable Watch watcher;
 
     /** The last sequence number that an earlier publisher of this term used. */
@@ -58,9 +75,6 @@ final class MasterTerm implements Term {
 
     /** Whether a merge has begun, and no write has told Tidemark yet that its resets have arrived. */
     private boolean mergeUnconfirmed;
-
-    /** Whether an internal error has followed such a merge, so that the next merge gets the same resets again. */
-    private boolean retriesMerge;
 
     private long retryMillis = RETRY_MILLIS_MIN;
     private long countedNanos;
@@ -79,9 +93,26 @@ final class MasterTerm implements Term {
         this.served = new ServedOffsets(context);
         this.saves = new TableSaves(context);
         this.delays = new MasterDelays(context, role);
-        this.origin = context.mark.read();
-        this.cut = context.broker.takeCut();
-        this.baseline = TableCopy.of(context.offsets);
+        Origin start = newOrigin(context.broker.takeCut());
+        this.origin = start;
+        this.first = start.state;
+    }
+
+    private Origin newOrigin(long cut) {
+        Origin next = new Origin(context, cut);
+        next.table.onRewind(row -> {
+            branch();
+            context.mark.renew(row);
+        });
+        return next;
+    }
+
+    private Origin origin() {
+        return Invariant.MERGE_FIRST.require(origin);
+    }
+
+    private Publisher publisher() {
+        return Invariant.MERGE_FIRST.require(publisher);
     }
 
     @Override
@@ -102,7 +133,7 @@ final class MasterTerm implements Term {
 
     private void branch() {
         if (!branched) {
-            context.mark.branchDetached(origin, context.newId(), context.store.id());
+            context.mark.branchDetached(first, context.newId(), context.store.id());
             branched = true;
         }
     }
@@ -114,6 +145,12 @@ final class MasterTerm implements Term {
     }
 
     /** Thread-safe. */
+    void renewStamps(IntPredicate buckets) {
+        branch();
+        context.mark.renewAndAdvance(buckets);
+    }
+
+    /** Thread-safe. */
     DelayOffsets takenDelays() {
         return delays.taken();
     }
@@ -121,7 +158,7 @@ final class MasterTerm implements Term {
     @Override
     public long step() {
         try {
-            if (lowered < 0 && !lowerOffsets()) {
+            if (phase == Phase.STARTING && !start()) {
                 return IDLE_MILLIS;
             }
             if (context.nanos() - prunedNanos >= SECOND_NANOS) {
@@ -129,36 +166,40 @@ final class MasterTerm implements Term {
                 served.prune();
                 context.resetsInFlight.expire();
             }
-            long pauseMillis = publisher == null || watcher == null ? connect() : publish(publisher, watcher);
+            long pauseMillis = phase == Phase.PUBLISHING ? publish(publisher()) : connect();
             delays.report();
             context.notices.send(tidemark);
             return pauseMillis;
         } catch (IOException e) {
             return fail(String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
-            retriesMerge = mergeUnconfirmed;
+
             // The step may have been left half done, so the next merge must not rely on it.
-            detach(UNKNOWN_MARK);
+            detach(Stored.UNKNOWN);
+            origin().isRetry = mergeUnconfirmed;
             throw e;
         }
     }
 
     /** Protects consumers from a short log, with or without Tidemark. Returns false if the queues are not ready. */
-    private boolean lowerOffsets() {
-        if (!context.log.isDispatched(cut)) {
+    private boolean start() {
+        Origin start = origin();
+        if (!context.log.isDispatched(start.cut)) {
             return false;
         }
-        lowered = served.lowerAll(Objects.requireNonNull(baseline), cut);
-        if (lowered > 0 && !context.observes) {
+        int beyond = served.lowerAll(start.table, start.cut);
+        lowered = beyond > 0;
+        phase = Phase.MERGING;
+        if (lowered && !context.observes) {
             context.logger.warn(
-                    "positions=" + lowered + " are beyond the end of their queues; their consumers will"
+                    "positions=" + beyond + " are beyond the end of their queues; their consumers will"
                             + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
         }
         return true;
     }
 
-    private long publish(Publisher current, Environment.Watch changes) throws IOException {
-        RowPage page = changes.poll();
+    private long publish(Publisher current) throws IOException {
+        RowPage page = Invariant.MERGE_FIRST.require(watcher).poll();
         // A watch needs no claim, so a reset may be meant for a master that has replaced this one.
         if (page != null && page.rows.stream().anyMatch(Rows::isReset) && !claimant.holds(tidemark.describeClaim())) {
             closeWatcher();
@@ -174,7 +215,7 @@ final class MasterTerm implements Term {
             status.writtenNanos = context.nanos();
             status.skipped = current.skipped();
             mergeUnconfirmed = false;
-            retriesMerge = false;
+
             status.cause = "";
             status.state = Status.State.ATTACHED;
             retryMillis = RETRY_MILLIS_MIN;
@@ -189,13 +230,13 @@ final class MasterTerm implements Term {
     private boolean apply(Publisher current, RowPage page) {
         // Revisions go back if Tidemark was restored from a backup.
         if (page.revision < current.seen()) {
-            detach(UNKNOWN_MARK);
+            detach(Stored.UNKNOWN);
             return false;
         }
         if (page.relist) {
             current.distrustRecentWrites();
             // Every offset in Tidemark counts as later, except over the changes that have not been sent.
-            detach(1);
+            detach(Stored.OVERFLOWED);
             return false;
         }
         page.rows.forEach(row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
@@ -205,20 +246,20 @@ final class MasterTerm implements Term {
 
     private long connect() throws IOException {
         Claim claim = tidemark.describeClaim();
-        Publisher current = publisher;
-        if (current != null && claimant.holds(claim) && current.isCurrent(claim)) {
-            current.reconnected(claim);
-            // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
-            if (apply(current, tidemark.watch(current.seen(), 0))) {
-                watcher = context.environment.watch(context.connect(), current.seen());
+        if (phase == Phase.RECONNECTING) {
+            Publisher current = publisher();
+            if (claimant.holds(claim) && current.isCurrent(claim)) {
+                current.reconnected(claim);
+                // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
+                if (apply(current, tidemark.watch(current.seen(), 0))) {
+                    watch(current.seen());
+                }
+                return 0;
             }
-            return 0;
-        }
-        if (current != null) {
             // A higher token is a later master's. A lower one is from a backup.
-            detach(claim.token > status.token ? current.durableMark() - 1 : UNKNOWN_MARK);
+            detach(claim.token > status.token ? Stored.LATER : Stored.UNKNOWN);
         }
-        Evidence evidence = new Evidence(context, claim, origin, cut);
+        Evidence evidence = evidence(claim);
         if (evidence.isOfOtherCluster() && !claimant.holds(claim)) {
             return leaveToOtherCluster(claim, evidence);
         }
@@ -234,25 +275,35 @@ final class MasterTerm implements Term {
             return fence(claim, evidence);
         }
         // The previous holder may have written until the claim changed.
-        attach(claim, new Evidence(context, claim, origin, cut));
+        attach(claim, evidence(claim));
         return 0;
     }
 
+    private Evidence evidence(Claim claim) {
+        return context.evidence(claim, origin().state, origin().cut);
+    }
+
+    private void watch(long since) {
+        watcher = context.environment.watch(context.connect(), since);
+        phase = Phase.PUBLISHING;
+    }
+
     private void attach(Claim claim, Evidence evidence) throws IOException {
-        StoredOffsets stored = new StoredOffsets(tidemark, claim, claim.mark == 0 && !retriesMerge ? 0 : origin.seen);
-        TableCopy before = Objects.requireNonNull(baseline);
-        // The merge uses the baseline up. If it fails, the next one must keep the broker's offsets.
-        baseline = null;
+        Origin before = origin();
+        StoredOffsets stored =
+                new StoredOffsets(tidemark, claim, claim.mark == 0 && !before.isRetry ? 0 : before.state.seen);
+        // If the merge fails, the next one must start from what it has left.
+        origin = null;
         if (!context.observes) {
             delays.take(evidence);
         } else if (status.writtenNanos == null) {
             boolean late = context.nanos() - startedNanos >= context.attachTimeoutNanos;
-            delays.observe(new Observation(context, stored, evidence, before, late));
+            delays.observe(new Observation(context, stored, evidence, before.table, late));
         }
         long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
                 ? stored.revision
-                : Math.min(Math.max(origin.seen, evidence.lineage.seen), stored.revision);
-        Merge merge = new Merge(context, stored, evidence, cut, before, served, retriesMerge);
+                : Math.min(Math.max(before.state.seen, evidence.lineage.seen), stored.revision);
+        Merge merge = new Merge(context, stored, evidence, before, served);
         mergeUnconfirmed = true;
         TableCopy copy;
         try {
@@ -265,12 +316,12 @@ final class MasterTerm implements Term {
             throw e;
         }
         long branch = context.newId();
-        Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), seen);
+        Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), seen, merge.stamps());
         branched = true;
         // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has the
         // messages must not take that for progress.
         List<Version> ancestors =
-                lowered > 0 ? Collections.emptyList() : evidence.ancestors(latest, merge.hasOverruled());
+                lowered ? Collections.emptyList() : evidence.ancestors(latest, merge.includesStored());
         publisher = new Publisher(
                 context,
                 tidemark,
@@ -280,7 +331,7 @@ final class MasterTerm implements Term {
                 new LineageWriter(context, claim, evidence, branch, ancestors),
                 delays::toPublish,
                 evidence.log == Decision.Log.OTHER && !context.hasOffsets());
-        watcher = context.environment.watch(context.connect(), stored.revision);
+        watch(stored.revision);
         status.token = claim.token;
         status.cause = "";
         status.state = Status.State.ATTACHED;
@@ -289,28 +340,26 @@ final class MasterTerm implements Term {
         saves.afterMerge();
     }
 
-    /**
-     * Drops the publisher, if any, and prepares the next merge.
-     *
-     * @param mark a mark of the table that Tidemark's offsets have passed, or {@link #UNKNOWN_MARK}
-     */
-    private void detach(long mark) {
+    /** Drops the publisher, if any, and prepares the next merge. */
+    private void detach(Stored stored) {
         closeWatcher();
-        if (baseline != null) {
+        if (origin != null) {
             return;
         }
         Publisher current = publisher;
         publisher = null;
+        phase = Phase.MERGING;
         context.touched.restart();
         advanceMark();
-        origin = context.mark.read();
-        cut = context.log.end();
-        baseline = TableCopy.of(context.offsets);
+        Origin next = newOrigin(context.log.end());
+        origin = next;
         if (current != null) {
             sequence = current.sequence();
-            current.stop().values().forEach(baseline::markUnsent);
-            if (mark > UNKNOWN_MARK) {
-                origin = origin.withMark(mark);
+            next.unsent.putAll(current.stop());
+            // After an overflow, Tidemark acknowledges marks without storing them.
+            long mark = stored == Stored.OVERFLOWED ? Version.FIRST_MARK : current.durableMark();
+            if (stored != Stored.UNKNOWN && mark != 0) {
+                next.state = next.state.preceding(new Version(next.state.version.branch, mark));
             }
         }
     }
@@ -370,7 +419,7 @@ final class MasterTerm implements Term {
             countedNanos = now;
             status.backlog = publisher != null
                     ? publisher.countBacklog()
-                    : Objects.requireNonNull(baseline).countChanges();
+                    : origin().table.countChanges() + origin().unsent.size();
             if (status.backlog > 0) {
                 // Pulls commit offsets even while the broker serves none.
                 branch();
@@ -382,6 +431,7 @@ final class MasterTerm implements Term {
         if (watcher != null) {
             watcher.close();
             watcher = null;
+            phase = Phase.RECONNECTING;
         }
     }
 
@@ -393,10 +443,10 @@ final class MasterTerm implements Term {
     @Override
     public void finish(boolean flush) {
         try {
-            if (flush && publisher != null && watcher != null) {
+            if (flush && phase == Phase.PUBLISHING) {
                 // A copy of the store from before the stop must not pass for the result of a crash.
                 context.store.recordSave(context.mark.read().version.mark);
-                publisher.flush();
+                publisher().flush();
             }
         } catch (IOException e) {
             context.logger.warn("the last changes are only in the broker's own file: " + e.getMessage());

@@ -2,7 +2,6 @@ package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Row;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -15,209 +14,205 @@ import org.jspecify.annotations.Nullable;
  * decides:
  *
  * <ol>
- *   <li>A reset, clone or delete made in Tidemark that the table lacks is applied, if {@link Evidence#acceptsChanges}.
+ *   <li>A reset, clone or delete made in Tidemark that the table lacks is applied, if {@link Decision#acceptsChanges}.
  *   <li>A change that the broker made since it became master is kept.
- *   <li>The {@link Decision} applies.
+ *   <li>Tidemark's offset is taken if the {@link Comparison} shows it to be later. An observer leaves it in Tidemark instead.
  * </ol>
  *
  * <p>Used once, by one thread.
  */
 final class Merge {
-    /** The number of positions that may move back without a notice, unless they are most of the table. */
-    private static final int REWOUND_MAX = 100;
-
+    final MergeReport report = new MergeReport();
     private final Context context;
     private final StoredOffsets stored;
     private final Evidence evidence;
-    private final long cut;
-    private final boolean isRetry;
+    private final Comparison comparison;
+    private final WaitingResets waiting;
+    private final Origin origin;
     private final ServedOffsets served;
+
+    /** The broker's changes since it became master, by row name. */
     private final Map<String, Row> moved;
-    /** By row name, the held queues whose reset was in the broker's table when the broker became master. */
-    private final Map<String, Set<Integer>> servedResets = new HashMap<>();
 
     private final TableCopy copy;
     private final HeldPositions held;
+    private boolean includesStored = true;
 
-    /** The number of positions for which Tidemark has an offset that the broker has not taken. */
-    private int declined;
-
-    private int rewound;
-    private int droppedChanges;
-    private boolean overruled;
-    /** Whether Tidemark has positions that the broker lacks and has not taken. */
-    private boolean dropsPositions;
-
-    /**
-     * @param cut the end of the log when the broker became master
-     * @param baseline the broker's table when it became master; used up by this call
-     * @param isRetry whether an earlier merge may have applied the held resets before an internal error
-     */
-    Merge(
-            Context context,
-            StoredOffsets stored,
-            Evidence evidence,
-            long cut,
-            TableCopy baseline,
-            ServedOffsets served,
-            boolean isRetry) {
-        this.isRetry = isRetry;
+    Merge(Context context, StoredOffsets stored, Evidence evidence, Origin origin, ServedOffsets served) {
         this.context = context;
         this.stored = stored;
         this.evidence = evidence;
-        this.cut = cut;
+        this.origin = origin;
         this.served = served;
-        stored.rows.values().forEach(row -> findServedResets(row, baseline));
-        this.moved = baseline.takeChanges();
+        this.comparison = new Comparison(evidence);
+        this.waiting = new WaitingResets(context.log, evidence, origin.cut, stored.overflowed, origin.isRetry);
+        this.moved = origin.table.changes();
         this.copy = new TableCopy(context.offsets);
         this.held = new HeldPositions(context.offsets, copy);
     }
 
-    private void findServedResets(Row row, TableCopy baseline) {
-        for (int i = 0; i < row.size(); i++) {
-            if (row.held(i) && Objects.equals(baseline.get(row.key(), row.queueId(i)), row.offset(i))) {
-                servedResets.computeIfAbsent(row.key(), name -> new HashSet<>()).add(row.queueId(i));
-            }
-        }
-    }
-
-    /** Changes the broker's table, and returns Tidemark's content. Their difference remains to be sent. */
+    /** Changes the broker's table, and returns a copy of it in which all that Tidemark must still get is marked as unsent. */
     TableCopy run() {
         Set<String> names = new HashSet<>(context.offsets.rows().keySet());
         names.removeIf(name -> !RowNames.isReplicated(name));
         names.addAll(stored.rows.keySet());
-        for (String name : names) {
-            Row row = stored.rows.get(name);
-            Row unseen = evidence.acceptsChanges() ? stored.unseen.get(name) : null;
-            if (row != null && copy.putListed(row) && unseen == null && !Rows.hasHeld(row)) {
-                continue;
-            }
-            if (unseen != null && unseen.replace()) {
-                Map<Integer, Long> positions = Rows.positions(row);
-                positions.replaceAll((queueId, offset) -> resetTarget(name, queueId, offset, true, null));
-                served.removeRow(name);
-                held.replace(name, positions);
-            } else if (row != null) {
-                mergeRow(row, Rows.positions(unseen).keySet());
-            } else if (wasDeletedByEarlierMaster(name)) {
-                context.offsets.remove(name);
-            }
-        }
+        names.addAll(stored.unseen.keySet());
+        names.forEach(this::mergeRow);
         served.prune();
-        raiseNotices();
+        report.droppedChanges += evidence.table == Decision.Table.OLDER || evidence.table == Decision.Table.EQUAL
+                ? 0
+                : stored.outdatedRows;
+        report.raise(context, evidence, copy.positions());
+        // These differences are no resets, so the publisher must not take them for any.
+        copy.takeChanges().values().forEach(copy::markUnsent);
         return copy;
     }
 
-    /** Whether the broker has kept an offset that may be older than Tidemark's, so that it does not descend from that. */
-    boolean hasOverruled() {
-        return overruled || (declined > 0 && !evidence.isTiedWithLatest());
+    /** Whether the merged table has each of Tidemark's offsets or a later one, so that it descends from them. */
+    boolean includesStored() {
+        return includesStored;
     }
 
-    /** Whether a row that Tidemark lacks was deleted. It may instead be a row that Tidemark rejected. */
-    private boolean wasDeletedByEarlierMaster(String name) {
-        return evidence.action == Decision.LOAD
-                && evidence.own.merged
-                && stored.claim.skipped == 0
-                && !moved.containsKey(name)
-                && !context.touched.hasAnyOf(name);
+    Stamps stamps() {
+        return comparison.mergedStamps();
     }
 
-    private void mergeRow(Row row, Set<Integer> unseen) {
+    private void mergeRow(String name) {
+        Row row = stored.rows.get(name);
+        Row unseen = stored.unseen.get(name);
+        if (row != null && copy.putListed(row) && unseen == null && !Rows.hasHeld(row) && !moved.containsKey(name)) {
+            return;
+        }
+        boolean accepts = !context.observes && evidence.acceptsChanges(name);
+        if (unseen != null && Rows.isReset(unseen)) {
+            comparison.kept(name, Difference.RESET);
+            report.droppedChanges += accepts ? 0 : 1;
+        }
+        if (unseen != null && unseen.replace()) {
+            replaceRow(name, row, accepts);
+        } else if (row == null) {
+            mergeAbsentRow(name);
+        } else {
+            mergePositions(row, Rows.positions(unseen).keySet(), accepts);
+        }
+    }
+
+    private void replaceRow(String name, @Nullable Row row, boolean accepts) {
+        if (accepts) {
+            Map<Integer, Long> positions = Rows.positions(row);
+            positions.replaceAll((queueId, offset) -> waiting.target(name, queueId, offset, true, null));
+            served.removeRow(name);
+            held.replace(name, positions);
+        } else {
+            includesStored = false;
+            copy.resendRow(name);
+        }
+    }
+
+    private void mergeAbsentRow(String name) {
+        if (origin.table.row(name).isEmpty() || !RowNames.isStorable(name)) {
+            return;
+        }
+        Difference difference = comparison.compare(name, 0L, null, stored.overflowed);
+        boolean isMoved = moved.containsKey(name) || origin.unsent.containsKey(name) || context.touched.hasAnyOf(name);
+        if (difference == Difference.RESET && !isMoved && !context.observes) {
+            context.offsets.remove(name);
+            renewIf(stored.overflowed, name);
+        } else {
+            comparison.kept(name, difference);
+        }
+    }
+
+    private void mergePositions(Row row, Set<Integer> unseen, boolean accepts) {
         String name = row.key();
-        Row move = moved.get(name);
-        Set<Integer> movedQueues = Rows.positions(move).keySet();
-        boolean movedAsAWhole = move != null && move.replace();
         Map<Integer, Long> resets = new TreeMap<>();
         for (int i = 0; i < row.size(); i++) {
             int queueId = row.queueId(i);
-            Long own = context.ownOffset(name, queueId);
+            long offset = row.offset(i);
             boolean isUnseen = unseen.contains(queueId);
-            boolean isMoved = movedAsAWhole || movedQueues.contains(queueId) || context.touched.has(name, queueId);
-            if (row.held(i) && (isUnseen || isStillPending(name, queueId, row.offset(i), own, isMoved))) {
-                long target = resetTarget(name, queueId, row.offset(i), isUnseen || stored.overflowed, own);
-                rewound += own != null && own > target ? 1 : 0;
-                served.remove(name, queueId);
-                resets.put(queueId, target);
+            if (!row.held(i)) {
+                mergePosition(name, queueId, offset, isUnseen);
                 continue;
             }
-            if (row.held(i)) {
+            Long own = context.ownOffset(name, queueId);
+            boolean wasServed = Objects.equals(origin.table.get(name, queueId), offset);
+            if (accepts
+                    && (isUnseen || waiting.isPending(name, queueId, offset, own, wasServed, isMoved(name, queueId)))) {
+                long target = waiting.target(name, queueId, offset, isUnseen, own);
+                report.rewound += own != null && own > target ? 1 : 0;
+                served.remove(name, queueId);
+                resets.put(queueId, target);
+                renewIf(stored.overflowed || target != offset, name);
+            } else {
                 // Only a write releases the position.
                 copy.resend(name, Collections.singleton(queueId));
-                // Without a claim, Tidemark has not recorded whether any master saw the reset.
-                droppedChanges += stored.claim.mark == 0 || isRetry ? 1 : 0;
-            } else if (isMoved) {
-                overruled |= !Objects.equals(own, row.offset(i));
-            } else {
-                mergePosition(name, queueId, own, row.offset(i), isUnseen);
+                boolean followed = wasServed
+                        || evidence.resets(name) == Decision.Resets.SAME
+                        || evidence.own.seen >= evidence.lineage.seen;
+                includesStored &= followed;
+                renewIf(!wasServed && evidence.resets(name) != Decision.Resets.SAME, name);
+                report.droppedChanges += !isUnseen && (waiting.mayDrop() || !followed) ? 1 : 0;
             }
         }
         held.reset(name, resets);
     }
 
-    /** Whether no consumer has moved on from a reset that an earlier master received. */
-    private boolean isStillPending(String name, int queueId, long target, @Nullable Long own, boolean isMoved) {
-        if (!evidence.acceptsChanges()) {
-            return false;
+    private void renewIf(boolean condition, String name) {
+        if (condition) {
+            comparison.kept(name, Difference.RESET);
         }
-        if (Objects.equals(own, target)) {
-            // Beyond a short log, the offset is lowered only for the consumer that asks.
-            return context.log.contains(RowNames.topic(name), queueId, target, cut);
-        }
-        if (isRetry || stored.overflowed) {
-            return !isRetry;
-        }
-        if (!isMoved
-                && (evidence.table == Decision.Table.OLDER || (own == null && evidence.action.takes(null, target)))) {
-            return true;
-        }
-        return evidence.lacksSomeReset()
-                && !servedResets.getOrDefault(name, Collections.emptySet()).contains(queueId);
     }
 
-    /** @param recent whether the reset may have been made after the broker became master */
-    private long resetTarget(String name, int queueId, long offset, boolean recent, @Nullable Long own) {
-        boolean unproven = evidence.log == Decision.Log.SHORT && !Objects.equals(own, offset);
-        long bound = unproven ? evidence.provenPosition : recent ? Long.MAX_VALUE : cut;
-        return context.log.clamp(RowNames.topic(name), queueId, offset, bound);
+    private boolean isMoved(String name, int queueId) {
+        return Rows.changes(moved.get(name), queueId)
+                || Rows.changes(origin.unsent.get(name), queueId)
+                || context.touched.has(name, queueId);
     }
 
     /** @param isUnseen whether a slave or a client wrote Tidemark's offset, which the lineage therefore does not cover */
-    private void mergePosition(String name, int queueId, @Nullable Long own, long offset, boolean isUnseen) {
-        Long taken = evidence.action == Decision.KEEP ? null : evidence.offsetToTake(name, queueId, own, offset, 0);
-        if (taken == null && (isUnseen || stored.overflowed) && evidence.action.takes(own, offset)) {
-            taken = context.log.clamp(RowNames.topic(name), queueId, offset, cut);
+    private void mergePosition(String name, int queueId, long offset, boolean isUnseen) {
+        boolean byOthers = isUnseen || stored.overflowed;
+        Long before = origin.table.get(name, queueId);
+        Long own = context.ownOffset(name, queueId);
+        Difference difference = comparison.compare(name, before, offset, byOthers);
+        Long proven = difference.isTaken() ? evidence.provenOffset(name, queueId, offset, 0) : null;
+        if (difference.isTaken() && proven == null && byOthers) {
+            proven = Math.max(
+                    context.log.clamp(RowNames.topic(name), queueId, offset, origin.cut),
+                    difference == Difference.BEHIND && before != null ? before : 0);
         }
-        if (taken == null) {
-            declined += Objects.equals(own, offset) ? 0 : 1;
-            dropsPositions |= own == null;
-            droppedChanges += own == null && isUnseen ? 1 : 0;
+        boolean isMoved = isMoved(name, queueId);
+        report.outdated += proven == null ? 0 : 1;
+        if (proven != null && !isMoved && !context.observes) {
+            report.rewound += own != null && own > proven ? 1 : 0;
+            renewIf(byOthers && difference == Difference.RESET, name);
+            served.take(name, queueId, proven);
             return;
         }
-        rewound += own != null && own > taken ? 1 : 0;
-        context.offsets.commit(name, queueId, taken);
-        served.lower(name, queueId, taken, Long.MAX_VALUE);
+        if (difference == Difference.BEHIND
+                && !isMoved
+                && !byOthers
+                && proven != null
+                && evidence.log == Decision.Log.SAME) {
+            copy.set(name, queueId, own);
+            context.retained.add(name);
+        }
+        comparison.kept(name, difference);
+        includesStored &=
+                own != null && own >= offset && difference != Difference.DOUBT && difference != Difference.RESET;
+        report.declined += proven == null && isDeclined(difference, before, offset, isUnseen) ? 1 : 0;
     }
 
-    private void raiseNotices() {
-        String positions = " positions=" + copy.positions();
-        if (evidence.action == Decision.KEEP) {
-            droppedChanges += stored.outdatedRows;
+    /** Whether an operator must learn that the broker keeps its own offset. */
+    private boolean isDeclined(Difference difference, @Nullable Long own, long offset, boolean isUnseen) {
+        if (evidence.log == Decision.Log.UNCLAIMED) {
+            return own == null;
         }
-        if (!evidence.acceptsChanges()) {
-            droppedChanges +=
-                    (int) stored.unseen.values().stream().filter(Rows::isReset).count();
+        boolean isBehind = own == null || own < offset;
+        if (evidence.isUpToDate() && !(isBehind && (isUnseen || !evidence.isTrusted()))) {
+            return false;
         }
-        if (droppedChanges > 0 && context.hasOffsets()) {
-            context.notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
-        }
-        if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > copy.positions())) {
-            context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
-        }
-        boolean dropsImport = evidence.log == Decision.Log.UNCLAIMED && dropsPositions;
-        Notice objection = dropsImport ? Notice.OTHER_LOG : evidence.objection();
-        if (objection != null && (declined > 0 || (evidence.log != Decision.Log.SAME && copy.positions() > 0))) {
-            context.notices.raise(
-                    objection, "declined=" + declined + positions + " address=" + context.broker.address());
-        }
+        return difference == Difference.DOUBT
+                || (difference == Difference.AHEAD && !evidence.isTrusted() && context.store.isEdited());
     }
 }

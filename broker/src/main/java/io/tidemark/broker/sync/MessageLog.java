@@ -29,6 +29,11 @@ public interface MessageLog {
     /** Returns a digest of the last bytes before a position above 0, or {@link #NONE} if the log lacks those bytes. */
     long digest(long position);
 
+    /** Whether the broker has a topic, with or without messages. */
+    default boolean hasTopic(String topic) {
+        return true;
+    }
+
     /** Returns the offset of a queue's oldest message. */
     long start(String topic, int queueId);
 

@@ -22,8 +22,9 @@ final class Observation {
                 int queueId = row.queueId(i);
                 Long own = baseline.get(row.key(), queueId);
                 boolean kept = late && !Objects.equals(own, context.ownOffset(row.key(), queueId));
-                Long taken =
-                        kept || row.held(i) ? null : evidence.offsetToTake(row.key(), queueId, own, row.offset(i), 0);
+                boolean takes =
+                        !kept && !row.held(i) && evidence.decide(row.key()).takes(own, row.offset(i));
+                Long taken = takes ? evidence.provenOffset(row.key(), queueId, row.offset(i), 0) : null;
                 if (taken != null) {
                     long start = context.log.start(RowNames.topic(row.key()), queueId);
                     consumed += Math.max(0, taken - (own == null ? start : Math.max(start, own)));

@@ -84,6 +84,7 @@ final class Publisher {
 
     private long logEndNanos;
     private long scannedMark;
+    private Stamps scannedStamps = Stamps.NONE;
     private DelayOffsets scannedDelays = DelayOffsets.NONE;
     private long scannedNanos;
     private long fullScanNanos;
@@ -97,12 +98,20 @@ final class Publisher {
         final List<Commits.Waiter> waiters;
         final DelayOffsets delays;
         final long mark;
+        final Stamps stamps;
         long logPosition;
 
         /** The admin tool's changes that {@link #logPosition} covers. */
         AdminChanges.@Nullable Next admin;
 
-        Batch(Map<String, Row> rows, List<Commits.Waiter> waiters, DelayOffsets delays, long mark, long logPosition) {
+        Batch(
+                Map<String, Row> rows,
+                List<Commits.Waiter> waiters,
+                DelayOffsets delays,
+                long mark,
+                Stamps stamps,
+                long logPosition) {
+            this.stamps = stamps;
             this.delays = delays;
             this.rows = rows;
             this.waiters = waiters;
@@ -134,6 +143,7 @@ final class Publisher {
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.adminWrites = new AdminWrites(context, copy, stored.claim);
         copy.follow(context.resetsInFlight);
+        copy.onRewind(context.mark::renew);
         this.seen = stored.revision;
         this.sequence = sequence;
         this.durableSequence = stored.claim.sequence;
@@ -264,10 +274,15 @@ final class Publisher {
             return null;
         }
         scannedNanos = now;
-        // The order matters: the commits, the mark that their resets have advanced, the table, and the end of the log.
+        // The order matters: the commits, the stamps and the mark of their resets, the table, and the end of the log.
         Commits.Taken commits = context.commits.take();
+        Stamps stamps = context.mark.stamps();
         long mark = context.mark.sendable();
         Set<String> names = new HashSet<>(commits.positions.keySet());
+        for (String name : context.retained.takeSuperseded()) {
+            copy.markUnsent(Rows.of(name, true, new TreeMap<>()));
+            names.add(name);
+        }
         if (now - retriedNanos >= RETRY_SKIPPED_NANOS) {
             retriedNanos = now;
             skipped.retry(copy);
@@ -283,12 +298,15 @@ final class Publisher {
             names.addAll(held.releasePickedUp());
         }
         Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
+        // A stamp that was renewed during the scan may or may not cover what the scan has read.
+        stamps = stamps.sharedWith(context.mark.stamps());
         DelayOffsets delivered = delays.get();
-        boolean moved = !changes.isEmpty() || !delivered.equals(scannedDelays);
+        boolean moved = !changes.isEmpty() || !delivered.equals(scannedDelays) || !stamps.equals(scannedStamps);
         if (!moved && commits.waiters.isEmpty() && mark == scannedMark && context.adminChanges.isEmpty()) {
             return null;
         }
         scannedDelays = delivered;
+        scannedStamps = stamps;
         scannedMark = mark;
         changes.keySet().forEach(name -> activeRows.put(name, now));
         long logPosition = holdBack.safePosition();
@@ -297,7 +315,7 @@ final class Publisher {
             needsLogEnd = false;
             logEndNanos = now;
         }
-        return new Batch(changes, commits.waiters, delivered, mark, logPosition);
+        return new Batch(changes, commits.waiters, delivered, mark, stamps, logPosition);
     }
 
     /** Writes an admin tool's changes, and updates the batch. Returns whether a write became durable. */
@@ -315,7 +333,7 @@ final class Publisher {
         try {
             return adminWrites.write(admin, number, (rows, previous) -> {
                 rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
-                String text = lineage.next(holdBack, 0, current.delays);
+                String text = lineage.next(holdBack, 0, current.delays, context.mark.stamps());
                 Write write = request(number, SkippedPositions.sendable(rows), 0, text);
                 skipped.record(rows, write(new Write(write, admin.command, SkippedPositions.sendable(previous))));
             });
@@ -326,12 +344,17 @@ final class Publisher {
     }
 
     private void send(Batch current) throws IOException {
+        Invariant.SAFE_LOG.check(current.logPosition <= holdBack.safePosition());
         List<Row> rows = Rows.firstRequest(current.rows.values());
         boolean last = rows.size() == current.rows.size();
         rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
         long mark = last ? current.mark : 0;
         skipped.record(
-                rows, write(SkippedPositions.sendable(rows), mark, lineage.next(holdBack, mark, current.delays)));
+                rows,
+                write(
+                        SkippedPositions.sendable(rows),
+                        mark,
+                        lineage.next(holdBack, mark, current.delays, current.stamps)));
         rows.forEach(row -> current.rows.remove(row.key()));
         if (!last) {
             return;

@@ -2,17 +2,21 @@ package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates one broker's offsets. It follows the broker's role and runs a {@link Term} for each role. It has no thread:
  * {@link ReplicatorThreads} calls {@link #tick} from one thread, and {@link #step} and {@link #finish} from another. The other
- * methods are for the broker's threads, and do not block.
+ * methods are for the broker's threads, and do not wait for Tidemark.
  *
  * <p>If either thread fails, the broker serves and acknowledges offsets as a stock broker does, unless it is strict.
  */
@@ -145,20 +149,37 @@ public final class Replicator {
         if (current instanceof MasterTerm) {
             current.served().removeRow(row);
         }
-        deleted();
+        context.retained.supersede(row::equals);
+        movedBack(row);
+    }
+
+    /** Reports that a commit has lowered an offset, as it does when a consumer carries out a reset. */
+    public void movedBack(String row) {
+        renewStamps(Stamps.bucketsOf(Collections.singleton(row)));
     }
 
     /** Reports that a request has deleted a topic, and its rows if it had any. Waits for the disk. */
-    public void deletedTopic() {
+    public void deletedTopic(String topic) {
         context.store.recordTopicDeleted(context.log.writtenEnd());
-        deleted();
+        context.retained.supersede(row -> RowNames.topic(row).equals(topic));
+        // Another broker may have rows of the topic that this one lacks, and their offsets would skip a new topic's
+        // messages.
+        renewStamps(bucket -> true);
     }
 
-    /** Reports that a request has deleted rows. */
-    public void deleted() {
+    /** Reports that a request has deleted a group's offsets, which were in these rows. */
+    public void deletedGroup(String group, Collection<String> rows) {
+        List<String> retained =
+                context.retained.supersede(row -> RowNames.group(row).equals(group));
+        renewStamps(Stamps.bucketsOf(rows).or(Stamps.bucketsOf(retained)));
+    }
+
+    private void renewStamps(IntPredicate buckets) {
         Term current = term;
         if (current instanceof MasterTerm) {
-            ((MasterTerm) current).advanceMark();
+            ((MasterTerm) current).renewStamps(buckets);
+        } else {
+            context.mark.renewOnSlave(buckets);
         }
     }
 

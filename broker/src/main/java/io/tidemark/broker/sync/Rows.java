@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between {@link Row} and maps from queue id to offset. */
@@ -55,7 +54,31 @@ final class Rows {
     }
 
     static boolean isHeld(@Nullable Row row, int queueId) {
-        return row != null && IntStream.range(0, row.size()).anyMatch(i -> row.queueId(i) == queueId && row.held(i));
+        int at = indexOf(row, queueId);
+        return row != null && at >= 0 && row.held(at);
+    }
+
+    /** Returns a position's offset, or null if the row lacks it. */
+    static @Nullable Long offset(@Nullable Row row, int queueId) {
+        int at = indexOf(row, queueId);
+        return row == null || at < 0 ? null : row.offset(at);
+    }
+
+    /** Whether a change sets or removes a position. */
+    static boolean changes(@Nullable Row change, int queueId) {
+        return change != null && (change.replace() || indexOf(change, queueId) >= 0);
+    }
+
+    /** Queue ids ascend from 0, so a position is at its id's index, or before it if the row has gaps. */
+    private static int indexOf(@Nullable Row row, int queueId) {
+        if (row == null) {
+            return -1;
+        }
+        int at = Math.min(queueId, row.size() - 1);
+        while (at >= 0 && row.queueId(at) > queueId) {
+            at--;
+        }
+        return at >= 0 && row.queueId(at) == queueId ? at : -1;
     }
 
     /** Returns the first rows, as many as fit in one request. The limits leave a margin below the protocol's. */

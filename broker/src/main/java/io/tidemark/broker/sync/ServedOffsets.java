@@ -53,7 +53,8 @@ final class ServedOffsets {
                     continue;
                 }
                 if (lower(row.key(), row.queueId(i), row.offset(i), cut)) {
-                    lowered++;
+                    // RocketMQ 4.9 keeps the offsets of a deleted topic, which say nothing about the log.
+                    lowered += context.log.hasTopic(RowNames.topic(row.key())) ? 1 : 0;
                 } else {
                     checked.put(row.queueId(i), row.offset(i));
                 }
@@ -63,12 +64,19 @@ final class ServedOffsets {
     }
 
     /** Lowers one offset like {@link #lowerAll}, and returns whether that was necessary. */
-    boolean lower(String row, int queueId, long own, long cut) {
+    private boolean lower(String row, int queueId, long own, long cut) {
         long served = context.log.resumeAt(RowNames.topic(row), queueId, own, cut);
         if (served != own) {
             put(row, queueId, own, served);
         }
         return served != own;
+    }
+
+    /** Puts an offset from Tidemark into the table. */
+    void take(String row, int queueId, long offset) {
+        Invariant.PASSIVE_OBSERVER.check(!context.observes);
+        context.offsets.commit(row, queueId, offset);
+        lower(row, queueId, offset, Long.MAX_VALUE);
     }
 
     synchronized void put(String row, int queueId, @Nullable Long own, long served) {

@@ -179,7 +179,7 @@ final class SlaveTerm implements Term {
             claimChangedNanos = context.nanos();
         }
         if (written) {
-            copies.written(evidence(current));
+
             // Passing these on could undo a reset that the master has made since.
             commits.clear();
             failWaiters("this broker is a slave, and its master is alive; commit on the master");
@@ -191,7 +191,7 @@ final class SlaveTerm implements Term {
     }
 
     private Evidence evidence(Claim current) {
-        return new Evidence(context, current, context.mark.read(), context.log.end());
+        return context.evidence(current, context.mark.read(), context.log.end());
     }
 
     private void serveLookups() throws IOException {
@@ -223,9 +223,9 @@ final class SlaveTerm implements Term {
         Long own = context.ownOffset(lookup.row, lookup.queueId);
         // A slave cannot release a reset, so the next master would repeat whatever a consumer replays here.
         boolean usable = evidence.log != Decision.Log.UNCLAIMED && (own == null || !Rows.isHeld(row, lookup.queueId));
-        Long taken = stored == null || !usable
+        Long taken = stored == null || !usable || !evidence.decide(lookup.row).takes(own, stored)
                 ? null
-                : evidence.offsetToTake(lookup.row, lookup.queueId, own, stored, Long.MAX_VALUE);
+                : evidence.provenOffset(lookup.row, lookup.queueId, stored, Long.MAX_VALUE);
         if (taken != null) {
             long resumed = context.log.resumeAt(RowNames.topic(lookup.row), lookup.queueId, taken, Long.MAX_VALUE);
             served.put(lookup.row, lookup.queueId, own, resumed);

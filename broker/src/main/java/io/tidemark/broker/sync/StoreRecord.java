@@ -37,6 +37,7 @@ final class StoreRecord {
     private final PluginLog logger;
     private final Source source;
     private boolean onlyDelaysReplaced;
+    private boolean edited;
 
     /** Whether the delay file was replaced, and Tidemark may still have the offsets from before. */
     private volatile boolean doubtsDelays;
@@ -105,6 +106,7 @@ final class StoreRecord {
             onlyDelaysReplaced = doubtsDelays && offsetFile.includeLoaded();
             topicDeletedPosition = Math.min(Long.parseLong(record.group(8)), logEnd);
             boolean saved = offsetFile.includeLoaded() && !doubtsDelays && loadedMark >= savedMark;
+            edited = !saved;
             source = saved ? Source.RECORDED : Source.UNKNOWN;
         } else {
             boolean unversioned = files.record().startsWith(UNVERSIONED) && files.recordFollowsLastStart();
@@ -116,6 +118,11 @@ final class StoreRecord {
             delayFile.adoptLoaded();
         }
         savesAtStart = saves;
+    }
+
+    /** Whether the files have changed since this broker last saved them with the plug-in. */
+    boolean isEdited() {
+        return edited;
     }
 
     Source source() {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +35,8 @@ final class TableCopy {
     /** Copies a row of the broker's table, given its name. */
     private BiFunction<String, @Nullable Map<Integer, Long>, SortedMap<Integer, Long>> reader =
             (name, live) -> Rows.valid(live);
+
+    private Consumer<String> onRewind = name -> {};
 
     /** One row, with its queue ids in ascending order. */
     private static final class Entry {
@@ -63,6 +66,15 @@ final class TableCopy {
                 positions.put(queueIds[i], offsets[i]);
             }
             return positions;
+        }
+
+        boolean isAheadOf(Map<Integer, Long> now) {
+            for (int i = 0; i < queueIds.length; i++) {
+                if (now.getOrDefault(queueIds[i], -1L) < offsets[i]) {
+                    return true;
+                }
+            }
+            return false;
         }
 
         boolean matches(Map<Integer, Long> live) {
@@ -115,6 +127,11 @@ final class TableCopy {
         reader = resets::read;
     }
 
+    /** Makes each comparison report the rows in which an offset has moved back or is gone. */
+    void onRewind(Consumer<String> listener) {
+        onRewind = listener;
+    }
+
     int positions() {
         return positions;
     }
@@ -152,12 +169,21 @@ final class TableCopy {
 
     /** Returns the number of positions that {@link #takeChanges()} would report, counting a deleted row as one. */
     int countChanges() {
-        int count = 0;
+        return changes().values().stream()
+                .mapToInt(change -> Math.max(1, change.size()))
+                .sum();
+    }
+
+    /** Compares all rows, and returns the changes by row name. Leaves the copy as it is. */
+    Map<String, Row> changes() {
+        Map<String, Row> changes = new HashMap<>();
         for (String name : differingRows()) {
             Row change = change(name, current(name));
-            count += change == null ? 0 : Math.max(1, change.size());
+            if (change != null) {
+                changes.put(name, change);
+            }
         }
-        return count;
+        return changes;
     }
 
     private List<String> differingRows() {
@@ -195,6 +221,9 @@ final class TableCopy {
 
     private @Nullable Row change(String name, SortedMap<Integer, Long> now) {
         Entry known = rows.get(name);
+        if (known != null && known.isAheadOf(now)) {
+            onRewind.accept(name);
+        }
         SortedMap<Integer, Long> changed = new TreeMap<>(now);
         for (int i = 0; known != null && i < known.queueIds.length; i++) {
             if (known.resend || !now.containsKey(known.queueIds[i])) {
@@ -239,6 +268,19 @@ final class TableCopy {
     private void put(String name, Entry entry) {
         Entry old = entry.queueIds.length == 0 ? rows.remove(name) : rows.put(name, entry);
         positions += entry.queueIds.length - (old == null ? 0 : old.queueIds.length);
+    }
+
+    /** Records one position, or its absence. */
+    void set(String name, int queueId, @Nullable Long offset) {
+        Entry known = rows.get(name);
+        int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
+        if (known != null && at >= 0 && offset != null) {
+            known.offsets[at] = offset;
+            return;
+        }
+        SortedMap<Integer, Long> content = row(name);
+        content.compute(queueId, (same, old) -> offset);
+        put(name, content);
     }
 
     /** Records some positions of a row in Tidemark. */

@@ -1,7 +1,9 @@
 package io.tidemark.broker.sync;
 
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.Map;
-import java.util.function.LongSupplier;
+import java.util.function.IntPredicate;
 
 /**
  * The row in which a broker's offset table describes itself. RocketMQ saves the row and copies it to slaves together with
@@ -26,69 +28,91 @@ final class TableMark {
     private static final int FLAGS = 5;
     private static final int SEEN = 6;
 
-    private static final long LOST = 1;
-    private static final long DETACHED = 2;
-    private static final long CHANGED_ON_SLAVE = 4;
+    /** The branch for which the following fields hold. A plug-in without stamps carries them along on branches of its own. */
+    private static final int STAMPS_BRANCH = 7;
+
+    private static final int RESET_MARK = 8;
+    private static final int FIRST_STAMP = 16;
+
+    /** The {@link #RESET_MARK} of a reset that the branch's master knows nothing of. */
+    private static final long NEVER = Long.MAX_VALUE;
 
     private final BrokerOffsets offsets;
-    private final LongSupplier wallMillis;
+    private final Environment environment;
     /** The highest mark that may be sent to Tidemark. Guarded by this object. */
     private long sendableMax = Long.MAX_VALUE;
 
-    /** The row's content at one moment. */
-    static final class State {
-        final Version version;
-        /** Whether the table has been merged with Tidemark's copy before. */
-        final boolean merged;
-        /** The {@linkplain StoreRecord#id store} that vouches for the table. */
-        final long store;
-        /** The revision up to which the table has the changes that were made in Tidemark. */
-        final long seen;
+    /** The buckets whose stamps were renewed since {@link #restart}. Guarded by this object. */
+    private final BitSet renewed = new BitSet();
 
-        private final long flags;
-
-        private State(Version version, boolean merged, long store, long seen, long flags) {
-            this.version = version;
-            this.merged = merged;
-            this.store = store;
-            this.seen = seen;
-            this.flags = flags;
-        }
-
-        State withMark(long mark) {
-            return new State(new Version(version.branch, mark), merged, store, seen, flags);
-        }
-
-        /** Whether the table began without any offsets, and has not been filled from Tidemark since. */
-        boolean isLost() {
-            return (flags & LOST) != 0;
-        }
-
-        /** Whether the table's branch was started without a merge, so that Tidemark cannot have it. */
-        boolean isDetached() {
-            return (flags & DETACHED) != 0;
-        }
-
-        /** Whether consumers have committed on a slave since the mark. */
-        boolean isChangedOnSlave() {
-            return (flags & CHANGED_ON_SLAVE) != 0;
-        }
-    }
-
-    TableMark(BrokerOffsets offsets, LongSupplier wallMillis) {
+    TableMark(BrokerOffsets offsets, Environment environment) {
         this.offsets = offsets;
-        this.wallMillis = wallMillis;
+        this.environment = environment;
     }
 
-    synchronized State read() {
+    synchronized TableState read() {
         long mark = get(MARK);
         boolean current = get(BRANCH_MARK) == mark;
-        return new State(
+        boolean stamped = hasStamps();
+        return new TableState(
                 new Version(current ? get(BRANCH) : Version.UNKNOWN_BRANCH, mark),
                 get(MERGED) > 0,
                 get(STORE),
-                get(SEEN),
-                current ? get(FLAGS) : 0);
+                seen(),
+                current ? get(FLAGS) : 0,
+                stamps(),
+                stamped ? get(RESET_MARK) : mark - LAST_STEP);
+    }
+
+    synchronized long seen() {
+        return get(SEEN);
+    }
+
+    private boolean hasStamps() {
+        return get(BRANCH_MARK) == get(MARK) && get(STAMPS_BRANCH) == get(BRANCH) && get(RESET_MARK) != 0;
+    }
+
+    synchronized Stamps stamps() {
+        Map<Integer, Long> row = offsets.rows().get(ROW);
+        return row != null && hasStamps()
+                ? new Stamps(bucket -> row.getOrDefault(FIRST_STAMP + bucket, Stamps.UNKNOWN))
+                : Stamps.NONE;
+    }
+
+    /** Returns the state from which the next merge starts. That merge keeps the stamps that are renewed from now on. */
+    synchronized TableState restart() {
+        renewed.clear();
+        return read();
+    }
+
+    /** Records a reset or delete in some buckets. The table must be on its master's branch. */
+    synchronized void renew(IntPredicate buckets) {
+        long stamp = Stamps.draw(environment.random());
+        for (int bucket = 0; bucket < Stamps.BUCKETS; bucket++) {
+            if (buckets.test(bucket)) {
+                set(FIRST_STAMP + bucket, stamp);
+                renewed.set(bucket);
+            }
+        }
+        set(RESET_MARK, get(MARK) + LAST_STEP + 1);
+    }
+
+    void renew(String row) {
+        renew(Stamps.bucketsOf(Collections.singleton(row)));
+    }
+
+    /** Like {@link #renew}, and advances the mark, which makes the publisher read the whole table for the new stamps. */
+    synchronized void renewAndAdvance(IntPredicate buckets) {
+        renew(buckets);
+        advance();
+    }
+
+    /** Like {@link #renew}, on a broker that is no master. */
+    synchronized void renewOnSlave(IntPredicate buckets) {
+        setChangedOnSlave();
+        write(read());
+        renew(buckets);
+        set(RESET_MARK, NEVER);
     }
 
     /** Advances the mark on its branch. */
@@ -108,10 +132,12 @@ final class TableMark {
     }
 
     /** Starts a branch without a merge, unless the table has already left the branch of {@code origin}. */
-    synchronized void branchDetached(State origin, long branch, long store) {
-        if (read().version.branch == origin.version.branch) {
-            boolean lost = origin.isLost() && origin.store == store;
-            startBranch(branch, 0, store, DETACHED | (lost ? LOST : 0));
+    synchronized void branchDetached(TableState origin, long branch, long store) {
+        TableState before = read();
+        if (before.version.branch == origin.version.branch) {
+            boolean trusted = origin.store == store;
+            long flags = TableState.DETACHED | (trusted && origin.isLost() ? TableState.LOST : 0);
+            startBranch(branch, 0, store, flags, trusted ? before.stamps : Stamps.NONE);
         }
     }
 
@@ -119,40 +145,51 @@ final class TableMark {
      * Starts a branch after a merge, and returns the table's previous version.
      *
      * @param storedMark the mark that Tidemark has
-     * @param seen see {@link State#seen}
+     * @param seen see {@link TableState#seen}
      */
-    synchronized Version branchMerged(long branch, long storedMark, long store, long seen) {
-        State before = read();
+    synchronized Version branchMerged(long branch, long storedMark, long store, long seen, Stamps merged) {
+        TableState before = read();
         setMerged();
         setSeen(seen);
-        startBranch(branch, storedMark, store, before.isLost() ? LOST : 0);
+        startBranch(
+                branch,
+                storedMark,
+                store,
+                before.flags & TableState.LOST,
+                new Stamps(bucket -> renewed.get(bucket) ? before.stamps.of(bucket) : merged.of(bucket)));
         return before.version;
     }
 
+    private void startBranch(long branch, long markFloor, long store, long flags, Stamps stamps) {
+        long mark = nextMark(markFloor);
+        long fresh = Stamps.draw(environment.random());
+        Stamps known = new Stamps(bucket -> stamps.of(bucket) == Stamps.UNKNOWN ? fresh : stamps.of(bucket));
+        write(new TableState(new Version(branch, mark), get(MERGED) > 0, store, seen(), flags, known, mark));
+    }
+
     /** Writes every field, because a slave that keeps its offsets in RocksDB has its master's row only in memory. */
-    private void startBranch(long branch, long markFloor, long store, long flags) {
-        set(BRANCH, branch);
-        setMark(nextMark(markFloor));
-        set(FLAGS, flags);
-        set(SEEN, get(SEEN));
-        set(STORE, store);
+    private void write(TableState state) {
+        set(BRANCH, state.version.branch);
+        setMark(state.version.mark);
+        set(MERGED, state.merged ? 1 : 0);
+        set(FLAGS, state.flags);
+        set(SEEN, state.seen);
+        for (int bucket = 0; bucket < Stamps.BUCKETS; bucket++) {
+            set(FIRST_STAMP + bucket, state.stamps.of(bucket));
+        }
+        set(RESET_MARK, Math.max(1, state.resetMark));
+        set(STAMPS_BRANCH, state.version.branch);
+        set(STORE, state.store);
     }
 
     /** Follows the wall clock where that is ahead, because a plug-in without lineages compares marks across branches. */
     private long nextMark(long floor) {
-        return Math.max(wallMillis.getAsLong(), Math.max(floor, get(MARK)) + LAST_STEP + 1);
+        return Math.max(environment.wallMillis(), Math.max(floor, get(MARK)) + LAST_STEP + 1);
     }
 
     private void setMark(long mark) {
         set(MARK, mark);
         set(BRANCH_MARK, mark);
-    }
-
-    /** Declares the table to be older than every other state of a branch. */
-    synchronized void precede(long branch) {
-        set(BRANCH, branch);
-        setMark(1);
-        set(FLAGS, 0);
     }
 
     synchronized void vouch(long store) {
@@ -168,13 +205,13 @@ final class TableMark {
     }
 
     synchronized void setLost(boolean lost) {
-        set(FLAGS, lost ? get(FLAGS) | LOST : get(FLAGS) & ~LOST);
+        set(FLAGS, lost ? get(FLAGS) | TableState.LOST : get(FLAGS) & ~TableState.LOST);
     }
 
     synchronized void setChangedOnSlave() {
-        State state = read();
+        TableState state = read();
         if (!state.isChangedOnSlave()) {
-            set(FLAGS, state.flags | CHANGED_ON_SLAVE);
+            set(FLAGS, state.flags | TableState.CHANGED_ON_SLAVE);
             set(BRANCH, state.version.branch);
             set(BRANCH_MARK, state.version.mark);
         }

@@ -8,6 +8,12 @@ final class Version {
     /** The branch of a table that a plug-in without lineages has marked. */
     static final long UNKNOWN_BRANCH = 0;
 
+    /** No master sends a lower mark. */
+    static final long FIRST_MARK = 2;
+
+    /** The version of a table that has never been marked. */
+    static final Version NONE = new Version(UNKNOWN_BRANCH, 0);
+
     final long branch;
     /** 0 if the table has never been marked. */
     final long mark;

@@ -173,7 +173,7 @@ final class Clients {
             try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
                 request.replaced(command(AdminCommand.Kind.DELETE, id), row, before, Map.of());
             }
-            broker.plugin.deleted();
+            broker.plugin.deletedGroup(group, List.of(row));
         }
     }
 
@@ -204,7 +204,7 @@ final class Clients {
             rows.forEach(broker.tables.own::remove);
         }
         if (broker.plugin != null) {
-            broker.plugin.deletedTopic();
+            broker.plugin.deletedTopic(Position.TOPIC);
         }
     }
 }

@@ -55,7 +55,7 @@ class ObserveModeTest {
         play(OBSERVE, STARTS, ATTACH);
 
         assertThat(brokersOffset()).isEqualTo(20);
-        assertThat(tidemark.offset(QUEUE)).isEqualTo(20);
+        assertThat(tidemark.offset(QUEUE)).isEqualTo(80);
         assertThat(tidemark.observation).contains("saved 127 repeated messages (consumed=120 delayed=7 ");
         assertThat(tidemark.notice()).isEmpty();
     }

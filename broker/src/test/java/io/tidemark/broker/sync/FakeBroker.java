@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A broker in memory, whose queues all have the same length. Its log positions count messages. */
 final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles, SavedFile {
+    private static final int STORE_FIELD = 4;
+
     final Map<String, Map<Integer, Long>> table = new ConcurrentHashMap<>();
     final Set<String> pendingResets = ConcurrentHashMap.newKeySet();
     final FakeDelayLevels delayLevels = new FakeDelayLevels();
@@ -42,6 +44,15 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
         FakeBroker copy = new FakeBroker();
         table.forEach((row, offsets) -> copy.table.put(row, new ConcurrentHashMap<>(offsets)));
         copy.record = record;
+        return copy;
+    }
+
+    /** Returns a broker with a store of its own, and a trusted copy of this table. */
+    FakeBroker replica() {
+        FakeBroker copy = saved();
+        long id = offset(TableMark.ROW, STORE_FIELD) + 1;
+        copy.record = record.replaceFirst("id=\\d+", "id=" + id);
+        copy.commit(TableMark.ROW, STORE_FIELD, id);
         return copy;
     }
 

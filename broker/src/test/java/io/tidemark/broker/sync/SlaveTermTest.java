@@ -12,7 +12,7 @@ class SlaveTermTest extends TermFixture {
     private final Running slave = start(slaveOf(master.broker));
 
     private static FakeBroker slaveOf(FakeBroker master) {
-        FakeBroker slave = master.saved();
+        FakeBroker slave = master.replica();
         slave.role = Role.SLAVE;
         return slave;
     }

@@ -1,0 +1,31 @@
+package io.tidemark.broker.sync;
+
+/** Counts what a {@link Merge} could not do as expected, and raises the notices for it. Not thread-safe. */
+final class MergeReport {
+    /** The number of positions that may move back without a notice, unless they are most of the table. */
+    private static final int REWOUND_MAX = 100;
+
+    /** The positions for which Tidemark has an offset that may be later, and that the broker has not taken. */
+    int declined;
+
+    int rewound;
+    int droppedChanges;
+
+    /** The positions for which Tidemark had a later offset than the broker. */
+    int outdated;
+
+    void raise(Context context, Evidence evidence, int storedPositions) {
+        String positions = " positions=" + storedPositions;
+        if (droppedChanges > 0 && context.hasOffsets()) {
+            context.notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
+        }
+        if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > storedPositions)) {
+            context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
+        }
+        boolean wrongLog = evidence.log == Decision.Log.OTHER || evidence.log == Decision.Log.SHORT;
+        if (!context.observes && (declined > 0 || (wrongLog && storedPositions > 0))) {
+            context.notices.raise(
+                    evidence.objection(), "declined=" + declined + positions + " address=" + context.broker.address());
+        }
+    }
+}

@@ -1,0 +1,28 @@
+package io.tidemark.broker.sync;
+
+import io.tidemark.broker.wire.Row;
+import java.util.HashMap;
+import java.util.Map;
+
+/** What a master's next merge starts from: its table and its log when the term began, or when it lost its claim. Not thread-safe. */
+final class Origin {
+    final TableCopy table;
+
+    /** The end of the log. */
+    final long cut;
+
+    /** The table's row. */
+    TableState state;
+
+    /** The changes in {@link #table} that an earlier publisher of the term has not sent, by row name. */
+    final Map<String, Row> unsent = new HashMap<>();
+
+    /** Whether an earlier merge may have applied the waiting resets before an internal error. */
+    boolean isRetry;
+
+    Origin(Context context, long cut) {
+        this.state = context.mark.restart();
+        this.cut = cut;
+        this.table = TableCopy.of(context.offsets);
+    }
+}
