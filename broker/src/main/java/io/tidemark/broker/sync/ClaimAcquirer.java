@@ -13,16 +13,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClaimAcquirer {
     /**
-     * How long a holder must not have written to count as dead. A live holder writes every second. Well below the default
-     * attach timeout, so that a new master can still load before it serves offsets.
+     * How long a holder must not have written to count as dead. A live holder writes at least its heartbeats.
      */
-    private static final long DEAD_MILLIS = 2_500;
+    private static final long DEAD_MILLIS = Publisher.HEARTBEAT_MILLIS + 1_000;
 
     /**
      * How long a new master must itself see the holder silent. The holder's idle time alone is no proof, because it includes
      * outages of Tidemark and the difference between two nodes' clocks.
      */
-    private static final long OBSERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(1_500);
+    private static final long OBSERVED_NANOS = TimeUnit.MILLISECONDS.toNanos(Publisher.HEARTBEAT_MILLIS);
 
     /** How long after a new master's arrival a write of the holder shows that both are alive. */
     private static final long CONTEST_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -52,6 +51,11 @@ final class ClaimAcquirer {
 
     boolean holds(Claim claim) {
         return claim.session == session;
+    }
+
+    /** Whether another holder has missed a heartbeat, or RocketMQ has given up on it. */
+    boolean seemsSilent(Claim claim) {
+        return role.isActing() || claim.idleMillis >= Publisher.HEARTBEAT_MILLIS;
     }
 
     /** Takes the claim if that is allowed, and returns the claim as it is afterwards. */

@@ -13,15 +13,45 @@ final class Comparison {
     /** The buckets in which the table keeps an offset that may lie on the other side of a reset. */
     private final BitSet contested = new BitSet();
 
-    Comparison(Evidence evidence) {
+    /** Whether the table keeps an offset that Tidemark's state does not include. */
+    private boolean leads;
+
+    private final Witness witness;
+
+    /** The table's stamps, as far as they account for its resets. */
+    private final Stamps ownStamps;
+
+    Comparison(Evidence evidence, Witness witness) {
         this.evidence = evidence;
+        this.witness = witness.holdsFor(evidence.lineage) ? witness : new Witness();
+        this.ownStamps =
+                evidence.isTrusted() || evidence.own.resetMark == TableState.NEVER ? evidence.own.stamps : Stamps.NONE;
+    }
+
+    /** A slave's table from before the plug-in has no reset on record. It yields to a live master, as it does to each copy. */
+    private Decision.Seen seen(String row, int queueId) {
+        Decision.Seen seen = witness.of(row, queueId);
+        boolean yields = witness.sawMaster() && ownStamps.of(Stamps.bucket(row)) == Stamps.UNKNOWN;
+        return seen == Decision.Seen.NOTHING && yields ? Decision.Seen.PROGRESS : seen;
+    }
+
+    boolean hasServedReset(String row, int queueId) {
+        return witness.hasServedReset(row, queueId, evidence.lineage);
+    }
+
+    /** Compares a row that Tidemark lacks. */
+    Difference compareAbsent(String row, boolean unstamped) {
+        return compare(row, 0, 0L, null, unstamped);
     }
 
     /** @param unstamped whether others than a master may have changed Tidemark's position, which renews no stamp */
-    Difference compare(String row, @Nullable Long own, @Nullable Long stored, boolean unstamped) {
-        Decision decision = unstamped && evidence.decision == Decision.LOAD ? Decision.LOAD : evidence.decide(row);
+    Difference compare(String row, int queueId, @Nullable Long own, @Nullable Long stored, boolean unstamped) {
+        Decision decision = unstamped && evidence.decision == Decision.LOAD
+                ? Decision.LOAD
+                : evidence.decide(row, seen(row, queueId));
         // Tidemark also lacks the positions that it has rejected, and those of a table that it has never had.
-        boolean mayBeUnsent = stored == null && (evidence.claim.skipped > 0 || !evidence.own.merged);
+        boolean mayBeUnsent =
+                stored == null && !witness.wasDeleted(row) && (evidence.claim.skipped > 0 || !evidence.own.merged);
         boolean onlyProgress =
                 evidence.resets(row) == Decision.Resets.SAME || (evidence.isUpToDate() && decision == Decision.HIGHER);
         Difference difference = Difference.of(mayBeUnsent ? Decision.KEEP : decision, onlyProgress, own, stored);
@@ -32,6 +62,7 @@ final class Comparison {
 
     /** Records that the table keeps its own offset of a position. */
     void kept(String row, Difference difference) {
+        leads |= difference == Difference.AHEAD || difference == Difference.DOUBT;
         if (difference == Difference.DOUBT || difference == Difference.RESET) {
             contested.set(Stamps.bucket(row));
         }
@@ -39,10 +70,23 @@ final class Comparison {
 
     /** Returns the stamps of the table as it replaces Tidemark's. A contested bucket must agree with neither of the two. */
     Stamps mergedStamps() {
-        Stamps own = evidence.isTrusted() ? evidence.own.stamps : Stamps.NONE;
+
         if (evidence.log != Decision.Log.SAME) {
-            return own;
+            return ownStamps;
         }
         return new Stamps(bucket -> contested.get(bucket) ? Stamps.UNKNOWN : evidence.lineage.stamps.of(bucket));
+    }
+
+    /** Returns the table's row as the comparison has related it to Tidemark's state, for a table that a store vouches for. */
+    TableState relatedState(long store) {
+        TableState own = evidence.own;
+        Lineage lineage = evidence.lineage;
+        Stamps stamps = new Stamps(bucket -> contested.get(bucket) || lineage.stamps.of(bucket) == Stamps.UNKNOWN
+                ? ownStamps.of(bucket)
+                : lineage.stamps.of(bucket));
+        boolean precedes = !leads && !lineage.versions.isEmpty();
+        TableState related =
+                precedes ? own.preceding(lineage.latest()) : evidence.isTrusted() ? own : own.unversioned();
+        return related.with(store, witness.sawMaster() ? Math.min(own.seen, lineage.seen) : own.seen, stamps);
     }
 }

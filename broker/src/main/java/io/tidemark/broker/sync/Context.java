@@ -63,10 +63,17 @@ final class Context {
     }
 
     /** Trusts a loaded table that names no store, if it is empty or a plug-in without lineages has saved it. */
-    void vouchForLoadedTable() {
-        boolean lost = startedBlank && mark.read().version.mark == 0;
+    void vouchForLoadedTable(Role role) {
+        TableState loaded = mark.read();
+        boolean isSlave = role.equals(Role.SLAVE);
+        // A slave without the plug-in can have copied its master's mark before any offset.
+        boolean lost =
+                startedBlank && (loaded.version.mark == 0 || (isSlave && loaded.store != store.id() && !hasOffsets()));
         if (lost) {
+            mark.replace(loaded, loaded.unversioned());
             mark.setLost(true);
+        } else if (isSlave && store.isEdited()) {
+            mark.renewOnSlave(bucket -> true);
         }
         if (lost || store.source() == StoreRecord.Source.UNVERSIONED) {
             mark.vouch(store.id());
@@ -92,6 +99,11 @@ final class Context {
      */
     Evidence evidence(Claim claim, TableState own, long cut) {
         return new Evidence(broker, store, claim, own, mark.read().merged, cut);
+    }
+
+    /** Compares the current table and log with a claim's lineage. */
+    Evidence evidence(Claim claim) {
+        return evidence(claim, mark.read(), log.end());
     }
 
     /** Returns a new connection, which opens on first use. */

@@ -55,6 +55,13 @@ enum Decision {
         UNKNOWN
     }
 
+    /** What a slave has seen a master do to a position since the slave's own offset was set. */
+    enum Seen {
+        NOTHING,
+        PROGRESS,
+        RESET
+    }
+
     /** @param merged whether the table has been merged with Tidemark's copy before */
     static Decision of(Log log, Table table, Resets resets, boolean merged) {
         if (log == Log.UNCLAIMED) {
@@ -67,6 +74,15 @@ enum Decision {
             return resets == Resets.INCLUDED && table == Table.OLDER ? LOAD : HIGHER;
         }
         return table == Table.LOST ? FILL : KEEP;
+    }
+
+    /** Like {@link #of(Log, Table, Resets, boolean)}. What happened after the table's last change is later, whatever its history. */
+    static Decision of(Log log, Table table, Resets resets, boolean merged, Seen seen) {
+        Decision proven = of(log, table, resets, merged);
+        if (seen == Seen.NOTHING || proven == LOAD || log != Log.SAME) {
+            return proven;
+        }
+        return seen == Seen.RESET && resets != Resets.SAME ? LOAD : HIGHER;
     }
 
     /**

@@ -16,6 +16,7 @@ final class DelayedDelivery {
     private @Nullable Long heldNanos;
 
     private volatile @Nullable DelayOffsets loaded;
+    private volatile @Nullable DelayOffsets begun;
 
     DelayedDelivery(DelayLevels levels, boolean holds, PluginLog logger) {
         this.levels = levels;
@@ -34,11 +35,18 @@ final class DelayedDelivery {
         return loaded;
     }
 
+    /** Returns the offsets at which the delivery began, or null before that. */
+    @Nullable
+    DelayOffsets begun() {
+        return begun;
+    }
+
     /** Holds a delivery that is about to begin. Returns for how long it has been held, or -1 if it is not. */
     long poll(long nowNanos) {
         if (levels.pollStart()) {
             loaded = offsets();
             heldNanos = holds && levels.hold() ? (Long) nowNanos : null;
+            begun = heldNanos == null ? loaded : null;
             if (holds && heldNanos == null) {
                 logger.warn(
                         "the delivery of delayed messages began before the plug-in could hold it, so it resumes at the"
@@ -52,6 +60,7 @@ final class DelayedDelivery {
     void release(DelayOffsets proven) {
         if (heldNanos != null) {
             heldNanos = null;
+            begun = offsets().max(proven);
             levels.release(proven.byLevel);
         }
     }
@@ -59,5 +68,6 @@ final class DelayedDelivery {
     /** Reports that the broker has become a slave, which delivers nothing. */
     void stopped() {
         loaded = null;
+        begun = null;
     }
 }

@@ -29,6 +29,7 @@ final class Evidence {
     private final MessageLog messages;
     private final String cluster;
     private final boolean merged;
+    private final boolean lacksPopRecords;
 
     /** How the table would relate to Tidemark's offsets if it were trusted. */
     private final Decision.Table order;
@@ -46,7 +47,6 @@ final class Evidence {
         this.merged = merged;
         this.messages = broker.log();
         this.cluster = Lineage.clusterName(broker.cluster());
-        boolean lacksPopRecords;
         boolean included;
         if (hasLineage()) {
             Lineage stored = Lineage.parse(claim.lineage);
@@ -106,6 +106,15 @@ final class Evidence {
 
     Decision decide(String row) {
         return Decision.of(log, table, resets(row), merged);
+    }
+
+    Decision decide(String row, Decision.Seen seen) {
+        return lacksPopRecords ? decide(row) : Decision.of(log, table, resets(row), merged, seen);
+    }
+
+    /** Whether the broker has all that Tidemark's offsets depend on. */
+    boolean isComplete() {
+        return log == Decision.Log.SAME && !lacksPopRecords;
     }
 
     boolean acceptsChanges(String row) {

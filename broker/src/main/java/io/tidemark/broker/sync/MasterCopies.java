@@ -1,7 +1,9 @@
 package io.tidemark.broker.sync;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -18,7 +20,11 @@ final class MasterCopies {
     /** How long a copy may stay unconfirmed while Tidemark is reachable, before the slave logs that. */
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** How often a table is compared with the standby state while it does not precede that. */
+    private static final long RELATION_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Context context;
+    private final Standby standby;
     /** The table's row objects. A copy replaces them, and a commit does not. */
     private final Map<String, Object> rows = new HashMap<>();
     /** The rows that clients have committed to on this slave, which may thereby be created. */
@@ -34,7 +40,12 @@ final class MasterCopies {
 
     private boolean warned;
 
-    MasterCopies(Context context) {
+    private long nextRelationNanos;
+    private boolean closed;
+
+    MasterCopies(Context context, Standby standby) {
+        this.standby = standby;
+        this.nextRelationNanos = context.nanos();
         this.context = context;
         rows.putAll(context.offsets.rows());
     }
@@ -50,6 +61,11 @@ final class MasterCopies {
     /** Checks for a new copy. */
     @SuppressWarnings("ReferenceEquality")
     synchronized void check() {
+        if (closed) {
+            return;
+        }
+        context.mark.acceptRow();
+        List<String> untouched = new ArrayList<>();
         boolean copied = false;
         for (Map.Entry<String, ? extends Map<Integer, Long>> row :
                 context.offsets.rows().entrySet()) {
@@ -57,10 +73,19 @@ final class MasterCopies {
             Object before = rows.put(name, row.getValue());
             if (before != row.getValue()) {
                 copied |= before != null || (RowNames.isReplicated(name) && !committedRows.remove(name));
+            } else {
+                untouched.add(name);
             }
         }
         if (!copied) {
             return;
+        }
+        synchronized (standby) {
+            // A copy deletes no row, but it brings the stamps of the master's deletes.
+            untouched.stream()
+                    .filter(name -> !context.observes && standby.witness.wasDeleted(name))
+                    .forEach(context.offsets::remove);
+            standby.copied();
         }
         rows.keySet().retainAll(context.offsets.rows().keySet());
         long now = context.nanos();
@@ -71,6 +96,41 @@ final class MasterCopies {
             context.store.disown();
         }
         unconfirmedNanos = confirmed ? null : now;
+    }
+
+    /** Checks for a last copy, and leaves the table to the next term. */
+    synchronized void close() {
+        check();
+        closed = true;
+    }
+
+    /**
+     * Records in the table's row how the table relates to the standby state. A slave of RocketMQ 5.5.0 gets no copies once a consumer
+     * has pulled. Its branch would drop out of the lineage, and a restart would lose what it has witnessed.
+     */
+    synchronized void relate() {
+        synchronized (standby) {
+            StoredState state = standby.state();
+            if (closed || state == null || !standby.witness.sawMaster() || context.nanos() - nextRelationNanos < 0) {
+                return;
+            }
+            nextRelationNanos = context.nanos() + RELATION_NANOS;
+            Evidence evidence = context.evidence(state.claim);
+            boolean isRelated = evidence.table == Decision.Table.OLDER
+                    && evidence.own.version.branch == state.lineage.latest().branch;
+            if (isRelated || !evidence.isComplete()) {
+                return;
+            }
+            Comparison comparison = new Comparison(evidence, standby.witness);
+            state.compare(comparison, TableCopy.of(context.offsets), (row, queueId, offset) -> false, row -> false);
+            check();
+            if (standby.witness.sawMaster()
+                    && context.mark.replace(evidence.own, comparison.relatedState(evidence.own.store))
+                    && !evidence.isTrusted()) {
+                unconfirmedNanos = null;
+                vouch();
+            }
+        }
     }
 
     private void vouch() {

@@ -14,6 +14,9 @@ final class MasterDelays {
     private final long startedNanos;
     private volatile DelayOffsets taken = DelayOffsets.NONE;
 
+    /** Whether the next merge is the first since the broker began to deliver. */
+    private boolean isFirst;
+
     /** The broker's offsets when it last delivered in this term. */
     private DelayOffsets own = DelayOffsets.NONE;
 
@@ -23,12 +26,25 @@ final class MasterDelays {
     MasterDelays(Context context, Role role) {
         this.context = context;
         this.role = role;
+        this.isFirst = context.delivery.begun() == null;
         this.startedNanos = context.nanos();
+    }
+
+    /** Takes what the evidence of an earlier state proves. */
+    void preload(Evidence evidence) {
+        taken = taken.max(evidence.delaysToTake());
     }
 
     /** Takes what the evidence proves. Reports later if it proves less than Tidemark has. */
     void take(Evidence evidence) {
-        taken = evidence.delaysToTake();
+        preload(evidence);
+        DelayOffsets begun = context.delivery.begun();
+        if (isFirst && begun != null && taken.leadOver(begun) > 0 && !role.isActing()) {
+            context.notices.raise(
+                    Notice.LATE_LOAD,
+                    "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + context.broker.address());
+        }
+        isFirst = false;
         Notice objection = evidence.objection();
         onLoaded = loaded -> {
             long declined = loaded == null

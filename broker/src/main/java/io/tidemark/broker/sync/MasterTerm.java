@@ -80,8 +80,18 @@ final class MasterTerm implements Term {
     private long countedNanos;
     private long prunedNanos;
 
+    /** The standby of the broker's time as a slave, until the first merge. */
+    private volatile @Nullable Standby standby;
+
+    /** Whether the table has the offsets of a claim's silent holder, and waits only for the claim. */
+    private volatile boolean awaitsOnlyClaim;
+
+    /** Whether a consumer has asked for an offset before the first merge. */
+    private volatile boolean servedEarly;
+
     /** Must be called as soon as the broker has the role. */
-    MasterTerm(Context context, Role role) {
+    MasterTerm(Context context, Role role, @Nullable Standby standby) {
+        this.standby = standby;
         this.context = context;
         this.role = role;
         this.tidemark = context.connect();
@@ -150,6 +160,23 @@ final class MasterTerm implements Term {
         context.mark.renewAndAdvance(buckets);
     }
 
+    @Override
+    public @Nullable Standby standby() {
+        return standby;
+    }
+
+    /** Thread-safe. */
+    boolean awaitsOnlyClaim() {
+        return awaitsOnlyClaim;
+    }
+
+    /** Reports that a consumer gets an offset. Thread-safe. */
+    void serving() {
+        if (!servedEarly && status.writtenNanos == null && status.token == 0) {
+            servedEarly = true;
+        }
+    }
+
     /** Thread-safe. */
     DelayOffsets takenDelays() {
         return delays.taken();
@@ -195,7 +222,34 @@ final class MasterTerm implements Term {
                     "positions=" + beyond + " are beyond the end of their queues; their consumers will"
                             + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
         }
+        Standby former = standby;
+        StoredState state = former == null ? null : former.state();
+        if (former != null && state != null) {
+            start.witness = former.witness;
+            preload(state, "standby");
+        }
         return true;
+    }
+
+    /** Returns whether the broker has all that the state depends on. */
+    private boolean preload(StoredState state, String source) {
+        Evidence evidence = evidence(state.claim);
+        if (context.observes || !evidence.isComplete() || evidence.isOfOtherCluster()) {
+            return false;
+        }
+        branch();
+        delays.preload(evidence);
+        int taken = new Preload(context, origin(), served, evidence).run(state);
+        reportIfLate(taken);
+        context.logger.info(
+                "preloaded source=" + source + " revision=" + state.revision + " taken=" + taken + " " + evidence);
+        return true;
+    }
+
+    private void reportIfLate(int outdated) {
+        if (servedEarly && outdated > 0) {
+            context.notices.raise(Notice.LATE_LOAD, "positions=" + outdated + " address=" + context.broker.address());
+        }
     }
 
     private long publish(Publisher current) throws IOException {
@@ -272,6 +326,17 @@ final class MasterTerm implements Term {
         }
         claim = claimant.claim(tidemark, claim);
         if (!claimant.holds(claim)) {
+            if (!awaitsOnlyClaim
+                    && status.state == Status.State.LOADING
+                    && claim.epoch == role.epoch
+                    && !context.observes
+                    && evidence.isComplete()
+                    && evidence.hasLineage()
+                    && claimant.seemsSilent(claim)) {
+                // Watching the holder takes most of the attach timeout, so the rows are read meanwhile.
+                StoredState state = StoredState.read(tidemark, claim);
+                awaitsOnlyClaim = state != null && state.claim.sequence == claim.sequence && preload(state, "tidemark");
+            }
             return fence(claim, evidence);
         }
         // The previous holder may have written until the claim changed.
@@ -315,6 +380,9 @@ final class MasterTerm implements Term {
             context.mark.setSeen(seen);
             throw e;
         }
+        reportIfLate(merge.report.outdated);
+        servedEarly = false;
+        standby = null;
         long branch = context.newId();
         Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), seen, merge.stamps());
         branched = true;

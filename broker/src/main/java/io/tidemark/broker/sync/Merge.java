@@ -44,7 +44,7 @@ final class Merge {
         this.evidence = evidence;
         this.origin = origin;
         this.served = served;
-        this.comparison = new Comparison(evidence);
+        this.comparison = new Comparison(evidence, origin.witness);
         this.waiting = new WaitingResets(context.log, evidence, origin.cut, stored.overflowed, origin.isRetry);
         this.moved = origin.table.changes();
         this.copy = new TableCopy(context.offsets);
@@ -62,7 +62,7 @@ final class Merge {
         report.droppedChanges += evidence.table == Decision.Table.OLDER || evidence.table == Decision.Table.EQUAL
                 ? 0
                 : stored.outdatedRows;
-        report.raise(context, evidence, copy.positions());
+        report.raise(context, evidence, copy.positions(), origin.hasTakenState);
         // These differences are no resets, so the publisher must not take them for any.
         copy.takeChanges().values().forEach(copy::markUnsent);
         return copy;
@@ -113,7 +113,7 @@ final class Merge {
         if (origin.table.row(name).isEmpty() || !RowNames.isStorable(name)) {
             return;
         }
-        Difference difference = comparison.compare(name, 0L, null, stored.overflowed);
+        Difference difference = comparison.compareAbsent(name, stored.overflowed);
         boolean isMoved = moved.containsKey(name) || origin.unsent.containsKey(name) || context.touched.hasAnyOf(name);
         if (difference == Difference.RESET && !isMoved && !context.observes) {
             context.offsets.remove(name);
@@ -135,7 +135,8 @@ final class Merge {
                 continue;
             }
             Long own = context.ownOffset(name, queueId);
-            boolean wasServed = Objects.equals(origin.table.get(name, queueId), offset);
+            boolean wasServed =
+                    Objects.equals(origin.table.get(name, queueId), offset) || comparison.hasServedReset(name, queueId);
             if (accepts
                     && (isUnseen || waiting.isPending(name, queueId, offset, own, wasServed, isMoved(name, queueId)))) {
                 long target = waiting.target(name, queueId, offset, isUnseen, own);
@@ -174,7 +175,7 @@ final class Merge {
         boolean byOthers = isUnseen || stored.overflowed;
         Long before = origin.table.get(name, queueId);
         Long own = context.ownOffset(name, queueId);
-        Difference difference = comparison.compare(name, before, offset, byOthers);
+        Difference difference = comparison.compare(name, queueId, before, offset, byOthers);
         Long proven = difference.isTaken() ? evidence.provenOffset(name, queueId, offset, 0) : null;
         if (difference.isTaken() && proven == null && byOthers) {
             proven = Math.max(
@@ -200,7 +201,14 @@ final class Merge {
         comparison.kept(name, difference);
         includesStored &=
                 own != null && own >= offset && difference != Difference.DOUBT && difference != Difference.RESET;
-        report.declined += proven == null && isDeclined(difference, before, offset, isUnseen) ? 1 : 0;
+        report.declined +=
+                proven == null && isDeclined(difference, before, withinLog(name, queueId, offset), isUnseen) ? 1 : 0;
+    }
+
+    private long withinLog(String name, int queueId, long offset) {
+        return evidence.log == Decision.Log.SHORT
+                ? context.log.clamp(RowNames.topic(name), queueId, offset, origin.cut)
+                : offset;
     }
 
     /** Whether an operator must learn that the broker keeps its own offset. */
@@ -209,6 +217,9 @@ final class Merge {
             return own == null;
         }
         boolean isBehind = own == null || own < offset;
+        if (evidence.log == Decision.Log.SHORT) {
+            return own == null ? offset > 0 : isBehind || (own > offset && difference == Difference.DOUBT);
+        }
         if (evidence.isUpToDate() && !(isBehind && (isUnseen || !evidence.isTrusted()))) {
             return false;
         }

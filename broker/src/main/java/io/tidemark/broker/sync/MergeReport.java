@@ -14,7 +14,8 @@ final class MergeReport {
     /** The positions for which Tidemark had a later offset than the broker. */
     int outdated;
 
-    void raise(Context context, Evidence evidence, int storedPositions) {
+    /** @param hasTakenState whether the table has an earlier state, so that a short log alone does no harm */
+    void raise(Context context, Evidence evidence, int storedPositions, boolean hasTakenState) {
         String positions = " positions=" + storedPositions;
         if (droppedChanges > 0 && context.hasOffsets()) {
             context.notices.raise(Notice.DROPPED_CHANGES, "changes=" + droppedChanges);
@@ -22,7 +23,7 @@ final class MergeReport {
         if (rewound > REWOUND_MAX || (rewound > 1 && 2 * rewound > storedPositions)) {
             context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
         }
-        boolean wrongLog = evidence.log == Decision.Log.OTHER || evidence.log == Decision.Log.SHORT;
+        boolean wrongLog = evidence.log == Decision.Log.OTHER || (evidence.log == Decision.Log.SHORT && !hasTakenState);
         if (!context.observes && (declined > 0 || (wrongLog && storedPositions > 0))) {
             context.notices.raise(
                     evidence.objection(), "declined=" + declined + positions + " address=" + context.broker.address());

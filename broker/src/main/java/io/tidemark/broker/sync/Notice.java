@@ -34,7 +34,11 @@ enum Notice {
                     + " import or the consumer plug-in. Set tidemarkMode=full, which keeps the positions that the broker lacks, or"
                     + " remove them with: tidemark offsets delete"),
     STALLED_SLAVE("a connected slave does not keep up, so offsets are sent once the log is on this broker's disk, and a"
-            + " failover to that slave will use its own offsets. Check the slave and its network"),
+            + " failover to that slave will use older offsets. Check the slave and its network"),
+    LATE_LOAD(
+            "the broker served offsets or delivered delayed messages before it had loaded Tidemark's later offsets, so consumers may"
+                    + " have repeated messages. Check that the broker reaches a majority of tidemarkServers; for a very large table, raise"
+                    + " tidemarkAttachTimeoutMillis"),
     SKIPPED_POSITIONS(
             "Tidemark cannot store some of the broker's positions, so they are only as safe as in a stock broker. The"
                     + " broker's log has each reason; rename the group or topic, or raise the limit that it names"),

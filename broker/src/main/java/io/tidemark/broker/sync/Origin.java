@@ -20,6 +20,12 @@ final class Origin {
     /** Whether an earlier merge may have applied the waiting resets before an internal error. */
     boolean isRetry;
 
+    /** What the broker has seen as a slave. */
+    Witness witness = new Witness();
+
+    /** Whether the table has taken a state that its log proves. */
+    boolean hasTakenState;
+
     Origin(Context context, long cut) {
         this.state = context.mark.restart();
         this.cut = cut;

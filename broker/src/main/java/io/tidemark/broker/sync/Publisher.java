@@ -35,7 +35,9 @@ final class Publisher {
     /** The shortest pause between scans, unless a synchronous commit waits. Each write costs the cluster a log entry. */
     private static final long SCAN_NANOS_MIN = 25 * MILLIS;
 
-    private static final long HEARTBEAT_NANOS = 1_500 * MILLIS;
+    /** The longest pause between two writes. */
+    static final long HEARTBEAT_MILLIS = 1_500;
+
     private static final long RETRY_SKIPPED_NANOS = 60_000 * MILLIS;
 
     /** How old the lineage's checkpoint may get while no offset changes. It proves nothing once its file has expired. */
@@ -240,6 +242,10 @@ final class Publisher {
         if (batch == null && !isDormant()) {
             batch = scan(now);
         }
+        if (context.mark.isReplaced()) {
+            // The batch may have another broker's offsets. A new term will merge them.
+            return false;
+        }
         Batch current = batch;
         AdminChanges.Next admin = context.adminChanges.next();
         if (current != null && admin != null && !admin.equals(current.admin)) {
@@ -255,7 +261,8 @@ final class Publisher {
                 return true;
             }
         }
-        if (now - writtenNanos >= HEARTBEAT_NANOS && (dormant || admin == null || !adminWrites.isInDoubt(admin))) {
+        if (now - writtenNanos >= HEARTBEAT_MILLIS * MILLIS
+                && (dormant || admin == null || !adminWrites.isInDoubt(admin))) {
             write(Collections.emptyList(), 0, lineage.durable());
             return dormant;
         }
@@ -280,7 +287,7 @@ final class Publisher {
         long mark = context.mark.sendable();
         Set<String> names = new HashSet<>(commits.positions.keySet());
         for (String name : context.retained.takeSuperseded()) {
-            copy.markUnsent(Rows.of(name, true, new TreeMap<>()));
+            copy.markUnsent(Rows.deleted(name));
             names.add(name);
         }
         if (now - retriedNanos >= RETRY_SKIPPED_NANOS) {

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates one broker's offsets. It follows the broker's role and runs a {@link Term} for each role. It has no thread:
- * {@link ReplicatorThreads} calls {@link #tick} from one thread, and {@link #step} and {@link #finish} from another. The other
+ * {@link ReplicatorThreads} calls {@link #tick} from one thread, and {@link #step} and {@link #finish} from another, {@link #follow}
+ * from a third and {@link #recordSave} from a fourth. The other
  * methods are for the broker's threads, and do not wait for Tidemark.
  *
  * <p>If either thread fails, the broker serves and acknowledges offsets as a stock broker does, unless it is strict.
@@ -49,6 +50,10 @@ public final class Replicator {
 
     // The following fields are guarded by this replicator.
     private Role role = Role.STARTING;
+
+    /** The standby that the next master starts from. It outlasts the moments between two roles. */
+    private @Nullable Standby standby;
+
     private long roleNanos;
     private boolean serving;
     private long markedNanos;
@@ -98,6 +103,9 @@ public final class Replicator {
     /** Returns the offset that a query gets in place of the one in the broker's table, or null. */
     public @Nullable Long offsetToServe(String row, int queueId) {
         Term current = term;
+        if (current instanceof MasterTerm && !context.observes) {
+            ((MasterTerm) current).serving();
+        }
         return current == null || context.observes ? null : current.served().get(row, queueId);
     }
 
@@ -105,6 +113,7 @@ public final class Replicator {
     public void beforePop(String row) {
         Term current = term;
         if (current instanceof MasterTerm && !context.observes) {
+            ((MasterTerm) current).serving();
             current.served().commit(row);
         }
     }
@@ -126,6 +135,9 @@ public final class Replicator {
         Term current = term;
         if (current != null) {
             current.served().remove(row, queueId);
+        }
+        if (current instanceof SlaveTerm) {
+            ((SlaveTerm) current).committed(row, queueId);
         }
         context.touched.add(row, queueId);
         if (listener != null && !RowNames.isStorable(row)) {
@@ -239,7 +251,7 @@ public final class Replicator {
     /** Follows the role, advances the mark and ends timeouts. Never waits. Returns the next pause in milliseconds. */
     public long tick() {
         try {
-            follow(context.broker.role());
+            followRole(context.broker.role());
             tickFailed = false;
         } catch (RuntimeException | Error e) {
             boolean first = !tickFailed;
@@ -255,12 +267,13 @@ public final class Replicator {
         return tickFailed ? 10 * POLL_MILLIS : POLL_MILLIS;
     }
 
-    private synchronized void follow(Role now) {
+    private synchronized void followRole(Role now) {
         if (stopped || now.equals(Role.STOPPED)) {
             stop();
             return;
         }
-        if (!now.equals(role)) {
+        // A promotion does not stop a copy that is in flight, so it can land on the new master.
+        if (!now.equals(role) || (term instanceof MasterTerm && context.mark.isReplaced())) {
             changeRole(now);
         }
         long nanos = context.nanos();
@@ -291,9 +304,11 @@ public final class Replicator {
         } else if (!serving && !strict && (stepFailed || nanos - roleNanos >= context.attachTimeoutNanos)) {
             serving = true;
             master.advanceMark();
-            context.logger.warn(
-                    "offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving the broker's"
-                            + " own offsets meanwhile. " + master.status().cause);
+            if (!master.awaitsOnlyClaim()) {
+                context.logger.warn(
+                        "offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving the broker's"
+                                + " own offsets meanwhile. " + master.status().cause);
+            }
         }
         if (serving && nanos - markedNanos >= MARK_NANOS) {
             markedNanos = nanos;
@@ -332,17 +347,20 @@ public final class Replicator {
         if (old != null) {
             old.abort();
             ended.add(old);
+            standby = old.standby();
             context.touched.restart();
             context.resetsInFlight.clear();
             context.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
         }
         context.adminChanges.record(!now.equals(Role.SLAVE));
         if (!started) {
-            context.vouchForLoadedTable();
+            context.vouchForLoadedTable(now);
             started = true;
         }
         if (!now.equals(Role.STARTING)) {
-            term = now.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, now);
+            acceptCopy();
+            term = now.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, now, standby);
+            standby = null;
         }
         role = now;
         Tidemark sending = noticeConnection;
@@ -351,12 +369,30 @@ public final class Replicator {
         }
     }
 
+    /**
+     * Accepts a table that RocketMQ has copied while the broker was no slave: late from its old master, or from the slave that has acted
+     * for it. That is no operator's edit, so it is trusted if the table that it replaced was.
+     */
+    private void acceptCopy() {
+        if (context.mark.isReplaced()) {
+            context.logger.info(
+                    "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
+            if (context.mark.acceptRow() == context.store.id()) {
+                context.mark.vouch(context.store.id());
+            }
+            if (standby != null) {
+                standby.copied();
+            }
+        }
+    }
+
     private void report() {
         StringBuilder line = new StringBuilder();
         statusFields()
                 .forEach((name, value) ->
                         line.append(name).append('=').append(value).append(' '));
-        String cause = hasFailed() ? "internal error" : status().cause;
+        String cause =
+                hasFailed() ? "internal error" : status().cause.isEmpty() ? status().standbyFailure : status().cause;
         if (cause.isEmpty()) {
             context.logger.info(line.toString().trim());
         } else {
@@ -377,6 +413,17 @@ public final class Replicator {
             return pauseMillis;
         } catch (RuntimeException | Error e) {
             stepFailed = true;
+            failed(e);
+            return RETRY_MILLIS;
+        }
+    }
+
+    /** Keeps a slave's standby up to date, and may wait for Tidemark. Returns the next pause in milliseconds. */
+    public long follow() {
+        Term current = term;
+        try {
+            return current instanceof SlaveTerm ? ((SlaveTerm) current).follow() : 10 * POLL_MILLIS;
+        } catch (RuntimeException | Error e) {
             failed(e);
             return RETRY_MILLIS;
         }

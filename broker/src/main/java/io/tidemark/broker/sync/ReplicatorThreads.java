@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 /**
- * The threads of a {@link Replicator}. The thread {@code tidemark-sync} may wait for Tidemark or the disk, and {@code
+ * The threads of a {@link Replicator}. The threads {@code tidemark-sync} and {@code tidemark-standby} may wait for Tidemark or the disk, and {@code
  * tidemark-store} only for the disk. The thread {@code tidemark-timer} never waits, so role changes and timeouts are on time
  * during an outage. Thread-safe.
  */
@@ -29,6 +29,7 @@ public final class ReplicatorThreads implements AutoCloseable {
     /** Must never be interrupted, because that would close the broker's files that it flushes. */
     private final Thread sync = new Thread(this::runSync, "tidemark-sync");
 
+    private final Thread standby = new Thread(this::runStandby, "tidemark-standby");
     private final Thread store = new Thread(this::runStore, "tidemark-store");
     private final CountDownLatch finished = new CountDownLatch(1);
     private final CountDownLatch lastSave = new CountDownLatch(1);
@@ -40,7 +41,7 @@ public final class ReplicatorThreads implements AutoCloseable {
 
     /** Starts the threads. They do nothing until the broker has started, and end when it stops. */
     public void start() {
-        for (Thread thread : Arrays.asList(timer, sync, store)) {
+        for (Thread thread : Arrays.asList(timer, sync, standby, store)) {
             thread.setDaemon(true);
             thread.setUncaughtExceptionHandler((dead, cause) -> logger.error(dead.getName() + " failed", cause));
             thread.start();
@@ -50,6 +51,10 @@ public final class ReplicatorThreads implements AutoCloseable {
     private void runTimer() {
         repeat(replicator::tick);
         LockSupport.unpark(sync);
+    }
+
+    private void runStandby() {
+        repeat(replicator::follow);
     }
 
     private void runSync() {

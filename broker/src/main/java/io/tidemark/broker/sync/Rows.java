@@ -39,6 +39,11 @@ final class Rows {
         return positions;
     }
 
+    /** Returns the change that deletes a row. */
+    static Row deleted(String key) {
+        return new Row(key, true, new int[0], new long[0]);
+    }
+
     static boolean hasHeld(Row row) {
         for (int i = 0; i < row.size(); i++) {
             if (row.held(i)) {

@@ -1,26 +1,24 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The term of a slave. Clients query and commit offsets on a slave while its master is down. The slave then looks each
- * queried offset up in Tidemark, and passes commits on. It never sends its table, which is an old copy of the master's.
+ * The term of a slave. It keeps a {@link Standby} for its promotion. Clients query and commit offsets on a slave while its master
+ * is down, and the slave passes those commits on. It never sends its table, which is an old copy of the master's.
  */
 final class SlaveTerm implements Term {
     private static final long IDLE_MILLIS = 10;
@@ -30,12 +28,12 @@ final class SlaveTerm implements Term {
     /** How long the master must not have written before commits are passed on. A live master writes every second. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    private static final int LOOKUPS_MAX = 4_096;
-
     private final Context context;
     private final Tidemark tidemark;
     private final Status status = new Status(Status.State.SLAVE, 0);
-    private final BlockingQueue<Lookup> lookups = new ArrayBlockingQueue<>(LOOKUPS_MAX);
+    private final Standby standby;
+    private final Follower follower;
+    private final SlaveQueries queries;
 
     /** The commits that have not been passed on: row name to queue id to offset. */
     private final Map<String, SortedMap<Integer, Long>> commits = new HashMap<>();
@@ -45,11 +43,6 @@ final class SlaveTerm implements Term {
     private final SkippedPositions skipped;
     private final ServedOffsets served;
     private final MasterCopies copies;
-    /**
-     * The rows whose consumers may have started ahead of Tidemark's offsets, from this slave's old copy. Passing their commits
-     * on could undo a reset.
-     */
-    private final Set<String> unconfirmedRows = ConcurrentHashMap.newKeySet();
 
     private @Nullable Claim claim;
 
@@ -60,25 +53,15 @@ final class SlaveTerm implements Term {
     private long claimChangedNanos;
     private long checkedNanos;
 
-    /** A request that waits until its position has been looked up. */
-    private static final class Lookup {
-        final String row;
-        final int queueId;
-        final Runnable done;
-
-        Lookup(String row, int queueId, Runnable done) {
-            this.row = row;
-            this.queueId = queueId;
-            this.done = done;
-        }
-    }
-
     SlaveTerm(Context context) {
         this.context = context;
         this.tidemark = context.connect();
         this.skipped = new SkippedPositions(context.logger, context.notices);
         this.served = new ServedOffsets(context);
-        this.copies = new MasterCopies(context);
+        this.standby = new Standby(context);
+        this.follower = new Follower(context, standby);
+        this.queries = new SlaveQueries(context, standby, served);
+        this.copies = new MasterCopies(context, standby);
         this.checkedNanos = context.nanos();
     }
 
@@ -107,11 +90,32 @@ final class SlaveTerm implements Term {
      * Tidemark is unreachable or too many lookups are waiting. Thread-safe.
      */
     boolean lookUp(String row, int queueId, Runnable done) {
-        boolean scheduled = status.cause.isEmpty() && lookups.offer(new Lookup(row, queueId, done));
-        if (!scheduled) {
-            unconfirmedRows.add(row);
+        if (context.mark.isReplaced()) {
+            copies.check();
         }
-        return scheduled;
+        return queries.add(row, queueId, done, status.cause.isEmpty());
+    }
+
+    /** Reports a client's commit. Thread-safe. */
+    void committed(String row, int queueId) {
+        synchronized (standby) {
+            standby.witness.forget(row, queueId);
+        }
+    }
+
+    @Override
+    public Standby standby() {
+        return standby;
+    }
+
+    /** Waits for Tidemark's next change, on the thread {@code tidemark-standby}. Returns the next pause in milliseconds. */
+    long follow() {
+        long pauseMillis = follower.step();
+        StoredState state = standby.state();
+        status.standbyRevision = state == null ? FeedPage.NO_REVISION : state.revision;
+        status.standbyFailure = follower.failure();
+        copies.relate();
+        return pauseMillis;
     }
 
     @Override
@@ -127,7 +131,11 @@ final class SlaveTerm implements Term {
             context.offsets.persist();
         }
         try {
-            serveLookups();
+            queries.serve(
+                    tidemark,
+                    this::currentClaim,
+                    (row, queueId) -> commits.getOrDefault(row, Collections.emptySortedMap())
+                            .containsKey(queueId));
             Claim current = pollClaim(false);
             if (context.nanos() - claimChangedNanos >= SILENCE_NANOS) {
                 passCommits(current);
@@ -137,7 +145,7 @@ final class SlaveTerm implements Term {
             return IDLE_MILLIS;
         } catch (IOException e) {
             status.cause = String.valueOf(e.getMessage());
-            releaseLookups();
+            queries.release();
             failWaiters(status.cause);
             return RETRY_MILLIS;
         } finally {
@@ -185,68 +193,32 @@ final class SlaveTerm implements Term {
             failWaiters("this broker is a slave, and its master is alive; commit on the master");
         }
         if (written && current.token != Objects.requireNonNull(before).token) {
-            unconfirmedRows.clear();
+            queries.masterReturned();
         }
         return current;
     }
 
-    private Evidence evidence(Claim current) {
-        return context.evidence(current, context.mark.read(), context.log.end());
-    }
-
-    private void serveLookups() throws IOException {
-        if (lookups.isEmpty()) {
-            return;
-        }
-        List<Lookup> waiting = new ArrayList<>(lookups);
-        Map<String, List<Row>> read = new HashMap<>();
-        for (Lookup lookup : waiting) {
-            if (!read.containsKey(lookup.row)) {
-                read.put(lookup.row, tidemark.row(lookup.row).rows);
-            }
-        }
-        // The lineage is read after the rows, so that it covers them.
+    private Claim currentClaim() throws IOException {
         Claim current = pollClaim(true);
         copies.check();
-        Evidence evidence = evidence(current);
-        for (Lookup lookup : waiting) {
-            serve(lookup, Objects.requireNonNull(read.get(lookup.row)), evidence);
-            lookups.remove(lookup);
-            lookup.done.run();
-        }
-    }
-
-    /** @param rows Tidemark's row, or none */
-    private void serve(Lookup lookup, List<Row> rows, Evidence evidence) {
-        Row row = rows.isEmpty() ? null : rows.get(0);
-        Long stored = Rows.positions(row).get(lookup.queueId);
-        Long own = context.ownOffset(lookup.row, lookup.queueId);
-        // A slave cannot release a reset, so the next master would repeat whatever a consumer replays here.
-        boolean usable = evidence.log != Decision.Log.UNCLAIMED && (own == null || !Rows.isHeld(row, lookup.queueId));
-        Long taken = stored == null || !usable || !evidence.decide(lookup.row).takes(own, stored)
-                ? null
-                : evidence.provenOffset(lookup.row, lookup.queueId, stored, Long.MAX_VALUE);
-        if (taken != null) {
-            long resumed = context.log.resumeAt(RowNames.topic(lookup.row), lookup.queueId, taken, Long.MAX_VALUE);
-            served.put(lookup.row, lookup.queueId, own, resumed);
-            return;
-        }
-        served.remove(lookup.row, lookup.queueId);
-        boolean committedHere =
-                commits.getOrDefault(lookup.row, new TreeMap<>()).containsKey(lookup.queueId);
-        boolean mayBeAhead = own == null ? stored != null : stored == null || own > stored;
-        if (mayBeAhead && !committedHere) {
-            unconfirmedRows.add(lookup.row);
-        }
+        return current;
     }
 
     private void passCommits(Claim current) throws IOException {
-        commits.keySet().removeAll(unconfirmedRows);
+
         if (commits.isEmpty() && waiters.isEmpty()) {
             return;
         }
-        Evidence evidence = evidence(current);
-        if (evidence.log != Decision.Log.SAME || evidence.isOfOtherCluster()) {
+        Evidence evidence = context.evidence(current);
+        commits.keySet().removeIf(row -> !queries.mayPassOn(row, evidence.lineage));
+        StoredState proven = standby.state();
+        if (evidence.log == Decision.Log.SHORT
+                && proven != null
+                && proven.lineage.latest().branch == evidence.lineage.latest().branch) {
+            // This slave lags behind the same master. Its offsets mean the same there, unless the topic was created
+            // again.
+            commits.keySet().removeIf(row -> !proven.lineage.stamps.agree(evidence.lineage.stamps, Stamps.bucket(row)));
+        } else if (evidence.log != Decision.Log.SAME || evidence.isOfOtherCluster()) {
             commits.clear();
             failWaiters("this broker is a slave, and Tidemark has no offsets that refer to its log");
         }
@@ -290,24 +262,20 @@ final class SlaveTerm implements Term {
         waiters.clear();
     }
 
-    private void releaseLookups() {
-        for (Lookup lookup = lookups.poll(); lookup != null; lookup = lookups.poll()) {
-            unconfirmedRows.add(lookup.row);
-            lookup.done.run();
-        }
-    }
-
     @Override
     public void abort() {
         // The next term reads the table's trust at once.
-        copies.check();
+        copies.close();
+        standby.close();
+        follower.close();
         tidemark.close();
     }
 
     @Override
     public void finish(boolean flush) {
         tidemark.close();
-        releaseLookups();
+        follower.close();
+        queries.release();
         failWaiters("the broker's role changed");
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.wire.FeedPage;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,12 @@ final class Status {
 
     volatile int skipped;
 
+    /** A revision that a slave's standby state includes. */
+    volatile long standbyRevision = FeedPage.NO_REVISION;
+
+    /** Why a slave cannot follow Tidemark; "" if it can. */
+    volatile String standbyFailure = "";
+
     /** When a write of offsets or of a mark last became durable; null before the first. */
     volatile @Nullable Long writtenNanos;
 
@@ -51,6 +58,9 @@ final class Status {
                 "tidemarkLastWriteAgeMillis",
                 Long.toString(written == null ? -1 : Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - written))));
         fields.put("tidemarkSkipped", Integer.toString(skipped));
+        if (state == State.SLAVE) {
+            fields.put("tidemarkStandbyRevision", Long.toString(standbyRevision));
+        }
         return fields;
     }
 }

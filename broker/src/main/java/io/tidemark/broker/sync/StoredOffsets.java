@@ -14,7 +14,7 @@ final class StoredOffsets {
     final Claim claim;
 
     /** All rows, by name. */
-    final Map<String, Row> rows = new HashMap<>();
+    final Map<String, Row> rows;
 
     /** The changes that were made in Tidemark and that neither a master nor the broker's table has seen, by row name. */
     final Map<String, Row> unseen = new HashMap<>();
@@ -40,15 +40,22 @@ final class StoredOffsets {
         List<Row> missing = seen == 0 || changes.rows.isEmpty() ? changes.rows : tidemark.watch(seen, 0).rows;
         outdatedRows = Math.max(0, changes.rows.size() - missing.size());
         collect(missing, unseen);
+        rows = list(tidemark);
+    }
+
+    /** Reads all rows, by name. Each page can be of a later revision than the one before. */
+    static Map<String, Row> list(Tidemark tidemark) throws IOException {
+        Map<String, Row> rows = new HashMap<>();
         RowPage page = tidemark.list("");
         collect(page.rows, rows);
         while (page.more) {
             page = tidemark.list(page.rows.get(page.rows.size() - 1).key());
             collect(page.rows, rows);
         }
+        return rows;
     }
 
-    private static void collect(List<Row> rows, Map<String, Row> into) {
+    static void collect(List<Row> rows, Map<String, Row> into) {
         for (Row row : rows) {
             if (RowNames.isReplicated(row.key())) {
                 into.put(row.key(), row);

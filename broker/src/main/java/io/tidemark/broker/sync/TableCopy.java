@@ -136,6 +136,10 @@ final class TableCopy {
         return positions;
     }
 
+    List<String> names() {
+        return new ArrayList<>(rows.keySet());
+    }
+
     /** Returns the content of a copy in which no position is marked as unsent. */
     List<Row> rows() {
         List<Row> all = new ArrayList<>(rows.size());
@@ -276,6 +280,16 @@ final class TableCopy {
         int at = known == null ? -1 : Arrays.binarySearch(known.queueIds, queueId);
         if (known != null && at >= 0 && offset != null) {
             known.offsets[at] = offset;
+            return;
+        }
+        if (known != null && offset != null && -at - 1 == known.queueIds.length) {
+            // Rows are filled in ascending order.
+            Entry longer = new Entry(known.queueIds.length + 1);
+            System.arraycopy(known.queueIds, 0, longer.queueIds, 0, known.queueIds.length);
+            System.arraycopy(known.offsets, 0, longer.offsets, 0, known.queueIds.length);
+            longer.queueIds[known.queueIds.length] = queueId;
+            longer.offsets[known.queueIds.length] = offset;
+            put(name, longer);
             return;
         }
         SortedMap<Integer, Long> content = row(name);

@@ -34,13 +34,18 @@ final class TableMark {
     private static final int RESET_MARK = 8;
     private static final int FIRST_STAMP = 16;
 
-    /** The {@link #RESET_MARK} of a reset that the branch's master knows nothing of. */
-    private static final long NEVER = Long.MAX_VALUE;
-
     private final BrokerOffsets offsets;
     private final Environment environment;
     /** The highest mark that may be sent to Tidemark. Guarded by this object. */
     private long sendableMax = Long.MAX_VALUE;
+
+    /** The branch and the store as this plug-in last knew them. Guarded by this object. */
+    private long knownBranch;
+
+    private long knownStore;
+
+    /** Whether another broker's row has replaced this one since {@link #acceptRow}. Guarded by this object. */
+    private boolean replaced;
 
     /** The buckets whose stamps were renewed since {@link #restart}. Guarded by this object. */
     private final BitSet renewed = new BitSet();
@@ -48,6 +53,44 @@ final class TableMark {
     TableMark(BrokerOffsets offsets, Environment environment) {
         this.offsets = offsets;
         this.environment = environment;
+        acceptRow();
+    }
+
+    /** Whether RocketMQ has copied another broker's table into this one since {@link #acceptRow}. */
+    synchronized boolean isReplaced() {
+        replaced |= get(BRANCH) != knownBranch || get(STORE) != knownStore;
+        return replaced;
+    }
+
+    /** Takes the current row for this broker's own, and returns the store that the previous one named. */
+    synchronized long acceptRow() {
+        long previous = knownStore;
+        knownBranch = get(BRANCH);
+        knownStore = get(STORE);
+        replaced = false;
+        return previous;
+    }
+
+    /** Rewrites the row unless its version, flags or resets have changed since it was read. Returns whether it did. */
+    synchronized boolean replace(TableState expected, TableState next) {
+        TableState now = read();
+        boolean unchanged = now.version.branch == expected.version.branch
+                && now.version.mark == expected.version.mark
+                && now.flags == expected.flags
+                && now.stamps.equals(expected.stamps);
+        if (unchanged) {
+            write(next);
+        }
+        return unchanged;
+    }
+
+    /** Takes these stamps for the buckets that have had no reset since {@link #restart}. */
+    synchronized void adopt(Stamps stamps) {
+        for (int bucket = 0; bucket < Stamps.BUCKETS; bucket++) {
+            if (!renewed.get(bucket) && stamps.of(bucket) != Stamps.UNKNOWN) {
+                set(FIRST_STAMP + bucket, stamps.of(bucket));
+            }
+        }
     }
 
     synchronized TableState read() {
@@ -55,13 +98,17 @@ final class TableMark {
         boolean current = get(BRANCH_MARK) == mark;
         boolean stamped = hasStamps();
         return new TableState(
-                new Version(current ? get(BRANCH) : Version.UNKNOWN_BRANCH, mark),
+                version(),
                 get(MERGED) > 0,
                 get(STORE),
                 seen(),
                 current ? get(FLAGS) : 0,
                 stamps(),
                 stamped ? get(RESET_MARK) : mark - LAST_STEP);
+    }
+
+    synchronized Version version() {
+        return new Version(get(BRANCH_MARK) == get(MARK) ? get(BRANCH) : Version.UNKNOWN_BRANCH, get(MARK));
     }
 
     synchronized long seen() {
@@ -97,8 +144,11 @@ final class TableMark {
         set(RESET_MARK, get(MARK) + LAST_STEP + 1);
     }
 
-    void renew(String row) {
-        renew(Stamps.bucketsOf(Collections.singleton(row)));
+    /** Records that a comparison has found a row moved back, unless a copy of another broker's table did that. */
+    synchronized void renew(String row) {
+        if (!isReplaced()) {
+            renew(Stamps.bucketsOf(Collections.singleton(row)));
+        }
     }
 
     /** Like {@link #renew}, and advances the mark, which makes the publisher read the whole table for the new stamps. */
@@ -112,7 +162,7 @@ final class TableMark {
         setChangedOnSlave();
         write(read());
         renew(buckets);
-        set(RESET_MARK, NEVER);
+        set(RESET_MARK, TableState.NEVER);
     }
 
     /** Advances the mark on its branch. */
@@ -223,6 +273,9 @@ final class TableMark {
     }
 
     private void set(int field, long value) {
+        replaced = isReplaced();
+        knownBranch = field == BRANCH ? value : knownBranch;
+        knownStore = field == STORE ? value : knownStore;
         offsets.commit(ROW, field, value);
     }
 }

@@ -6,6 +6,9 @@ final class TableState {
     static final long DETACHED = 2;
     static final long CHANGED_ON_SLAVE = 4;
 
+    /** The {@link #resetMark} of a reset or edit that the branch's master knows nothing of. */
+    static final long NEVER = Long.MAX_VALUE;
+
     final Version version;
 
     /** Whether the table has been merged with Tidemark's copy before. */
@@ -36,6 +39,15 @@ final class TableState {
     /** Returns the state of this table once a version is known to include all of it. */
     TableState preceding(Version later) {
         return new TableState(new Version(later.branch, later.mark - 1), true, store, seen, 0, stamps, later.mark);
+    }
+
+    TableState with(long otherStore, long otherSeen, Stamps otherStamps) {
+        return new TableState(version, merged, otherStore, otherSeen, flags, otherStamps, resetMark);
+    }
+
+    /** Returns the state of this table without a claim to any branch. */
+    TableState unversioned() {
+        return new TableState(Version.NONE, merged, store, seen, 0, stamps, NEVER);
     }
 
     /** Whether the table began without any offsets, and has not been filled from Tidemark since. */

@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The plug-in's work while the broker has one {@link Role}. The thread {@code tidemark-sync} calls {@link #step} until the
  * term ends, and then {@link #finish}. The other methods are thread-safe.
@@ -21,6 +23,10 @@ interface Term {
     Status status();
 
     ServedOffsets served();
+
+    /** Returns the standby that a following master term starts from, if there is one. */
+    @Nullable
+    Standby standby();
 
     /** Prepares the table for a commit or reset that a client is about to make in a row. */
     void beforeChange(String row);

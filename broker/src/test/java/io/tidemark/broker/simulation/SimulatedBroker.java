@@ -147,6 +147,9 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         if (plugin != null) {
             plugin.tick();
             plugin.recordSave();
+            if (world.tidemark.isUp()) {
+                plugin.follow();
+            }
             for (int steps = 0; steps < STEPS_MAX && nextStepMillis <= world.millis; steps++) {
                 long pauseMillis = plugin.step();
                 nextStepMillis = Math.max(nextStepMillis, world.millis) + pauseMillis;

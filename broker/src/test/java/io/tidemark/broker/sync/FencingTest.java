@@ -114,4 +114,17 @@ class FencingTest extends TermFixture {
         first.run(2);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(101);
     }
+
+    @Test
+    void aMasterWithANewAddressLoadsWhileItWatchesTheOldOne() {
+        FakeBroker moved = rival(Role.master(0));
+        first.broker.commit(ROW, 0, 500);
+        first.run(2);
+        tidemark.idleMillis = 5_000;
+
+        Running second = start(moved);
+
+        assertThat(second.state()).isEqualTo(Status.State.LOADING);
+        assertThat(second.query()).isEqualTo(500);
+    }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -233,5 +234,35 @@ class ReplicatorTest {
 
             await().until(() -> broker.record.contains(" file=1 "));
         }
+    }
+
+    @Test
+    void aCopyThatLandsOnAMasterIsMergedAgain() {
+        broker.commit(ROW, 0, 100);
+        Replicator replicator = start(60_000, false);
+        await().until(() -> tidemark.offset(ROW, 0) == 100);
+        FakeBroker oldMaster = broker.replica();
+        broker.role = Role.master(2);
+        await().until(() -> "2".equals(replicator.statusFields().get("tidemarkEpoch")));
+        broker.commit(ROW, 0, 500);
+        await().until(() -> tidemark.offset(ROW, 0) == 500);
+
+        broker.table.putAll(new TreeMap<>(oldMaster.table));
+
+        await().until(() -> broker.offset(ROW, 0) == 500);
+        assertThat(tidemark.notices).isEmpty();
+    }
+
+    @Test
+    void servingAnOlderOffsetThanTidemarksIsReported() {
+        tidemark.set(ROW, 0, 100);
+        tidemark.down = true;
+        Replicator replicator = start(50, false);
+        awaitState(replicator, "DETACHED");
+        assertThat(replicator.offsetToServe(ROW, 0)).isNull();
+
+        tidemark.down = false;
+
+        await().until(() -> tidemark.notices.contains("late-load"));
     }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 
 /** Runs terms step by step on a simulated clock. */
@@ -56,11 +57,24 @@ abstract class TermFixture {
         final Term term;
 
         Running(FakeBroker broker) {
+            this(broker, contextOf(broker), null);
+        }
+
+        private Running(FakeBroker broker, Context context, @Nullable Standby standby) {
             this.broker = broker;
-            this.context = new Context(broker, tidemark::connect, 2_000, broker.mode, environment, log);
-            context.vouchForLoadedTable();
-            this.term = broker.role.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, broker.role);
+            this.context = context;
+            this.term = broker.role.equals(Role.SLAVE)
+                    ? new SlaveTerm(context)
+                    : new MasterTerm(context, broker.role, standby);
             started.add(this);
+        }
+
+        /** Makes this slave the master without a restart, and runs it for a second. */
+        Running promote(long epoch) {
+            term.abort();
+            context.touched.restart();
+            broker.role = Role.master(epoch);
+            return new Running(broker, context, term.standby()).run(1);
         }
 
         /** Runs for some simulated seconds. A master's mark advances at the start of each, as it does in a replicator. */
@@ -72,6 +86,9 @@ abstract class TermFixture {
                 for (int step = 0; step < 10; step++) {
                     millis += 100;
                     context.store.update(() -> {});
+                    if (term instanceof SlaveTerm slave) {
+                        slave.follow();
+                    }
                     term.step();
                 }
             }
@@ -113,6 +130,12 @@ abstract class TermFixture {
         Status.State state() {
             return term.status().state;
         }
+    }
+
+    private Context contextOf(FakeBroker broker) {
+        Context context = new Context(broker, tidemark::connect, 2_000, broker.mode, environment, log);
+        context.vouchForLoadedTable(broker.role);
+        return context;
     }
 
     Running start(FakeBroker broker) {

@@ -1,0 +1,180 @@
+package io.tidemark.broker.sync;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A slave that gets no copies of its master's table, as in RocketMQ 5.5.0, follows Tidemark and is promoted. */
+class StandbyTest extends TermFixture {
+    private final Running master = attachedMaster();
+    private Running slave = slave(master.broker.replica());
+
+    private Running slave(FakeBroker broker) {
+        broker.role = Role.SLAVE;
+        return start(broker);
+    }
+
+    private void runBoth(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            master.run(1);
+            slave.run(1);
+        }
+    }
+
+    private void publish(String row, long offset) {
+        master.broker.commit(row, 0, offset);
+        runBoth(2);
+    }
+
+    /** Returns a broker whose table was saved without the plug-in. */
+    private static FakeBroker stock(long offset) {
+        FakeBroker broker = new FakeBroker();
+        broker.fileDigest = 2;
+        broker.commit(ROW, 0, offset);
+        return broker;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aPromotionNeedsNoTidemark(boolean hasFeed) {
+        tidemark.hasFeed = hasFeed;
+        publish(ROW, 500);
+        runBoth(hasFeed ? 0 : 3);
+        assertThat(slave.broker.offset(ROW, 0)).isEqualTo(100);
+        tidemark.down = true;
+
+        assertThat(slave.promote(2).query()).isEqualTo(500);
+    }
+
+    @Test
+    void aQueryOnTheSlaveNeedsNoTidemarkAndItsCommitsArePassedOnLater() {
+        publish(ROW, 500);
+        tidemark.down = true;
+        slave.run(1);
+
+        assertThat(((SlaveTerm) slave.term).lookUp(ROW, 0, () -> {})).isFalse();
+        assertThat(slave.query()).isEqualTo(500);
+        slave.commitAndWait(ROW, 600);
+        tidemark.down = false;
+        slave.run(3);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(600);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 500", "1010, 600", "1020, 700"})
+    void aLaggingSlaveHasTheNewestStateThatItsLogProves(long logEnd, long offset) {
+        for (int step = 0; step < 3; step++) {
+            master.broker.end = 1_000 + 10 * step;
+            publish(ROW, 500 + 100 * step);
+        }
+        slave.broker.end = logEnd;
+
+        assertThat(slave.promote(2).query()).isEqualTo(offset);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(offset);
+        assertThat(tidemark.notices).isEqualTo(offset == 700 ? List.of() : List.of("short-log"));
+    }
+
+    @Test
+    void aMissingMessageThatRepeatsNothingRaisesNoNotice() {
+        publish(ROW, 500);
+        master.broker.end++;
+        runBoth(35);
+
+        assertThat(slave.promote(2).query()).isEqualTo(500);
+        assertThat(tidemark.notices).isEmpty();
+    }
+
+    @Test
+    void changesBeyondTheBufferAreCombined() {
+        for (int change = 1; change <= Standby.WAITING_MAX + 10; change++) {
+            master.broker.end++;
+            master.broker.commit(ROW, 0, 100 + change);
+            master.stepAfter(30);
+            ((SlaveTerm) slave.term).follow();
+        }
+        tidemark.down = true;
+        slave.broker.end = master.broker.end - 1;
+
+        assertThat(slave.promote(2).query()).isEqualTo(100 + Standby.WAITING_MAX - 1);
+    }
+
+    @Test
+    void aStateIsNotUsedAfterItsCheckpointWasTruncated() {
+        publish(ROW, 500);
+        slave.broker.divergesAfter = 900;
+
+        assertThat(slave.promote(2).query()).isEqualTo(100);
+    }
+
+    @Test
+    void aStateIsNotUsedAfterANewerCopy() {
+        publish(ROW, 500);
+        tidemark.down = true;
+        publish(ROW, 10);
+        slave.broker.table.putAll(master.broker.saved().table);
+
+        assertThat(slave.promote(2).query()).isEqualTo(10);
+    }
+
+    @Test
+    void anObserverFollowsAndTakesNothing() {
+        FakeBroker observer = master.broker.replica();
+        observer.mode = Mode.OBSERVE;
+        slave = slave(observer);
+        publish(ROW, 500);
+
+        assertThat(slave.term.status().standbyRevision).isPositive();
+        assertThat(slave.promote(2).query()).isEqualTo(100);
+    }
+
+    @Test
+    void aSlaveThatGetsTheJarIsProtectedAlsoAfterARestart() {
+        slave = slave(stock(20));
+        runBoth(2);
+        FakeBroker restarted = slave.broker.saved();
+        restarted.fileDigest = 2;
+        restarted.role = Role.master(2);
+
+        assertThat(start(restarted).query()).isEqualTo(100);
+        assertThat(tidemark.notices).isEmpty();
+    }
+
+    @Test
+    void anEditedSlaveYieldsOnlyThePositionsThatMoveAfterwards() {
+        publish(OTHER, 100);
+        FakeBroker edited = slave.broker.saved();
+        edited.fileDigest = 2;
+        edited.commit(ROW, 0, 20);
+        edited.commit(OTHER, 0, 20);
+        slave = slave(edited);
+        publish(OTHER, 300);
+
+        assertThat(slave.promote(2).query()).isEqualTo(20);
+        assertThat(edited.offset(OTHER, 0)).isEqualTo(300);
+    }
+
+    @Test
+    void aWitnessedResetLowersAnUnrelatedOffset() {
+        slave = slave(stock(900));
+        publish(ROW, 10);
+
+        assertThat(slave.promote(2).query()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDeletedRowDoesNotComeBack(boolean copies) {
+        runBoth(2);
+        master.broker.remove(ROW);
+        runBoth(2);
+        slave.broker.table.putAll(copies ? master.broker.saved().table : Map.of());
+        runBoth(2);
+
+        assertThat(slave.promote(2).broker.table).doesNotContainKey(ROW);
+    }
+}
