@@ -136,6 +136,11 @@ public sealed interface Replication {
             members.get(1).launch();
             members.get(1).awaitStarted();
         }
+
+        @Override
+        public boolean reportsSlaves() {
+            return release != Distribution.V4_9;
+        }
     }
 
     /** Three members that replicate the log with Raft. */
