@@ -28,10 +28,10 @@ final class Comparison {
                 evidence.isTrusted() || evidence.own.resetMark == TableState.NEVER ? evidence.own.stamps : Stamps.NONE;
     }
 
-    /** A slave's table from before the plug-in has no reset on record. It yields to a live master, as it does to each copy. */
-    private Decision.Seen seen(String row, int queueId) {
+    /** A slave's position that is missing, or has no reset on record, yields to a live master as it does to each copy. */
+    private Decision.Seen seen(String row, int queueId, boolean isMissing) {
         Decision.Seen seen = witness.of(row, queueId);
-        boolean yields = witness.sawMaster() && ownStamps.of(Stamps.bucket(row)) == Stamps.UNKNOWN;
+        boolean yields = witness.sawMaster() && (isMissing || ownStamps.of(Stamps.bucket(row)) == Stamps.UNKNOWN);
         return seen == Decision.Seen.NOTHING && yields ? Decision.Seen.PROGRESS : seen;
     }
 
@@ -48,7 +48,7 @@ final class Comparison {
     Difference compare(String row, int queueId, @Nullable Long own, @Nullable Long stored, boolean unstamped) {
         Decision decision = unstamped && evidence.decision == Decision.LOAD
                 ? Decision.LOAD
-                : evidence.decide(row, seen(row, queueId));
+                : evidence.decide(row, seen(row, queueId, own == null));
         // Tidemark also lacks the positions that it has rejected, and those of a table that it has never had.
         boolean mayBeUnsent =
                 stored == null && !witness.wasDeleted(row) && (evidence.claim.skipped > 0 || !evidence.own.merged);

@@ -72,6 +72,7 @@ final class Context {
         if (lost) {
             mark.replace(loaded, loaded.unversioned());
             mark.setLost(true);
+            store.trustDelays();
         } else if (isSlave && store.isEdited()) {
             mark.renewOnSlave(bucket -> true);
         }

@@ -102,7 +102,8 @@ final class Lineage {
                     .forEach(level -> delays.put(level.getKey().intValue(), level.getValue()));
         }
         return new Lineage(
-                fields.group(1),
+                // The plug-in of 0.3.0 kept the blanks after the value in broker.conf.
+                fields.group(1).endsWith("%20") ? fields.group(1).replaceFirst("(%20)+$", "") : fields.group(1),
                 Long.parseLong(fields.group(2), RADIX),
                 Long.parseLong(fields.group(3), RADIX),
                 Long.parseLong(fields.group(4), RADIX),

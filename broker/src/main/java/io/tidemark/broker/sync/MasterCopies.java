@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether a slave may trust the mark of the offsets that it copies from its master. A master without the plug-in
  * changes its offsets under an old mark, or has none, and Tidemark's outdated offsets would then seem to be later. So a copy
- * is trusted only if some master has written to Tidemark just before it, or at any time after it. Thread-safe.
+ * is trusted only if some master has written to Tidemark just before it, or at any time after it, or if its mark has kept running. Thread-safe.
  */
 final class MasterCopies {
     /** How long before a copy a write still counts. A master writes every second, and takes longer to restart. */
@@ -39,6 +40,9 @@ final class MasterCopies {
     private @Nullable Long unconfirmedNanos;
 
     private boolean warned;
+
+    /** The highest lead, in milliseconds, of the claim holder's mark over this slave's monotonic clock. */
+    private OptionalLong markLead = OptionalLong.empty();
 
     private long nextRelationNanos;
     private boolean closed;
@@ -89,13 +93,29 @@ final class MasterCopies {
         }
         rows.keySet().retainAll(context.offsets.rows().keySet());
         long now = context.nanos();
-        boolean confirmed = writtenNanos != null && now - writtenNanos < RECENT_NANOS;
+        boolean confirmed = (writtenNanos != null && now - writtenNanos < RECENT_NANOS) || hasRunningMark();
         if (confirmed) {
             vouch();
         } else {
             context.store.disown();
         }
         unconfirmedNanos = confirmed ? null : now;
+    }
+
+    /** A mark counts milliseconds while the plug-in runs, and stops with it. That shows a live plug-in without Tidemark. */
+    private boolean hasRunningMark() {
+        return markLead.isPresent()
+                && Math.abs(lead(context.mark.version().mark) - markLead.getAsLong())
+                        < TimeUnit.NANOSECONDS.toMillis(RECENT_NANOS);
+    }
+
+    private long lead(long mark) {
+        return mark - TimeUnit.NANOSECONDS.toMillis(context.nanos());
+    }
+
+    /** Reports a new mark in Tidemark. */
+    synchronized void marked(long mark) {
+        markLead = OptionalLong.of(Math.max(markLead.orElse(Long.MIN_VALUE), lead(mark)));
     }
 
     /** Checks for a last copy, and leaves the table to the next term. */
@@ -156,6 +176,7 @@ final class MasterCopies {
      * that still has a branch from before.
      */
     synchronized void claimed(Lineage before) {
+        markLead = OptionalLong.empty();
         if (before.indexOf(context.mark.read().version.branch) >= 0) {
             unconfirmedNanos = null;
         }

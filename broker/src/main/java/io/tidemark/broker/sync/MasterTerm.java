@@ -89,8 +89,12 @@ final class MasterTerm implements Term {
     /** Whether a consumer has asked for an offset before the first merge. */
     private volatile boolean servedEarly;
 
-    /** Must be called as soon as the broker has the role. */
-    MasterTerm(Context context, Role role, @Nullable Standby standby) {
+    /**
+     * Must be called as soon as the broker has the role.
+     *
+     * @param cut the end of the log when the broker got its table
+     */
+    MasterTerm(Context context, Role role, long cut, @Nullable Standby standby) {
         this.standby = standby;
         this.context = context;
         this.role = role;
@@ -103,7 +107,7 @@ final class MasterTerm implements Term {
         this.served = new ServedOffsets(context);
         this.saves = new TableSaves(context);
         this.delays = new MasterDelays(context, role);
-        Origin start = newOrigin(context.broker.takeCut());
+        Origin start = newOrigin(cut);
         this.origin = start;
         this.first = start.state;
     }

@@ -59,9 +59,11 @@ final class Merge {
         names.addAll(stored.unseen.keySet());
         names.forEach(this::mergeRow);
         served.prune();
-        report.droppedChanges += evidence.table == Decision.Table.OLDER || evidence.table == Decision.Table.EQUAL
-                ? 0
-                : stored.outdatedRows;
+        if (evidence.table != Decision.Table.OLDER && evidence.table != Decision.Table.EQUAL) {
+            // After a restore, a new change can have a revision that the table has seen.
+            report.droppedChanges += (int)
+                    stored.outdated.values().stream().filter(this::lacksReset).count();
+        }
         report.raise(context, evidence, copy.positions(), origin.hasTakenState);
         // These differences are no resets, so the publisher must not take them for any.
         copy.takeChanges().values().forEach(copy::markUnsent);
@@ -75,6 +77,14 @@ final class Merge {
 
     Stamps stamps() {
         return comparison.mergedStamps();
+    }
+
+    private boolean lacksReset(Row change) {
+        Map<Integer, Long> own = Rows.valid(context.offsets.rows().get(change.key()));
+        Map<Integer, Long> targets = Rows.positions(change);
+        targets.replaceAll((queueId, offset) -> waiting.target(change.key(), queueId, offset, false, null));
+        return Rows.isReset(change)
+                && !(change.replace() ? own.equals(targets) : own.entrySet().containsAll(targets.entrySet()));
     }
 
     private void mergeRow(String name) {
@@ -216,9 +226,12 @@ final class Merge {
         if (evidence.log == Decision.Log.UNCLAIMED) {
             return own == null;
         }
+        if (offset == (own == null ? 0 : own)) {
+            return false;
+        }
         boolean isBehind = own == null || own < offset;
         if (evidence.log == Decision.Log.SHORT) {
-            return own == null ? offset > 0 : isBehind || (own > offset && difference == Difference.DOUBT);
+            return isBehind || difference == Difference.DOUBT;
         }
         if (evidence.isUpToDate() && !(isBehind && (isUnseen || !evidence.isTrusted()))) {
             return false;

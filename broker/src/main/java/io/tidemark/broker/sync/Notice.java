@@ -13,7 +13,8 @@ enum Notice {
                     + " it on the current store"),
     REPLACED_FILE(
             "the broker keeps its own offsets, because consumerOffset.json or delayOffset.json was put back, edited or"
-                    + " written without the plug-in. If groups were moved by mistake, restore them with: tidemark offsets reset --as-of"),
+                    + " written without the plug-in, or copied from a master that did not write to Tidemark. If"
+                    + " groups were moved by mistake, restore them with: tidemark offsets reset --as-of"),
     DIVERGED(
             "the broker keeps its own offsets, because Tidemark's do not descend from them: another copy of the store has"
                     + " run meanwhile, or Tidemark was restored from a backup. Check that this is the right store"),

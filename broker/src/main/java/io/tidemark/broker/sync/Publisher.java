@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -77,6 +78,7 @@ final class Publisher {
     private long seen;
     private long sequence;
     private long durableSequence;
+    private long durableSeen;
     /** The mark of the last batch that became durable; 0 before the first. */
     private long durableMark;
     /** Whether Tidemark's offsets are left alone, because they are another log's and this broker has none yet. */
@@ -263,7 +265,17 @@ final class Publisher {
         }
         if (now - writtenNanos >= HEARTBEAT_MILLIS * MILLIS
                 && (dormant || admin == null || !adminWrites.isInDoubt(admin))) {
-            write(Collections.emptyList(), 0, lineage.durable());
+            // A heartbeat confirms no change. A dormant broker thereby leaves them to the broker that has their log.
+            write(new Write(
+                    token,
+                    ++sequence,
+                    durableSeen,
+                    holdBack.safePosition(),
+                    0,
+                    skipped.count(),
+                    lineage.durable(),
+                    Collections.emptyList(),
+                    true));
             return dormant;
         }
         return false;
@@ -382,23 +394,15 @@ final class Publisher {
 
     private Write request(long number, List<Row> rows, long mark, String text) {
         boolean awaited = context.commits.isAwaited() || (batch != null && !batch.waiters.isEmpty());
-        // A dormant broker leaves the unseen changes to the broker that has their log.
-        return new Write(
-                token,
-                number,
-                dormant ? 0 : seen,
-                holdBack.safePosition(),
-                mark,
-                skipped.count(),
-                text,
-                rows,
-                !awaited);
+
+        return new Write(token, number, seen, holdBack.safePosition(), mark, skipped.count(), text, rows, !awaited);
     }
 
     private List<Rejection> write(Write write) throws IOException {
         List<Rejection> rejections = tidemark.write(write);
         lineage.written(write.lineage, write.mark);
         durableSequence = write.sequence;
+        durableSeen = write.seen;
         writtenNanos = context.nanos();
         return rejections;
     }
@@ -407,5 +411,13 @@ final class Publisher {
     void apply(RowPage changes) {
         needsLogEnd |= incoming.apply(changes, batch == null ? new HashMap<>() : batch.rows);
         seen = changes.revision;
+        Batch outdated = batch;
+        if (outdated != null && changes.rows.stream().anyMatch(Rows::isReset)) {
+            // The write that confirms a reset must have the reset's mark and stamps.
+            outdated.rows.values().forEach(copy::markUnsent);
+            scannedMark = 0;
+            batch = scan(context.nanos());
+            Objects.requireNonNull(batch).waiters.addAll(outdated.waiters);
+        }
     }
 }

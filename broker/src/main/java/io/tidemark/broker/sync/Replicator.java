@@ -359,7 +359,10 @@ public final class Replicator {
         }
         if (!now.equals(Role.STARTING)) {
             acceptCopy();
-            term = now.equals(Role.SLAVE) ? new SlaveTerm(context) : new MasterTerm(context, now, standby);
+            term = now.equals(Role.SLAVE)
+                    ? new SlaveTerm(context)
+                    : new MasterTerm(
+                            context, now, now.equals(role) ? context.log.end() : context.broker.takeCut(), standby);
             standby = null;
         }
         role = now;

@@ -95,6 +95,9 @@ final class ServedOffsets {
         Substitute substitute;
         synchronized (this) {
             substitute = positions(row).get(queueId);
+            if (substitute != null && !Objects.equals(context.ownOffset(row, queueId), substitute.own)) {
+                remove(row, queueId);
+            }
         }
         return substitute != null && holds(row, queueId, substitute) ? substitute.served : null;
     }

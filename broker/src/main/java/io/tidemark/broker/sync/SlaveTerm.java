@@ -181,6 +181,9 @@ final class SlaveTerm implements Term {
         if (before != null) {
             copies.polled(written && current.mark > before.mark, polledNanos);
         }
+        if (before != null && current.mark > before.mark) {
+            copies.marked(current.mark);
+        }
         claim = current;
         polledNanos = startNanos;
         if (before == null || written) {

@@ -19,8 +19,8 @@ final class StoredOffsets {
     /** The changes that were made in Tidemark and that neither a master nor the broker's table has seen, by row name. */
     final Map<String, Row> unseen = new HashMap<>();
 
-    /** The number of rows with a change that is not in {@link #unseen}, because the table has seen its revision. */
-    final int outdatedRows;
+    /** The changes that are not in {@link #unseen}, because the table has seen their revision, by row name. */
+    final Map<String, Row> outdated = new HashMap<>();
     /** Whether {@link #unseen} is incomplete, because there were too many changes. */
     final boolean overflowed;
 
@@ -38,8 +38,9 @@ final class StoredOffsets {
         overflowed = changes.relist;
         revision = changes.revision;
         List<Row> missing = seen == 0 || changes.rows.isEmpty() ? changes.rows : tidemark.watch(seen, 0).rows;
-        outdatedRows = Math.max(0, changes.rows.size() - missing.size());
         collect(missing, unseen);
+        collect(changes.rows, outdated);
+        outdated.keySet().removeAll(unseen.keySet());
         rows = list(tidemark);
     }
 

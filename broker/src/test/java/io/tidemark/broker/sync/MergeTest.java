@@ -434,4 +434,28 @@ class MergeTest extends TermFixture {
         assertThat(start(restarted).query()).isEqualTo(100);
         assertThat(tidemark.notices).isEmpty();
     }
+
+    @Test
+    void aLoweredOffsetEndsOnceAQueryHasSeenThePositionMove() {
+        FakeBroker truncated = first.broker.saved();
+        truncated.end = 60;
+        Running second = start(truncated);
+        truncated.commit(ROW, 0, 90);
+        assertThat(second.query()).isEqualTo(90);
+
+        truncated.commit(ROW, 0, 100);
+
+        assertThat(second.query()).isEqualTo(100);
+    }
+
+    @Test
+    void aResetThatWasAppliedJustBeforeACrashIsNotReportedAsDropped() {
+        tidemark.reset(ROW, 0, 10);
+        tidemark.writesLeft = 0;
+        FakeBroker saved = start(first.broker.saved()).broker.saved();
+        tidemark.down = false;
+
+        assertThat(start(saved).query()).isEqualTo(10);
+        assertThat(tidemark.notices).isEmpty();
+    }
 }

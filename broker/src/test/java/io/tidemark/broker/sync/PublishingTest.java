@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.util.List;
 import java.util.Map;
@@ -270,5 +271,24 @@ class PublishingTest extends TermFixture {
         }
 
         assertThat(tidemark.offset(ROW, 0)).isBetween(broker.replicatedEnd - 20, broker.replicatedEnd);
+    }
+
+    @Test
+    void aResetIsConfirmedOnlyTogetherWithItsStamp() {
+        FakeBroker saved = broker.saved();
+        broker.safe = broker.end;
+        broker.end++;
+        broker.commit(OTHER, 0, 7);
+        master.stepAfter(100);
+        tidemark.reset(ROW, 0, 10);
+        await().pollInSameThread().until(() -> {
+            master.stepAfter(1);
+            return broker.isResetPending(ROW, 0);
+        });
+        broker.safe = broker.end;
+        master.stepAfter(1);
+        saved.end = broker.end;
+
+        assertThat(start(saved).query()).isEqualTo(10);
     }
 }

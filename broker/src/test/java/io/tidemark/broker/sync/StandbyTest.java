@@ -177,4 +177,19 @@ class StandbyTest extends TermFixture {
 
         assertThat(slave.promote(2).broker.table).doesNotContainKey(ROW);
     }
+
+    @Test
+    void aCopyFromARunningPluginIsTrustedWithoutTidemark() {
+        runBoth(2);
+        tidemark.down = true;
+        runBoth(10);
+        ((MasterTerm) master.term).advanceMark();
+        slave.broker.table.putAll(master.broker.saved().table);
+        slave.run(1);
+        tidemark.down = false;
+        master.broker.commit(ROW, 0, 500);
+        master.run(1);
+
+        assertThat(slave.promote(2).query()).isEqualTo(500);
+    }
 }

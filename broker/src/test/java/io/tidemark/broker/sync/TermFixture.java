@@ -65,7 +65,7 @@ abstract class TermFixture {
             this.context = context;
             this.term = broker.role.equals(Role.SLAVE)
                     ? new SlaveTerm(context)
-                    : new MasterTerm(context, broker.role, standby);
+                    : new MasterTerm(context, broker.role, broker.takeCut(), standby);
             started.add(this);
         }
 
