@@ -9,6 +9,8 @@ import io.tidemark.broker.sync.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.store.config.BrokerRole;
@@ -34,9 +36,6 @@ final class RocketMqBroker implements Broker {
 
     private volatile boolean hasLocalPopRecords;
     private boolean hasStarted;
-
-    /** The last epoch in which this broker was confirmed to be the master in controller mode. */
-    private long confirmedEpoch;
 
     /** The end of the log before the ports opened; -1 once the log may have changed since, other than by this master. */
     private long endAtStart;
@@ -94,16 +93,22 @@ final class RocketMqBroker implements Broker {
         return controllerMode ? controllerRole() : dledger != null ? dledger.get() : Role.master(0);
     }
 
-    /** A deposed master learns the new epoch before it gives up its role. Only the new master adds the epoch to its log. */
     private Role controllerRole() {
-        long epoch = controller.getReplicasManager().getMasterEpoch();
-        if (epoch != confirmedEpoch) {
-            if (!log.epochs().containsKey(epoch) || hasSlaveRole()) {
-                return Role.STARTING;
-            }
-            confirmedEpoch = epoch;
-        }
-        return epoch == 0 ? Role.STARTING : Role.master(epoch);
+        return controllerRole(
+                () -> controller.getReplicasManager().getMasterEpoch(),
+                () -> log.store().getStateMachineVersion(),
+                this::hasSlaveRole);
+    }
+
+    /**
+     * Returns the role of a broker that was just seen as a master. A deposed master learns the new epoch, then gives up
+     * its role, and only then passes the epoch to its store. The epoch file cannot confirm an epoch, because RocketMQ adds
+     * no entry after an epoch without a message.
+     */
+    static Role controllerRole(LongSupplier learnedEpoch, LongSupplier storeEpoch, BooleanSupplier isSlave) {
+        long epoch = storeEpoch.getAsLong();
+        boolean confirmed = epoch != 0 && !isSlave.getAsBoolean() && epoch == learnedEpoch.getAsLong();
+        return confirmed ? Role.master(epoch) : Role.STARTING;
     }
 
     /** Reads the term on both sides of the check, so that a deposed leader never reports its successor's term. */
