@@ -75,7 +75,7 @@ public final class Installation {
 
     private static void start(BrokerController controller, PluginSettings settings, PluginLog logger)
             throws IOException {
-        String brokerName = controller.getBrokerConfig().getBrokerName();
+        String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
         RocketMqVersion version = RocketMqVersion.current();
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;

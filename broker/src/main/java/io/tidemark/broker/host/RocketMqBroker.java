@@ -146,7 +146,7 @@ final class RocketMqBroker implements Broker {
 
     @Override
     public String cluster() {
-        return controller.getBrokerConfig().getBrokerClusterName();
+        return controller.getBrokerConfig().getBrokerClusterName().trim();
     }
 
     @Override
