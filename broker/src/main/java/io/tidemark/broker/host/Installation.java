@@ -77,6 +77,7 @@ public final class Installation {
             throws IOException {
         String brokerName = BrokerName.inTidemark(controller.getBrokerConfig().getBrokerName());
         RocketMqVersion version = RocketMqVersion.current();
+        version.requireSupported();
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
         ConsumerResets resets = new ConfiguredResets(controller, logger);

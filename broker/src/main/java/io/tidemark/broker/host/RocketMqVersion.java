@@ -13,6 +13,9 @@ final class RocketMqVersion {
 
     private static final Pattern BEFORE_4_9_4 = Pattern.compile("4\\.([0-8]\\..*|9\\.[0-3])");
 
+    /** These lack {@code MessageStoreConfig.getMappedFileSizeCommitLog}, and the JVM reports that only at its first call. */
+    private static final Pattern BEFORE_4_5_2 = Pattern.compile("4\\.([0-4]\\..*|5\\.[01])");
+
     private final String name;
 
     /** @param description the name of a constant of {@code MQVersion.Version}, such as V5_3_3 */
@@ -27,6 +30,14 @@ final class RocketMqVersion {
     /** Whether the broker sends a consumer that pulls beyond the end of a complete queue to its start, not to its end. */
     boolean restartsQueues() {
         return BEFORE_4_9_4.matcher(name).matches();
+    }
+
+    /** @throws IllegalStateException if the release is too old for the plug-in */
+    void requireSupported() {
+        if (BEFORE_4_5_2.matcher(name).matches()) {
+            throw new IllegalStateException("RocketMQ " + name
+                    + " is too old for the plug-in. Upgrade the broker to 4.9 or newer, or remove the plug-in's jar");
+        }
     }
 
     void warnIfUntested(PluginLog logger) {

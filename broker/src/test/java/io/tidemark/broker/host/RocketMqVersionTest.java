@@ -1,6 +1,8 @@
 package io.tidemark.broker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.tidemark.broker.sync.RecordedLog;
 import org.junit.jupiter.api.Test;
@@ -23,5 +25,19 @@ class RocketMqVersionTest {
     @CsvSource({"V4_8_0, true", "V4_9_3, true", "V4_9_4, false", "V5_0_0, false"})
     void releasesBefore494RestartQueues(String version, boolean restarts) {
         assertThat(new RocketMqVersion(version).restartsQueues()).isEqualTo(restarts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V4_3_2", "V4_4_0", "V4_5_0", "V4_5_1"})
+    void declinesAReleaseThatLacksAMethod(String version) {
+        assertThatIllegalStateException()
+                .isThrownBy(new RocketMqVersion(version)::requireSupported)
+                .withMessageContaining("too old");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"V4_5_2", "V4_9_0", "V5_1_4", "HIGHER_VERSION"})
+    void acceptsLaterReleases(String version) {
+        assertThatNoException().isThrownBy(new RocketMqVersion(version)::requireSupported);
     }
 }
