@@ -2,28 +2,34 @@ package io.tidemark.broker.wire;
 
 import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.net.SocketTimeoutException;
 import java.util.List;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configured nodes. Sends each request once, to the current node, and moves to the next node after a failure.
- * Writes also move to the leader.
+ * The configured nodes. Sends each request to the current node, and moves to the next node after a failure. Connecting and
+ * small reads are a {@link Race} between the nodes; any other request is sent once. Writes also move to the leader.
  * Only one thread may make calls; {@link #close} is thread-safe.
  */
 final class Cluster {
-    private static final String CLOSED = "the connection to Tidemark is closed";
+    /** Bounds on how long a node may be silent before the next one is tried too. A consumer's query waits for 2 s. */
+    private static final long STAGGER_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private static final long STAGGER_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long after the end of its wait the response to a {@link #poll} must begin. */
+    private static final int POLL_SILENCE_MILLIS = 1_000;
+
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
     /**
      * How long a write waits for a leader to which it was moved. A follower would report a silent leader after an election
@@ -42,6 +48,12 @@ final class Cluster {
     private final PluginSettings settings;
     private final int firstServer;
 
+    /** The number of nodes that a race tries. */
+    private final int contenders;
+
+    /** Three times the duration of the last small read, within the bounds, so that a slow cluster gets no extra load. */
+    private long staggerNanos = STAGGER_NANOS_MIN;
+
     /** Whether the last write succeeded quickly. */
     private boolean wasQuick;
 
@@ -50,19 +62,44 @@ final class Cluster {
     private int connectionsOpened;
     private @Nullable NodeSocket node;
     private boolean movedToLeader;
-    private @Nullable Future<Response> inFlight;
+    private @Nullable Race<?> inFlight;
     private boolean closed;
 
     /** {@link LeaderSearch} describes {@code question} and {@code isOwnCluster}. */
     Cluster(PluginSettings settings, Supplier<Request> question, Predicate<Response> isOwnCluster) {
         this.settings = settings;
         firstServer = ThreadLocalRandom.current().nextInt(settings.servers().size());
+        // A single name can stand for several nodes.
+        boolean isAddress =
+                IP_ADDRESS.matcher(settings.servers().get(0).getHostString()).matches();
+        contenders = Math.max(isAddress ? 1 : 2, settings.servers().size());
         search = new LeaderSearch(this::connection, question, isOwnCluster, System::nanoTime);
     }
 
     /** @param waitMillis how long the node may delay its response on purpose */
     <T> T call(Request request, int waitMillis, Decoder<T> decoder) throws IOException {
-        return exchange(request, (long) settings.requestTimeoutMillis() + waitMillis, decoder);
+        long timeoutMillis = (long) settings.requestTimeoutMillis() + waitMillis;
+        return exchange(request, timeoutMillis, timeoutMillis, decoder);
+    }
+
+    /** Like {@link #call}, but gives a silent node up sooner. A response that has begun to arrive gets the whole timeout. */
+    <T> T poll(Request request, int waitMillis, Decoder<T> decoder) throws IOException {
+        return exchange(
+                request,
+                (long) settings.requestTimeoutMillis() + waitMillis,
+                (long) POLL_SILENCE_MILLIS + waitMillis,
+                decoder);
+    }
+
+    /** Makes a small read, which further nodes get too while the current node is silent. */
+    <T> T read(Supplier<Request> request, Decoder<T> decoder) throws IOException {
+        int timeoutMillis = settings.requestTimeoutMillis();
+        Race.Attempt<Response> winner =
+                race(contenders, each -> each.send(request.get()), System.nanoTime(), timeoutMillis, timeoutMillis);
+        T result = decode(winner, decoder);
+        long tookNanos = System.nanoTime() - winner.startNanos;
+        staggerNanos = Math.max(STAGGER_NANOS_MIN, Math.min(3 * tookNanos, STAGGER_NANOS_MAX));
+        return result;
     }
 
     /** Like {@link #call}, but looks for the leader if a follower responds. */
@@ -70,16 +107,16 @@ final class Cluster {
         boolean atLeader = moveToLeader() && wasQuick;
         long startNanos = System.nanoTime();
         wasQuick = false;
-        int timeoutMillis = settings.requestTimeoutMillis();
+        int timeoutMillis =
+                Math.min(settings.requestTimeoutMillis(), atLeader ? LEADER_TIMEOUT_MILLIS : Integer.MAX_VALUE);
         try {
-            return exchange(
-                    request, atLeader ? Math.min(timeoutMillis, LEADER_TIMEOUT_MILLIS) : timeoutMillis, response -> {
-                        wasQuick = System.nanoTime() - startNanos <= QUICK_NANOS;
-                        if (response.isFromFollower()) {
-                            startSearch();
-                        }
-                        return decoder.decode(response);
-                    });
+            return exchange(request, timeoutMillis, timeoutMillis, response -> {
+                wasQuick = System.nanoTime() - startNanos <= QUICK_NANOS;
+                if (response.isFromFollower()) {
+                    startSearch();
+                }
+                return decoder.decode(response);
+            });
         } catch (SocketTimeoutException e) {
             pauseSearch();
             throw e;
@@ -110,27 +147,69 @@ final class Cluster {
         search.pause();
     }
 
-    private <T> T exchange(Request request, long timeoutMillis, Decoder<T> decoder) throws IOException {
-        String server;
-        Future<Response> pending;
-        synchronized (this) {
-            NodeSocket current = currentNode();
-            server = current.name();
-            pending = current.send(request);
-            inFlight = pending;
+    private <T> T exchange(Request request, long timeoutMillis, long silenceMillis, Decoder<T> decoder)
+            throws IOException {
+        long startNanos = System.nanoTime();
+        if (!isConnected()) {
+            race(contenders, NodeSocket::open, startNanos, timeoutMillis, timeoutMillis);
         }
+        return decode(race(1, current -> current.send(request), startNanos, timeoutMillis, silenceMillis), decoder);
+    }
+
+    private synchronized boolean isConnected() {
+        return node != null;
+    }
+
+    /** Runs a race that starts at the current node. The winner becomes the current node. */
+    private <T> Race.Attempt<T> race(
+            int attemptsMax,
+            Function<NodeSocket, CompletableFuture<T>> step,
+            long startNanos,
+            long timeoutMillis,
+            long silenceMillis)
+            throws IOException {
+        Race<T> race;
+        synchronized (this) {
+            NodeSocket first = currentNode();
+            int number = connectionsOpened - 1;
+            race = new Race<>(
+                    index -> index == 0 ? first : connection((number + index) & Integer.MAX_VALUE),
+                    attemptsMax,
+                    staggerNanos,
+                    step);
+            inFlight = race;
+        }
+        try {
+            Race.Attempt<T> winner = race.run(startNanos, timeoutMillis, silenceMillis);
+            moveTo(winner);
+            return winner;
+        } catch (IOException | RuntimeException | Error e) {
+            disconnect();
+            throw e;
+        }
+    }
+
+    private synchronized void moveTo(Race.Attempt<?> winner) {
+        if (closed) {
+            winner.node.close();
+        } else if (winner.index > 0) {
+            disconnect();
+            node = winner.node;
+            connectionsOpened = (connectionsOpened + winner.index) & Integer.MAX_VALUE;
+        }
+    }
+
+    private <T> T decode(Race.Attempt<Response> winner, Decoder<T> decoder) throws IOException {
         boolean stay = false;
         try {
-            Response response = await(pending, server, timeoutMillis);
-            response.requireSuccess(server);
-            T result = decoder.decode(response);
+            T result = decoder.decode(winner.get());
             stay = true;
             return result;
         } catch (RejectedException e) {
             stay = !needsNewConnection(e.errorKind());
             throw e;
         } catch (ProtocolException e) {
-            throw new IOException(server + ": " + e.getMessage(), e);
+            throw new IOException(winner.node.name() + ": " + e.getMessage(), e);
         } finally {
             if (!stay) {
                 disconnect();
@@ -151,7 +230,7 @@ final class Cluster {
 
     private synchronized NodeSocket currentNode() throws IOException {
         if (closed) {
-            throw new IOException(CLOSED);
+            throw new IOException(Race.CLOSED);
         }
         if (node == null) {
             node = connection(connectionsOpened);
@@ -167,34 +246,11 @@ final class Cluster {
         return new NodeSocket(settings, server, number / servers.size());
     }
 
-    private static Response await(Future<Response> pending, String server, long timeoutMillis) throws IOException {
-        try {
-            return pending.get(timeoutMillis, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
-            throw new SocketTimeoutException(server + ": no response within " + timeoutMillis + " ms");
-        } catch (CancellationException e) {
-            throw new IOException(server + ": " + CLOSED, e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException(server + ": interrupted while waiting for the response");
-        } catch (ExecutionException e) {
-            throw new IOException(server + ": " + describe(e.getCause()), e.getCause());
-        }
-    }
-
-    /** Adds the type unless the message is the plug-in's own. UnknownHostException's message may be just a name. */
-    private static String describe(@Nullable Throwable cause) {
-        if (cause != null && (cause.getClass() == IOException.class || cause instanceof ProtocolException)) {
-            return String.valueOf(cause.getMessage());
-        }
-        return String.valueOf(cause);
-    }
-
     private synchronized void disconnect() {
         search.stop();
         movedToLeader = false;
         if (inFlight != null) {
-            inFlight.cancel(false);
+            inFlight.abort();
             inFlight = null;
         }
         if (node != null) {

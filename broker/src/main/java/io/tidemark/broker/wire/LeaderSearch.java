@@ -1,6 +1,5 @@
 package io.tidemark.broker.wire;
 
-import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -114,9 +113,8 @@ final class LeaderSearch {
         }
         try {
             Response response = probe.response.get();
-            response.requireSuccess(probe.node.name());
             return !response.isFromFollower() && isOwnCluster.test(response);
-        } catch (ExecutionException | IOException e) {
+        } catch (ExecutionException e) {
             return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

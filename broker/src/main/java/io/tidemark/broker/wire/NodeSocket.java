@@ -13,9 +13,10 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.util.Arrays;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLParameters;
@@ -34,6 +35,8 @@ final class NodeSocket {
     private final int round;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final ExecutorService thread;
+    private volatile boolean connected;
+    private volatile boolean receiving;
 
     // Accessed only by the I/O thread.
     private @Nullable Session session;
@@ -61,22 +64,63 @@ final class NodeSocket {
         return name(server);
     }
 
-    /** Connects if this is the first request, sends the request and reads its response. */
-    Future<Response> send(Request request) {
-        return thread.submit(() -> exchange(request));
+    /** Returns whether the connection was ever established. */
+    boolean hasConnected() {
+        return connected;
     }
 
-    private Response exchange(Request request) throws IOException {
+    /** Returns whether the response to the last request has begun to arrive. */
+    boolean isReceiving() {
+        return receiving;
+    }
+
+    /** Connects without sending a request. The result is this object. */
+    CompletableFuture<NodeSocket> open() {
+        return submit(() -> {
+            session();
+            return this;
+        });
+    }
+
+    /** Connects if necessary, sends the request and reads its response. An error response fails the future. */
+    CompletableFuture<Response> send(Request request) {
+        receiving = false;
+        return submit(() -> exchange(session(), request));
+    }
+
+    private <T> CompletableFuture<T> submit(Callable<T> task) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        thread.execute(() -> {
+            try {
+                result.complete(task.call());
+            } catch (Exception | Error e) {
+                result.completeExceptionally(e);
+            }
+        });
+        return result;
+    }
+
+    private Session session() throws IOException {
         if (session == null) {
             session = connect();
         }
+        connected = true;
+        return session;
+    }
+
+    private Response exchange(Session session, Request request) throws IOException {
         Account account = settings.account();
         if (account != null) {
             request.sign(account.name(), session.secretKey);
         }
         session.out.write(request.encode(++opaque));
         try {
-            return Response.read(session.in, opaque);
+            session.in.mark(1);
+            receiving = session.in.read() >= 0;
+            session.in.reset();
+            Response response = Response.read(session.in, opaque);
+            response.requireSuccess(name());
+            return response;
         } catch (EOFException e) {
             String hint = opaque == 1 ? " before its first response; check the TLS settings and the node's log" : "";
             throw new IOException("the node closed the connection" + hint, e);

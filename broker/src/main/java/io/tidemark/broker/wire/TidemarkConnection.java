@@ -10,9 +10,9 @@ import java.util.Locale;
 /**
  * The requests of one broker name, sent to a cluster over one socket at a time.
  *
- * <p>The first call connects to a random server. Each call makes one attempt, which takes at most the request timeout
- * plus a watch's {@code waitMillis}. After a failure that another node might not have, the next call connects to the
- * next server. Writes move to the leader when a follower responds to one.
+ * <p>The first call connects to a random server, and to further ones while that is silent. Each call takes at most the
+ * request timeout plus a watch's {@code waitMillis}, and sends a write only once. After a failure that another node might
+ * not have, the next call connects to the next server. Writes move to the leader when a follower responds to one.
  */
 public final class TidemarkConnection implements Tidemark {
     private static final int DESCRIBE_CLAIM = 11019;
@@ -43,7 +43,7 @@ public final class TidemarkConnection implements Tidemark {
 
     @Override
     public Claim describeClaim() throws IOException {
-        return cluster.call(request(DESCRIBE_CLAIM), 0, response -> {
+        return cluster.read(() -> request(DESCRIBE_CLAIM), response -> {
             claimSession = response.optionalText("session");
             return decodeClaim(response);
         });
@@ -97,7 +97,7 @@ public final class TidemarkConnection implements Tidemark {
 
     @Override
     public RowPage row(String key) throws IOException {
-        return cluster.call(request(LIST_BROKER_OFFSETS).field("row", key), 0, TidemarkConnection::decodePage);
+        return cluster.read(() -> request(LIST_BROKER_OFFSETS).field("row", key), TidemarkConnection::decodePage);
     }
 
     @Override
@@ -112,7 +112,7 @@ public final class TidemarkConnection implements Tidemark {
         Request request = request(FOLLOW_BROKER)
                 .fieldIf(since != FeedPage.NO_REVISION, "since", since)
                 .fieldIf(waitMillis != 0, "waitMillis", waitMillis);
-        return cluster.call(
+        return cluster.poll(
                 request,
                 waitMillis,
                 response -> new FeedPage(
