@@ -8,6 +8,7 @@ import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.ReplicatorThreads;
 import io.tidemark.broker.sync.SystemEnvironment;
+import io.tidemark.broker.wire.ClusterGuard;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
@@ -82,7 +83,14 @@ public final class Installation {
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
         ConsumerResets resets = new ConfiguredResets(controller, logger);
         RocketMqBroker broker = new RocketMqBroker(controller, new StockOffsetTable(controller, resets), version, mode);
-        Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName);
+        ClusterGuard guard = new ClusterGuard(
+                settings,
+                brokerName,
+                broker::isOwnOrMasterAddress,
+                Paths.get(controller.getMessageStoreConfig().getStorePathRootDir(), "tidemark.cluster"),
+                logger::warn);
+        guard.start();
+        Supplier<Tidemark> connections = () -> new TidemarkConnection(settings, brokerName, guard);
         if (settings.strict()) {
             requireReachable(connections, settings);
         }

@@ -134,6 +134,12 @@ final class RocketMqBroker implements Broker {
         return controller.getBrokerAddr();
     }
 
+    /** Returns whether an address is that of this broker, or of the master whose table it copies. Thread-safe. */
+    boolean isOwnOrMasterAddress(String address) {
+        return address.equals(address())
+                || address.equals(controller.getSlaveSynchronize().getMasterAddr());
+    }
+
     @Override
     public BrokerOffsets offsets() {
         return offsets;

@@ -46,6 +46,7 @@ final class Cluster {
     }
 
     private final PluginSettings settings;
+    private final @Nullable ClusterGuard guard;
     private final int firstServer;
 
     /** The number of nodes that a race tries. */
@@ -66,8 +67,13 @@ final class Cluster {
     private boolean closed;
 
     /** {@link LeaderSearch} describes {@code question} and {@code isOwnCluster}. */
-    Cluster(PluginSettings settings, Supplier<Request> question, Predicate<Response> isOwnCluster) {
+    Cluster(
+            PluginSettings settings,
+            @Nullable ClusterGuard guard,
+            Supplier<Request> question,
+            Predicate<Response> isOwnCluster) {
         this.settings = settings;
+        this.guard = guard;
         firstServer = ThreadLocalRandom.current().nextInt(settings.servers().size());
         // A single name can stand for several nodes.
         boolean isAddress =
@@ -154,6 +160,11 @@ final class Cluster {
             race(contenders, NodeSocket::open, startNanos, timeoutMillis, timeoutMillis);
         }
         return decode(race(1, current -> current.send(request), startNanos, timeoutMillis, silenceMillis), decoder);
+    }
+
+    /** Returns the cluster of the current node, or "" if it is not known. */
+    synchronized String clusterId() {
+        return node == null ? "" : node.clusterId();
     }
 
     private synchronized boolean isConnected() {
@@ -243,7 +254,7 @@ final class Cluster {
     private NodeSocket connection(int number) {
         List<InetSocketAddress> servers = settings.servers();
         InetSocketAddress server = servers.get((firstServer + number % servers.size()) % servers.size());
-        return new NodeSocket(settings, server, number / servers.size());
+        return new NodeSocket(settings, server, number / servers.size(), guard);
     }
 
     private synchronized void disconnect() {

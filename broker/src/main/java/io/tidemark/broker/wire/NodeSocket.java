@@ -33,8 +33,10 @@ final class NodeSocket {
     private final PluginSettings settings;
     private final InetSocketAddress server;
     private final int round;
+    private final @Nullable ClusterGuard guard;
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final ExecutorService thread;
+    private volatile @Nullable NodeIdentity identity;
     private volatile boolean connected;
     private volatile boolean receiving;
 
@@ -42,8 +44,12 @@ final class NodeSocket {
     private @Nullable Session session;
     private int opaque;
 
-    /** @param round how often this server was tried before; selects one of its host's addresses */
-    NodeSocket(PluginSettings settings, InetSocketAddress server, int round) {
+    /**
+     * @param round how often this server was tried before; selects one of its host's addresses
+     * @param guard checks the node's cluster before each request; null to accept any node
+     */
+    NodeSocket(PluginSettings settings, InetSocketAddress server, int round, @Nullable ClusterGuard guard) {
+        this.guard = guard;
         this.settings = settings;
         this.server = server;
         this.round = round;
@@ -54,7 +60,7 @@ final class NodeSocket {
         });
     }
 
-    private static String name(InetSocketAddress server) {
+    static String name(InetSocketAddress server) {
         String host = server.getHostString();
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + server.getPort();
     }
@@ -64,9 +70,15 @@ final class NodeSocket {
         return name(server);
     }
 
-    /** Returns whether the connection was ever established. */
+    /** Returns whether the connection was ever established, and accepted by the guard. */
     boolean hasConnected() {
         return connected;
+    }
+
+    /** Returns the id of the node's cluster, or "" if the node has not been asked. */
+    String clusterId() {
+        NodeIdentity node = identity;
+        return node == null ? "" : node.clusterId;
     }
 
     /** Returns whether the response to the last request has begun to arrive. */
@@ -85,10 +97,21 @@ final class NodeSocket {
     /** Connects if necessary, sends the request and reads its response. An error response fails the future. */
     CompletableFuture<Response> send(Request request) {
         receiving = false;
-        return submit(() -> exchange(session(), request));
+        return submit(() -> call(request));
     }
 
-    private <T> CompletableFuture<T> submit(Callable<T> task) {
+    /** Like {@link #send}, but blocks. Only for a task on the I/O thread. */
+    Response call(Request request) throws IOException {
+        return exchange(session(), request);
+    }
+
+    /** Looks up the server's addresses. Only for a task on the I/O thread. */
+    InetAddress[] resolve() throws IOException {
+        return InetAddress.getAllByName(server.getHostString());
+    }
+
+    /** Runs a task on the I/O thread. */
+    <T> CompletableFuture<T> submit(Callable<T> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
         thread.execute(() -> {
             try {
@@ -103,6 +126,12 @@ final class NodeSocket {
     private Session session() throws IOException {
         if (session == null) {
             session = connect();
+        }
+        if (guard != null) {
+            if (identity == null) {
+                identity = NodeIdentity.decode(exchange(session, NodeIdentity.request()), name());
+            }
+            guard.require(name(), identity);
         }
         connected = true;
         return session;
@@ -128,7 +157,7 @@ final class NodeSocket {
     }
 
     private Session connect() throws IOException {
-        InetAddress[] addresses = InetAddress.getAllByName(server.getHostString());
+        InetAddress[] addresses = resolve();
         socket.setTcpNoDelay(true);
         socket.connect(new InetSocketAddress(addresses[round % addresses.length], server.getPort()));
         TlsSettings tls = settings.tls();

@@ -4,8 +4,10 @@ import io.tidemark.broker.settings.PluginSettings;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of one broker name, sent to a cluster over one socket at a time.
@@ -15,7 +17,7 @@ import java.util.Locale;
  * not have, the next call connects to the next server. Writes move to the leader when a follower responds to one.
  */
 public final class TidemarkConnection implements Tidemark {
-    private static final int DESCRIBE_CLAIM = 11019;
+    static final int DESCRIBE_CLAIM = 11019;
     private static final int CLAIM_BROKER = 11020;
     private static final int WRITE_BROKER_OFFSETS = 11021;
     private static final int ADVANCE_BROKER_OFFSETS = 11022;
@@ -32,10 +34,20 @@ public final class TidemarkConnection implements Tidemark {
     /** The session of the claim that was read last. It is random, so no other cluster has a claim with it. */
     private String claimSession = "";
 
+    /** The cluster that sent the feed's last page, or "". */
+    private String followedCluster = "";
+
+    /** Creates a connection that takes every listed server for a node of the same cluster. */
     public TidemarkConnection(PluginSettings settings, String brokerName) {
+        this(settings, brokerName, null);
+    }
+
+    /** @param guard shared by all connections of the broker */
+    public TidemarkConnection(PluginSettings settings, String brokerName, @Nullable ClusterGuard guard) {
         this.brokerName = brokerName;
         this.cluster = new Cluster(
                 settings,
+                guard,
                 () -> request(DESCRIBE_CLAIM),
                 response -> response.optionalText("session").equals(claimSession));
         this.observing = settings.observes();
@@ -112,14 +124,17 @@ public final class TidemarkConnection implements Tidemark {
         Request request = request(FOLLOW_BROKER)
                 .fieldIf(since != FeedPage.NO_REVISION, "since", since)
                 .fieldIf(waitMillis != 0, "waitMillis", waitMillis);
-        return cluster.poll(
-                request,
-                waitMillis,
-                response -> new FeedPage(
-                        response.number("revision"),
-                        decodeClaim(response),
-                        Bodies.decodeRows(response.body()),
-                        response.flag("relist")));
+        return cluster.poll(request, waitMillis, response -> {
+            // A restored cluster uses revisions again, so its node cannot tell that since is not one of its own.
+            boolean replaced = !followedCluster.isEmpty() && !followedCluster.equals(cluster.clusterId());
+            FeedPage page = new FeedPage(
+                    response.number("revision"),
+                    decodeClaim(response),
+                    replaced ? Collections.emptyList() : Bodies.decodeRows(response.body()),
+                    replaced || response.flag("relist"));
+            followedCluster = cluster.clusterId();
+            return page;
+        });
     }
 
     @Override

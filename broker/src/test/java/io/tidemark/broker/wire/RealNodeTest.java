@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.core.tls.IdentityFiles;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.FreePorts;
@@ -33,7 +34,7 @@ class RealNodeTest {
         IdentityFiles own = authority.issue("broker").own();
         Path secret = Files.writeString(directory.resolve("secret"), "not-the-secret-key\n");
         try (LocalCluster cluster = startNode(host, authority);
-                Tidemark tidemark = MockNode.connect(
+                Tidemark tidemark = connect(
                         cluster.nodes().get(0).address().toString(),
                         "tidemarkTlsTrust=" + authority.certificate(),
                         "tidemarkTlsCertificate=" + own.certificate(),
@@ -73,6 +74,13 @@ class RealNodeTest {
                     .isThrownBy(() -> tidemark.write(write))
                     .matches(RejectedException::isFenced);
         }
+    }
+
+    private Tidemark connect(String server, String... conf) {
+        PluginSettings settings = MockNode.settings(server, conf);
+        ClusterGuard guard = new ClusterGuard(
+                settings, "broker-a", owner -> false, directory.resolve("choice"), System.err::println);
+        return new TidemarkConnection(settings, "broker-a", guard);
     }
 
     /** A new cluster responds with REFUSED until it has set its format level. */

@@ -1,0 +1,199 @@
+package io.tidemark.broker.wire;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.broker.settings.PluginSettings;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps all connections of a broker in one Tidemark cluster, even if {@code tidemarkServers} lists a node of another. It
+ * repeats its {@link Survey} whenever a connection meets another cluster, and keeps its {@link ClusterChoice} in a file. A
+ * request to the chosen cluster never waits for either. Thread-safe.
+ */
+public final class ClusterGuard {
+    /** The shortest pause between surveys for a cluster that the last survey has already seen. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The pause between surveys while the servers that did not respond could still change the choice. */
+    private static final long DOUBT_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The pause between surveys otherwise. They find the servers that have joined the chosen cluster. */
+    private static final long ROUTINE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private final PluginSettings settings;
+    private final String brokerName;
+    private final Predicate<String> isOwnAddress;
+    private final Path file;
+    private final Consumer<String> warnings;
+    private final Set<String> listed;
+
+    // Accessed only by the thread of the current survey.
+    private Set<String> warned = Collections.emptySet();
+    private String saved;
+
+    // Guarded by this.
+    private ClusterChoice choice;
+    private List<Vote> votes = Collections.emptyList();
+    private long surveyedNanos = System.nanoTime();
+    private long pauseNanos;
+    private boolean surveying;
+    private boolean awaitsVotes;
+
+    /**
+     * @param isOwnAddress whether the owner of a claim is this broker or its master
+     * @param file keeps the choice across restarts; it need not exist
+     */
+    public ClusterGuard(
+            PluginSettings settings,
+            String brokerName,
+            Predicate<String> isOwnAddress,
+            Path file,
+            Consumer<String> warnings) {
+        this.settings = settings;
+        this.brokerName = brokerName;
+        this.isOwnAddress = isOwnAddress;
+        this.file = file;
+        this.warnings = warnings;
+        listed = settings.servers().stream().map(NodeSocket::name).collect(Collectors.toSet());
+        choice = load();
+        saved = choice.text();
+    }
+
+    /** Starts the first survey. Waits for it if no cluster is chosen yet, so that it does not use up the attach timeout. */
+    public synchronized void start() throws InterruptedIOException {
+        surveyAfter(0);
+        if (choice.clusterId.isEmpty()) {
+            awaitVotes();
+        }
+    }
+
+    /**
+     * Checks a node before a request is sent to it. Waits for a survey if the node's cluster is new.
+     *
+     * @throws RejectedException if the node does not belong to the chosen cluster
+     */
+    synchronized void require(String server, NodeIdentity node) throws IOException {
+        if (node.clusterId.equals(choice.clusterId)) {
+            surveyAfter(pauseNanos);
+            return;
+        }
+        if (votes.stream()
+                .anyMatch(vote ->
+                        vote.node.clusterId.equals(node.clusterId) && (vote.node.hasLeader || !node.hasLeader))) {
+            surveyAfter(PAUSE_NANOS);
+        } else {
+            surveyAfter(0);
+            awaitVotes();
+        }
+        if (!node.clusterId.equals(choice.clusterId)) {
+            throw new RejectedException("UNAVAILABLE", whyUnused(server, node, choice));
+        }
+    }
+
+    private void surveyAfter(long nanos) {
+        if (!surveying && System.nanoTime() - surveyedNanos >= nanos) {
+            Thread thread = new Thread(this::survey, "tidemark-survey");
+            thread.setDaemon(true);
+            thread.start();
+            surveying = true;
+            awaitsVotes = true;
+        }
+    }
+
+    private void awaitVotes() throws InterruptedIOException {
+        try {
+            while (awaitsVotes) {
+                wait();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while asking tidemarkServers for their clusters");
+        }
+    }
+
+    private void survey() {
+        try {
+            List<Vote> found = new Survey(settings, brokerName, isOwnAddress).run();
+            ClusterChoice next = choose(found);
+            Set<String> problems = new HashSet<>();
+            found.stream()
+                    .filter(vote -> !vote.node.clusterId.equals(next.clusterId))
+                    .forEach(vote -> problems.add(whyUnused(vote.server, vote.node, next)));
+            try {
+                save(next.text());
+            } catch (IOException e) {
+                problems.add("cannot write " + file + ", so a restart chooses the Tidemark cluster again: " + e);
+            }
+            problems.stream().filter(problem -> !warned.contains(problem)).forEach(warnings);
+            warned = problems;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            surveyed();
+        }
+    }
+
+    private synchronized ClusterChoice choose(List<Vote> found) {
+        ClusterChoice next = choice.next(found);
+        if (!choice.clusterId.isEmpty() && !next.clusterId.isEmpty() && !next.clusterId.equals(choice.clusterId)) {
+            warnings.accept("tidemarkServers now leads to clusterId=" + next.clusterId + " instead of "
+                    + choice.clusterId + "; unless Tidemark was restored or rebuilt, check that setting");
+        }
+        long agreeing = found.stream()
+                .filter(vote -> vote.node.clusterId.equals(next.clusterId))
+                .count();
+        pauseNanos = 2 * agreeing > listed.size() ? ROUTINE_PAUSE_NANOS : DOUBT_PAUSE_NANOS;
+        choice = next;
+        votes = found;
+        awaitsVotes = false;
+        notifyAll();
+        return next;
+    }
+
+    private synchronized void surveyed() {
+        surveyedNanos = System.nanoTime();
+        surveying = false;
+        awaitsVotes = false;
+        notifyAll();
+    }
+
+    private static String whyUnused(String server, NodeIdentity node, ClusterChoice choice) {
+        if (choice.clusterId.isEmpty()) {
+            return server + " has clusterId=" + node.clusterId + ", but no Tidemark cluster has the most nodes in"
+                    + " tidemarkServers, so the plug-in uses none; list only the nodes of one cluster";
+        }
+        return server + " is a node of another Tidemark cluster, with clusterId=" + node.clusterId + " instead of "
+                + choice.clusterId + ", and is not used; remove it from tidemarkServers";
+    }
+
+    private ClusterChoice load() {
+        try {
+            return Files.exists(file)
+                    ? ClusterChoice.parse(new String(Files.readAllBytes(file), UTF_8), listed)
+                    : ClusterChoice.NONE;
+        } catch (IOException e) {
+            warnings.accept("cannot read " + file + ", so the Tidemark cluster is chosen again: " + e);
+            return ClusterChoice.NONE;
+        }
+    }
+
+    private void save(String text) throws IOException {
+        if (!text.equals(saved)) {
+            Path written = Files.write(file.resolveSibling(file.getFileName() + ".tmp"), (text + "\n").getBytes(UTF_8));
+            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+            saved = text;
+        }
+    }
+}
