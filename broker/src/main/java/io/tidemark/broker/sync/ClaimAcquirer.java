@@ -43,6 +43,9 @@ final class ClaimAcquirer {
     /** Whether the other holder has kept writing, so that the claim is not this broker's to take. */
     private boolean hasRival;
 
+    /** Whether the other holder has written at all while this claimant watched. */
+    private boolean sawWrite;
+
     ClaimAcquirer(Context context, Role role) {
         this.context = context;
         this.role = role;
@@ -56,6 +59,11 @@ final class ClaimAcquirer {
     /** Whether another holder has missed a heartbeat, or RocketMQ has given up on it. */
     boolean seemsSilent(Claim claim) {
         return role.isActing() || claim.idleMillis >= Publisher.HEARTBEAT_MILLIS;
+    }
+
+    /** Whether this claimant only waits to be sure that another holder is dead. */
+    boolean awaitsSilentHolder() {
+        return observed != null && !sawWrite && token == 0;
     }
 
     /** Takes the claim if that is allowed, and returns the claim as it is afterwards. */
@@ -95,6 +103,7 @@ final class ClaimAcquirer {
         }
         if (observed == null || observed.token != claim.token || observed.sequence != claim.sequence) {
             hasRival |= observed != null && now - contestedNanos >= CONTEST_NANOS;
+            sawWrite |= observed != null;
             observed = claim;
             observedNanos = now;
         }

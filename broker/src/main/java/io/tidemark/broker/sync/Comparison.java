@@ -24,8 +24,7 @@ final class Comparison {
     Comparison(Evidence evidence, Witness witness) {
         this.evidence = evidence;
         this.witness = witness.holdsFor(evidence.lineage) ? witness : new Witness();
-        this.ownStamps =
-                evidence.isTrusted() || evidence.own.resetMark == TableState.NEVER ? evidence.own.stamps : Stamps.NONE;
+        this.ownStamps = evidence.isTrusted() || evidence.own.hasUnmasteredReset() ? evidence.own.stamps : Stamps.NONE;
     }
 
     /** A slave's position that is missing, or has no reset on record, yields to a live master as it does to each copy. */

@@ -73,7 +73,7 @@ final class Context {
             mark.replace(loaded, loaded.unversioned());
             mark.setLost(true);
             store.trustDelays();
-        } else if (isSlave && store.isEdited()) {
+        } else if (store.isEdited()) {
             mark.renewOnSlave(bucket -> true);
         }
         if (lost || store.source() == StoreRecord.Source.UNVERSIONED) {

@@ -60,7 +60,8 @@ final class Evidence {
             log = complete ? Decision.Log.SAME : provenPosition > 0 ? Decision.Log.SHORT : Decision.Log.OTHER;
             lacksPopRecords = stored.localPopRecords && stored.store != store.id();
             order = order(own, lineage);
-            included = own.version.mark != 0 && lineage.markOn(own.version.branch) >= Math.max(1, own.resetMark);
+            included = lineage.markOn(own.lastReset.branch) >= Math.max(1, own.lastReset.mark)
+                    || (order == Decision.Table.OLDER && !own.hasUnmasteredReset());
         } else {
             lineage = WithoutLineage.lineage(claim);
             provenPosition = WithoutLineage.provenPosition(claim, cut);

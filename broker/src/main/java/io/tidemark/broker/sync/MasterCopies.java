@@ -21,8 +21,10 @@ final class MasterCopies {
     /** How long a copy may stay unconfirmed while Tidemark is reachable, before the slave logs that. */
     private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** How often a table is compared with the standby state while it does not precede that. */
-    private static final long RELATION_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** The pause between two comparisons with the standby state, per row. It keeps them at about 1 % of a CPU. */
+    private static final long RELATION_NANOS_PER_ROW = 200_000;
+
+    private static final long RELATION_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final Context context;
     private final Standby standby;
@@ -134,10 +136,12 @@ final class MasterCopies {
             if (closed || state == null || !standby.witness.sawMaster() || context.nanos() - nextRelationNanos < 0) {
                 return;
             }
-            nextRelationNanos = context.nanos() + RELATION_NANOS;
+            nextRelationNanos =
+                    context.nanos() + Math.max(RELATION_NANOS_MIN, RELATION_NANOS_PER_ROW * state.rows.size());
             Evidence evidence = context.evidence(state.claim);
             boolean isRelated = evidence.table == Decision.Table.OLDER
-                    && evidence.own.version.branch == state.lineage.latest().branch;
+                    && evidence.own.version.branch == state.lineage.latest().branch
+                    && state.lineage.stamps.sharedWith(evidence.own.stamps).equals(state.lineage.stamps);
             if (isRelated || !evidence.isComplete()) {
                 return;
             }

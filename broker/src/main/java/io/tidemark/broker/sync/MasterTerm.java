@@ -461,7 +461,7 @@ final class MasterTerm implements Term {
         // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
         if (status.state != Status.State.LOADING || context.nanos() - startedNanos >= 2 * DETACHED_NANOS) {
             status.state = Status.State.FENCED;
-            if (evidence.log == Decision.Log.OTHER) {
+            if (evidence.log == Decision.Log.OTHER && !claimant.awaitsSilentHolder()) {
                 context.notices.raise(
                         Notice.NAME_CLASH, "address=" + context.broker.address() + " otherAddress=" + claim.owner);
                 context.mark.setMerged();

@@ -189,7 +189,11 @@ final class Merge {
         Long proven = difference.isTaken() ? evidence.provenOffset(name, queueId, offset, 0) : null;
         if (difference.isTaken() && proven == null && byOthers) {
             proven = Math.max(
-                    context.log.clamp(RowNames.topic(name), queueId, offset, origin.cut),
+                    context.log.clamp(
+                            RowNames.topic(name),
+                            queueId,
+                            offset,
+                            origin.ranDetached ? evidence.provenPosition : origin.cut),
                     difference == Difference.BEHIND && before != null ? before : 0);
         }
         boolean isMoved = isMoved(name, queueId);
@@ -236,7 +240,6 @@ final class Merge {
         if (evidence.isUpToDate() && !(isBehind && (isUnseen || !evidence.isTrusted()))) {
             return false;
         }
-        return difference == Difference.DOUBT
-                || (difference == Difference.AHEAD && !evidence.isTrusted() && context.store.isEdited());
+        return difference == Difference.DOUBT;
     }
 }

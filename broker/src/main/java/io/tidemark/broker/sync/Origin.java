@@ -11,6 +11,9 @@ final class Origin {
     /** The end of the log. */
     final long cut;
 
+    /** Whether the broker has been master without a claim, so that the log's tail may differ from that of its slaves. */
+    final boolean ranDetached;
+
     /** The table's row. */
     TableState state;
 
@@ -29,6 +32,7 @@ final class Origin {
     Origin(Context context, long cut) {
         this.state = context.mark.restart();
         this.cut = cut;
+        this.ranDetached = state.isDetached();
         this.table = TableCopy.of(context.offsets);
     }
 }

@@ -28,7 +28,7 @@ final class Preload {
         if (evidence.isTrusted()) {
             origin.state = comparison.relatedState(origin.state.store);
             origin.hasTakenState = true;
-            context.mark.adopt(origin.state.stamps);
+            context.mark.adopt(origin.state);
         }
         return taken;
     }

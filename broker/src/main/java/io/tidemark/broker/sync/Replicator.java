@@ -285,7 +285,7 @@ public final class Replicator {
         }
         gate.update(gateMode(nanos), nanos);
         long heldNanos = context.delivery.poll(nanos);
-        if (current instanceof MasterTerm && serving) {
+        if (current instanceof MasterTerm && (serving || heldNanos >= context.attachTimeoutNanos)) {
             context.delivery.release(((MasterTerm) current).takenDelays());
         } else if (heldNanos >= context.attachTimeoutNanos) {
             context.delivery.release(DelayOffsets.NONE);
@@ -380,7 +380,8 @@ public final class Replicator {
         if (context.mark.isReplaced()) {
             context.logger.info(
                     "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
-            if (context.mark.acceptRow() == context.store.id()) {
+            if (context.mark.acceptRow() == context.store.id()
+                    && !context.mark.read().isStopped()) {
                 context.mark.vouch(context.store.id());
             }
             if (standby != null) {

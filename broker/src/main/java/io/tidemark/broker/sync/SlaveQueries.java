@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlaveQueries {
     private static final int WAITING_MAX = 4_096;
+    private static final int UNCHECKED_MAX = 64;
 
     private final Context context;
     private final Standby standby;
@@ -34,6 +36,9 @@ final class SlaveQueries {
      */
     private final Map<String, Stamps> unconfirmedRows = new ConcurrentHashMap<>();
 
+    /** The first queries that were served without Tidemark, until they are checked against it. */
+    private final BlockingQueue<Query> unchecked = new ArrayBlockingQueue<>(UNCHECKED_MAX);
+
     /** A request that waits until its position has been looked up. */
     private static final class Query {
         final String row;
@@ -42,6 +47,9 @@ final class SlaveQueries {
 
         /** The stamps of the standby state, if the consumer would not start ahead of it. */
         Stamps stamps = Stamps.NONE;
+
+        /** The offset that the consumer got, once it is served. */
+        long offset;
 
         Query(String row, int queueId, Runnable done) {
             this.row = row;
@@ -72,19 +80,22 @@ final class SlaveQueries {
         }
         boolean waits = isReachable && waiting.offer(query);
         if (!waits) {
-            unconfirmed(query);
+            servedAlone(query);
         }
         return waits;
     }
 
     /** @param isUnsent whether a position has a commit that was made on this slave and not passed on yet */
     void serve(Tidemark tidemark, Claims claims, BiPredicate<String, Integer> isUnsent) throws IOException {
-        if (waiting.isEmpty()) {
+        if (waiting.isEmpty() && unchecked.isEmpty()) {
             return;
         }
         List<Query> queries = new ArrayList<>(waiting);
+        List<Query> past = new ArrayList<>(unchecked);
         Map<String, Row> rows = new HashMap<>();
-        for (String name : queries.stream().map(query -> query.row).collect(Collectors.toSet())) {
+        for (String name : Stream.concat(queries.stream(), past.stream())
+                .map(query -> query.row)
+                .collect(Collectors.toSet())) {
             StoredOffsets.collect(tidemark.row(name).rows, rows);
         }
         // The lineage is read after the rows, so that it covers them.
@@ -95,9 +106,15 @@ final class SlaveQueries {
                     && !isUnsent.test(query.row, query.queueId)) {
                 unconfirmed(query);
             }
-            report(query, rows.get(query.row), evidence);
+            query.offset = servedOffset(query);
+            report(evidence.objection(), query, rows.get(query.row), evidence);
             waiting.remove(query);
             query.done.run();
+        }
+        for (Query query : past) {
+            if (unchecked.remove(query)) {
+                report(Notice.LATE_LOAD, query, rows.get(query.row), evidence);
+            }
         }
     }
 
@@ -134,7 +151,7 @@ final class SlaveQueries {
     }
 
     /** Raises a notice if the consumer gets messages again that Tidemark's offset has passed. */
-    private void report(Query query, @Nullable Row row, Evidence evidence) {
+    private void report(Notice notice, Query query, @Nullable Row row, Evidence evidence) {
         Long stored = Rows.offset(row, query.queueId);
         if (stored == null
                 || Rows.isHeld(row, query.queueId)
@@ -142,15 +159,24 @@ final class SlaveQueries {
                 || (evidence.isUpToDate() && evidence.isComplete())) {
             return;
         }
-        Long substitute = served.get(query.row, query.queueId);
-        Long offset = substitute != null ? substitute : context.ownOffset(query.row, query.queueId);
-        long repeated = context.log.resumeAt(RowNames.topic(query.row), query.queueId, stored, Long.MAX_VALUE)
-                - (offset == null ? 0 : offset);
+        long repeated =
+                context.log.resumeAt(RowNames.topic(query.row), query.queueId, stored, Long.MAX_VALUE) - query.offset;
         if (repeated > 0) {
             context.notices.raise(
-                    evidence.objection(),
-                    "row=" + query.row + " repeated=" + repeated + " slave=" + context.broker.address());
+                    notice, "row=" + query.row + " repeated=" + repeated + " slave=" + context.broker.address());
         }
+    }
+
+    private long servedOffset(Query query) {
+        Long substitute = served.get(query.row, query.queueId);
+        Long offset = substitute != null ? substitute : context.ownOffset(query.row, query.queueId);
+        return offset == null ? 0 : offset;
+    }
+
+    private void servedAlone(Query query) {
+        unconfirmed(query);
+        query.offset = servedOffset(query);
+        unchecked.offer(query);
     }
 
     private void unconfirmed(Query query) {
@@ -166,12 +192,13 @@ final class SlaveQueries {
     /** Reports a new master, from which consumers start again. */
     void masterReturned() {
         unconfirmedRows.clear();
+        unchecked.clear();
     }
 
     /** Lets the waiting queries go on without Tidemark. */
     void release() {
         for (Query query = waiting.poll(); query != null; query = waiting.poll()) {
-            unconfirmed(query);
+            servedAlone(query);
             query.done.run();
         }
     }

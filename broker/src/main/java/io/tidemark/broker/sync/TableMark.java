@@ -32,6 +32,7 @@ final class TableMark {
     private static final int STAMPS_BRANCH = 7;
 
     private static final int RESET_MARK = 8;
+    private static final int RESET_BRANCH = 9;
     private static final int FIRST_STAMP = 16;
 
     private final BrokerOffsets offsets;
@@ -84,8 +85,12 @@ final class TableMark {
         return unchanged;
     }
 
-    /** Takes these stamps for the buckets that have had no reset since {@link #restart}. */
-    synchronized void adopt(Stamps stamps) {
+    /** Takes over what a state says about resets, except where there have been any since {@link #restart}. */
+    synchronized void adopt(TableState state) {
+        Stamps stamps = state.stamps;
+        if (renewed.isEmpty() && !state.hasUnmasteredReset()) {
+            setLastReset(state.lastReset);
+        }
         for (int bucket = 0; bucket < Stamps.BUCKETS; bucket++) {
             if (!renewed.get(bucket) && stamps.of(bucket) != Stamps.UNKNOWN) {
                 set(FIRST_STAMP + bucket, stamps.of(bucket));
@@ -104,7 +109,9 @@ final class TableMark {
                 seen(),
                 current ? get(FLAGS) : 0,
                 stamps(),
-                stamped ? get(RESET_MARK) : mark - LAST_STEP);
+                stamped
+                        ? new Version(get(RESET_BRANCH), get(RESET_MARK))
+                        : mark == 0 ? TableState.UNMASTERED : new Version(version().branch, mark - LAST_STEP));
     }
 
     synchronized Version version() {
@@ -141,7 +148,7 @@ final class TableMark {
                 renewed.set(bucket);
             }
         }
-        set(RESET_MARK, get(MARK) + LAST_STEP + 1);
+        setLastReset(new Version(get(BRANCH), get(MARK) + LAST_STEP + 1));
     }
 
     /** Records that a comparison has found a row moved back, unless a copy of another broker's table did that. */
@@ -162,7 +169,7 @@ final class TableMark {
         setChangedOnSlave();
         write(read());
         renew(buckets);
-        set(RESET_MARK, TableState.NEVER);
+        setLastReset(TableState.UNMASTERED);
     }
 
     /** Advances the mark on its branch. */
@@ -174,6 +181,7 @@ final class TableMark {
     synchronized void advanceLocally() {
         sendableMax = get(MARK);
         setMark(sendableMax + LAST_STEP);
+        set(FLAGS, get(FLAGS) | TableState.STOPPED);
     }
 
     /** Returns the mark to send to Tidemark. */
@@ -188,6 +196,9 @@ final class TableMark {
             boolean trusted = origin.store == store;
             long flags = TableState.DETACHED | (trusted && origin.isLost() ? TableState.LOST : 0);
             startBranch(branch, 0, store, flags, trusted ? before.stamps : Stamps.NONE);
+            if (trusted && !before.hasUnmasteredReset()) {
+                setLastReset(before.lastReset);
+            }
         }
     }
 
@@ -214,7 +225,8 @@ final class TableMark {
         long mark = nextMark(markFloor);
         long fresh = Stamps.draw(environment.random());
         Stamps known = new Stamps(bucket -> stamps.of(bucket) == Stamps.UNKNOWN ? fresh : stamps.of(bucket));
-        write(new TableState(new Version(branch, mark), get(MERGED) > 0, store, seen(), flags, known, mark));
+        write(new TableState(
+                new Version(branch, mark), get(MERGED) > 0, store, seen(), flags, known, new Version(branch, mark)));
     }
 
     /** Writes every field, because a slave that keeps its offsets in RocksDB has its master's row only in memory. */
@@ -227,7 +239,7 @@ final class TableMark {
         for (int bucket = 0; bucket < Stamps.BUCKETS; bucket++) {
             set(FIRST_STAMP + bucket, state.stamps.of(bucket));
         }
-        set(RESET_MARK, Math.max(1, state.resetMark));
+        setLastReset(state.lastReset);
         set(STAMPS_BRANCH, state.version.branch);
         set(STORE, state.store);
     }
@@ -235,6 +247,11 @@ final class TableMark {
     /** Follows the wall clock where that is ahead, because a plug-in without lineages compares marks across branches. */
     private long nextMark(long floor) {
         return Math.max(environment.wallMillis(), Math.max(floor, get(MARK)) + LAST_STEP + 1);
+    }
+
+    private void setLastReset(Version version) {
+        set(RESET_BRANCH, version.branch);
+        set(RESET_MARK, Math.max(1, version.mark));
     }
 
     private void setMark(long mark) {

@@ -5,9 +5,10 @@ final class TableState {
     static final long LOST = 1;
     static final long DETACHED = 2;
     static final long CHANGED_ON_SLAVE = 4;
+    static final long STOPPED = 8;
 
-    /** The {@link #resetMark} of a reset or edit that the branch's master knows nothing of. */
-    static final long NEVER = Long.MAX_VALUE;
+    /** The {@link #lastReset} of a reset or edit that no master has made, so that no lineage includes it. */
+    static final Version UNMASTERED = new Version(Version.UNKNOWN_BRANCH, Long.MAX_VALUE);
 
     final Version version;
 
@@ -23,31 +24,31 @@ final class TableState {
     final long flags;
     final Stamps stamps;
 
-    /** The lowest mark of the table's branch that includes all of the table's resets and deletes. */
-    final long resetMark;
+    /** The earliest version that is known to include all of the table's resets and deletes. */
+    final Version lastReset;
 
-    TableState(Version version, boolean merged, long store, long seen, long flags, Stamps stamps, long resetMark) {
+    TableState(Version version, boolean merged, long store, long seen, long flags, Stamps stamps, Version lastReset) {
         this.version = version;
         this.merged = merged;
         this.store = store;
         this.seen = seen;
         this.flags = flags;
         this.stamps = stamps;
-        this.resetMark = resetMark;
+        this.lastReset = lastReset;
     }
 
     /** Returns the state of this table once a version is known to include all of it. */
     TableState preceding(Version later) {
-        return new TableState(new Version(later.branch, later.mark - 1), true, store, seen, 0, stamps, later.mark);
+        return new TableState(new Version(later.branch, later.mark - 1), true, store, seen, 0, stamps, later);
     }
 
     TableState with(long otherStore, long otherSeen, Stamps otherStamps) {
-        return new TableState(version, merged, otherStore, otherSeen, flags, otherStamps, resetMark);
+        return new TableState(version, merged, otherStore, otherSeen, flags, otherStamps, lastReset);
     }
 
     /** Returns the state of this table without a claim to any branch. */
     TableState unversioned() {
-        return new TableState(Version.NONE, merged, store, seen, 0, stamps, NEVER);
+        return new TableState(Version.NONE, merged, store, seen, 0, stamps, UNMASTERED);
     }
 
     /** Whether the table began without any offsets, and has not been filled from Tidemark since. */
@@ -63,5 +64,14 @@ final class TableState {
     /** Whether consumers have committed since the mark, on a broker that was no master. */
     boolean isChangedOnSlave() {
         return (flags & CHANGED_ON_SLAVE) != 0;
+    }
+
+    /** Whether the plug-in that wrote the row has stopped, so that the broker may be running without it. */
+    boolean isStopped() {
+        return (flags & STOPPED) != 0;
+    }
+
+    boolean hasUnmasteredReset() {
+        return lastReset.mark == UNMASTERED.mark;
     }
 }
