@@ -1,6 +1,7 @@
 package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.sync.AdminChanges;
+import io.tidemark.broker.sync.CommitListener;
 import io.tidemark.broker.sync.DelayLevels;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
@@ -10,17 +11,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BooleanSupplier;
 
 /** The producers, consumers and admin tools of a simulation. Each request takes the plug-in's path through the broker. */
 final class Clients {
-    /** The Go client's timeout for an offset query. */
-    private static final int QUERY_TIMEOUT_MILLIS = 3_000;
+    /** The Go client's timeout for a request. */
+    private static final int TIMEOUT_MILLIS = 3_000;
 
     /** How a consumer's offsets reach the broker. */
     enum Commit {
         WITH_PULL,
         ONEWAY,
+        SYNCHRONOUS,
         /** The last message is not processed, and a retry or POP checkpoint is stored for it. */
         AFTER_FAILURE
     }
@@ -39,7 +41,7 @@ final class Clients {
 
     void produceDelayed(SimulatedBroker broker, int messages) {
         for (int i = 0; i < messages; i++) {
-            world.delayOracle.scheduled(world.append(broker.store, DelayLevels.TOPIC, 0), world.millis);
+            world.oracle.delays.scheduled(world.append(broker.store, DelayLevels.TOPIC, 0), world.millis);
         }
     }
 
@@ -72,14 +74,9 @@ final class Clients {
             return true;
         }
         broker.interfere("delays a query");
-        for (int waited = 0; served.isEmpty(); waited += World.SLICE_MILLIS) {
-            if (waited >= QUERY_TIMEOUT_MILLIS) {
-                throw new Oracle.Violation("the query for " + position + " timed out");
-            }
-            world.pass(World.SLICE_MILLIS);
-        }
-        if (!served.get(0) && !world.setup.strict()) {
-            throw new Oracle.Violation("the query for " + position + " was rejected");
+        await(() -> !served.isEmpty(), "the query for " + position);
+        if (!served.get(0) && (!world.setup.strict() || world.oracle.healed)) {
+            throw new Violation(Violation.Kind.UNAVAILABLE, "the query for " + position + " was rejected");
         }
         return served.get(0);
     }
@@ -94,51 +91,95 @@ final class Clients {
         if (served != null) {
             broker.interfere("serves another offset");
         }
-        if (served != null && !broker.isMaster() && world.tidemark.isHeld(position)) {
-            world.oracle.reset(broker.tables, broker.store, position, served, world.newId());
-        }
-        List<Message> queue = broker.store.queue(position);
-        int start = start(broker, position, served != null ? served : Tables.get(broker.tables.own, position));
-        int twinStart = start(broker, position, Tables.get(broker.tables.twin, position));
-        world.trace(() -> "%s on %s starts at %d, its twin at %d, of %d"
-                .formatted(position, broker.host.name, start, twinStart, queue.size()));
-        world.oracle.check(broker.tables, broker.store, position, start, twinStart);
-
-        int end = Math.max(Math.max(start, twinStart), queue.size() - backlog);
-        for (int offset = start; offset < end; offset++) {
-            Message message = queue.get(offset);
-            boolean fails = commit == Commit.AFTER_FAILURE && offset == end - 1 && offset >= twinStart;
-            if (fails && broker.isMaster() && world.oracle.isNew(position.group(), message)) {
-                Message retry = world.append(
-                        broker.store, Position.ofRetries(position.group()).topic(), 0);
-                world.oracle.failed(position.group(), message, retry);
-            } else {
-                world.oracle.processed(position.group(), message, broker.isMaster() ? world.millis : Long.MAX_VALUE);
-            }
-        }
+        Start start =
+                world.oracle.check(broker, position, served != null ? served : Tables.get(broker.tables.own, position));
+        int twinEnd = Math.max(start.twin(), start.queue().size() - backlog);
+        int end = Math.max(start.own(), twinEnd);
+        process(start, end, commit == Commit.AFTER_FAILURE && broker.isMaster() && end > start.twin());
         broker.pendingResets.remove(position);
+
+        long before = Objects.requireNonNullElse(Tables.get(broker.tables.own, position), -1L);
         // A consumer that rests at an offset commits it every few seconds.
-        boolean unmoved = Objects.equals(Tables.get(broker.tables.own, position), (long) end);
-        boolean hooked = !broker.isMaster() || (!pops && (commit == Commit.ONEWAY || unmoved));
+        boolean hooked = !broker.isMaster()
+                || (!pops && (commit == Commit.ONEWAY || commit == Commit.SYNCHRONOUS || before == end));
         if (plugin != null && hooked) {
             plugin.beforeChange(position.row());
         }
-        world.oracle.commit(broker.tables, broker.store, position, end);
-        if (plugin != null && hooked) {
+        Move move = world.oracle.committed(start, twinEnd);
+        broker.tables.putOwn(position, end, broker.store);
+        if (plugin == null || !hooked) {
+            return;
+        }
+        if (end < before && commit == Commit.SYNCHRONOUS) {
+            plugin.reset(position.row());
+        } else if (end < before) {
+            plugin.movedBack(position.row());
+        }
+        if (commit == Commit.SYNCHRONOUS && !broker.observes) {
+            awaitCommit(plugin, start, end, move);
+        } else {
             plugin.committed(position.row(), position.queueId(), null);
         }
     }
 
-    /** Returns where a consumer reads once the broker has corrected a missing offset or one beyond the queue. */
-    private int start(SimulatedBroker broker, Position position, @Nullable Long offset) {
-        int end = broker.store.queue(position).size();
-        if (offset == null) {
-            boolean fromLast = position.group().equals(Position.FROM_LAST)
-                    && position.topic().equals(Position.TOPIC);
-            // The broker starts every group at 0 in a topic that is new.
-            return fromLast && !broker.store.deletesTopicFrom(0) ? end : 0;
+    private void process(Start start, int end, boolean lastFails) {
+        StockComparison stock = world.oracle.stock;
+        Position position = start.position();
+        stock.passed(start);
+        for (int offset = start.own(); offset < end; offset++) {
+            Message message = start.queue().get(offset);
+            if (lastFails && offset == end - 1 && stock.isNew(position, message)) {
+                String retries = Position.ofRetries(position.group()).topic();
+                stock.failed(position, message, world.append(start.broker().store, retries, 0));
+            } else {
+                stock.processed(position, message);
+            }
         }
-        return offset <= end ? offset.intValue() : world.setup.restartsQueues() ? 0 : end;
+    }
+
+    /** Waits for the response to a synchronous commit, which must succeed on a healthy master and be true anywhere. */
+    private void awaitCommit(Replicator plugin, Start start, long offset, Move move) {
+        Position position = start.position();
+        SimulatedBroker broker = start.broker();
+        Protection protection = world.oracle.protection;
+        boolean healthy = protection.isHealthy(broker);
+        List<String> errors = new ArrayList<>();
+        List<Long> stored = new ArrayList<>();
+        plugin.committed(position.row(), position.queueId(), new CommitListener() {
+            @Override
+            public void durable() {
+                stored.add(world.tidemark.offset(position));
+            }
+
+            @Override
+            public void notDurable(String reason) {
+                errors.add(reason);
+            }
+        });
+        await(() -> !stored.isEmpty() || !errors.isEmpty(), "the commit of " + position);
+        if (!errors.isEmpty() && healthy && protection.isHealthy(broker)) {
+            throw new Violation(Violation.Kind.UNAVAILABLE, "the commit of " + position + " failed: " + errors);
+        }
+        if (stored.isEmpty() || world.oracle.resets.mayOverrule(position, move)) {
+            return;
+        }
+        if (stored.get(0) < offset) {
+            throw new Violation(
+                    Violation.Kind.NOT_DURABLE,
+                    "the commit of %s at %d succeeded, but Tidemark has %s".formatted(position, offset, stored));
+        }
+        if (healthy) {
+            protection.store(position, move);
+        }
+    }
+
+    private void await(BooleanSupplier responded, String request) {
+        for (int waited = 0; !responded.getAsBoolean(); waited += World.SLICE_MILLIS) {
+            if (waited >= TIMEOUT_MILLIS) {
+                throw new Violation(Violation.Kind.UNAVAILABLE, request + " timed out");
+            }
+            world.pass(World.SLICE_MILLIS);
+        }
     }
 
     /** Resets a group to a share of each queue, as mqadmin does. */
@@ -152,7 +193,8 @@ final class Clients {
         for (Position position : Position.ofGroup(group)) {
             long offset = broker.store.queue(position).size() * (long) percent / 100;
             broker.pendingResets.remove(position);
-            world.oracle.reset(broker.tables, broker.store, position, offset, id);
+            world.oracle.reset(broker, position, offset);
+            broker.tables.putOwn(position, offset, broker.store);
         }
         if (broker.plugin != null) {
             try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
@@ -167,8 +209,9 @@ final class Clients {
         int id = world.newId();
         Map<Integer, Long> before = copy(broker, row);
         for (Position position : Position.ofGroup(group)) {
-            world.oracle.reset(broker.tables, broker.store, position, null, id);
+            world.oracle.reset(broker, position, null);
         }
+        broker.tables.own.remove(row);
         if (broker.plugin != null) {
             try (AdminChanges.Request request = broker.plugin.adminChanges().begin(row::equals)) {
                 request.replaced(command(AdminCommand.Kind.DELETE, id), row, before, Map.of());
@@ -192,17 +235,20 @@ final class Clients {
         List<String> rows = Position.GROUPS.stream()
                 .map(group -> RowNames.of(Position.TOPIC, group))
                 .toList();
-        world.oracle.lost(rows);
-        if (world.setup.restartsQueues()) {
-            // Luck: the twin's old offsets become right again if the log loses the deletion.
-            Position.GROUPS.forEach(
-                    group -> world.hosts.forEach(host -> host.store.movedBack.addAll(Position.ofGroup(group))));
-        } else {
-            rows.forEach(broker.tables.twin::remove);
+        for (String group : Position.GROUPS) {
+            for (Position position : Position.ofGroup(group)) {
+                Move before = broker.tables.twin(position);
+                world.oracle.reset(broker, position, null);
+                if (world.setup.restartsQueues()) {
+                    broker.tables.twin.put(
+                            position, before.after(broker.tables.twin(position).resets()));
+                }
+            }
         }
         if (!world.setup.restartsQueues() || (broker.plugin != null && !broker.observes)) {
             rows.forEach(broker.tables.own::remove);
         }
+        world.oracle.stock.findStrays(broker);
         if (broker.plugin != null) {
             broker.plugin.deletedTopic(Position.TOPIC);
         }

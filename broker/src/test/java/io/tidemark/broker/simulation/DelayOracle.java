@@ -1,11 +1,13 @@
 package io.tidemark.broker.simulation;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,23 +15,18 @@ import java.util.Set;
  * A message counts as delivered only on a log that has one of its copies.
  */
 final class DelayOracle {
-    private final Oracle oracle;
+    private final World world;
     private final Map<Message, Long> dueMillis = new HashMap<>();
     private final Map<Message, List<Message>> copies = new HashMap<>();
 
-    /** The copies that Tidemark may not know of yet, with the time of their delivery. */
-    private final Map<Message, Long> unsettled = new HashMap<>();
-
-    private final Set<Message> settled = new HashSet<>();
-
-    /** The messages that a twin has passed on a log without their copies. */
-    private final Set<Message> passed = new HashSet<>();
+    /** The messages that RocketMQ's own files have passed on a log without their copies, until they are delivered. */
+    private final Map<Message, Exemption> passed = new HashMap<>();
 
     /** The values of {@link Delays#putBack} that a broker has started to deliver from. */
     private final Set<Integer> followed = new HashSet<>(Set.of(0));
 
-    DelayOracle(Oracle oracle) {
-        this.oracle = oracle;
+    DelayOracle(World world) {
+        this.world = world;
     }
 
     void scheduled(Message message, long millis) {
@@ -40,62 +37,60 @@ final class DelayOracle {
         return Objects.requireNonNull(dueMillis.get(message)) <= millis;
     }
 
-    void delivered(Message message, Message copy, long millis) {
+    void delivered(Message message, Message copy) {
         copies.computeIfAbsent(message, key -> new ArrayList<>()).add(copy);
-        unsettled.put(copy, millis);
     }
 
-    /**
-     * @param canAttach whether the broker could get the claim before its attach timeout
-     * @throws Oracle.Violation if the broker does worse than its twin
-     */
-    void check(Store store, List<Message> queue, Delays start, boolean canAttach) {
-        if (!canAttach) {
-            settled.clear();
-        }
-        for (int offset = 0; offset < queue.size(); offset++) {
-            List<Message> inLog = copies.getOrDefault(queue.get(offset), List.of()).stream()
-                    .filter(store.log::contains)
-                    .toList();
-            String fault = "";
-            if (offset < start.twin() && inLog.isEmpty()) {
-                // Luck: only an older copy of the offsets can take the twin back to a message that it has passed.
-                passed.add(queue.get(offset));
-            } else if (offset < start.own()
-                    && offset >= start.twin()
-                    && (!followed.contains(start.putBack())
-                            || (inLog.isEmpty() && !passed.contains(queue.get(offset))))) {
-                fault = "skips";
-            } else if (offset >= start.own() && offset < start.twin() && !inLog.isEmpty()) {
-                fault = "repeats";
-            } else if (offset >= start.own()
-                    && oracle.expectsProgress
-                    && !oracle.mixesReleases
-                    && inLog.stream().anyMatch(settled::contains)) {
-                fault = "needlessly repeats";
-            }
-            if (!fault.isEmpty()) {
-                throw new Oracle.Violation("delivery starts at %d and its twin at %d, so it %s offset %d"
-                        .formatted(start.own(), start.twin(), fault, offset));
+    /** Records that a broker has delivered all messages before an offset. */
+    void advanced(SimulatedBroker broker, long offset) {
+        Move move = Move.NONE.then(world.newId(), Move.Kind.COMMIT, offset, broker.store, Position.DELAYS);
+        world.oracle.protection.moved(broker, Position.DELAYS, move);
+    }
+
+    private boolean isDelivered(Message message, Store store) {
+        return copies.getOrDefault(message, List.of()).stream().anyMatch(store::has);
+    }
+
+    /** Records the offsets that RocketMQ has loaded from its file. */
+    void loaded(Store store, List<Message> queue, Delays file) {
+        long strayEnd = store.has(file.dependency()) ? 0 : file.own();
+        for (int at = 0; at < Math.max(file.twin(), strayEnd); at++) {
+            if (!isDelivered(queue.get(at), store)) {
+                passed.put(
+                        queue.get(at),
+                        at < file.twin() ? Exemption.TWIN_PASSED_MESSAGE : Exemption.OFFSET_OUTLIVED_LOG);
             }
         }
     }
 
-    /** Records that an attached master has been running until now. */
-    void settle(long millis) {
-        unsettled.forEach((copy, deliveredMillis) -> {
-            if (millis - deliveredMillis >= Oracle.SETTLE_MILLIS) {
-                settled.add(copy);
+    /** @throws Violation if the broker starts to deliver at an offset that breaks a promise */
+    void check(SimulatedBroker broker, List<Message> queue, Delays table) {
+        Oracle oracle = world.oracle;
+        Start start = new Start(broker, Position.DELAYS, queue, table.own(), (int) table.own(), (int) table.twin());
+        world.trace(start::toString);
+        Set<Exemption> used = EnumSet.noneOf(Exemption.class);
+        Optional.ofNullable(oracle.protection.exemption(broker, Position.DELAYS))
+                .ifPresent(used::add);
+        long floor = oracle.floor(Position.DELAYS, queue, oracle.protection.owed(broker, Position.DELAYS));
+        for (int at = 0; at < queue.size(); at++) {
+            boolean delivered = isDelivered(queue.get(at), broker.store);
+            boolean putBack = !followed.contains(table.putBack());
+            if (at >= start.twin() && at < start.own() && (putBack || !delivered)) {
+                Exemption exemption = passed.get(queue.get(at));
+                if (putBack || exemption == null) {
+                    throw start.violation(Violation.Kind.SKIPS, "skips offset " + at);
+                }
+                used.add(exemption);
+            } else if (delivered && at >= start.own() && at < start.twin()) {
+                throw start.violation(Violation.Kind.REPEATS, "repeats offset " + at);
+            } else if (delivered && at >= start.own() && at < floor && !putBack) {
+                throw start.violation(Violation.Kind.UNPROTECTED, "needlessly repeats offset " + at);
             }
-        });
-        unsettled.keySet().removeIf(settled::contains);
+        }
+        used.forEach(oracle::exempt);
     }
 
     void followed(int putBack) {
         followed.add(putBack);
-    }
-
-    void masterEnded() {
-        unsettled.clear();
     }
 }

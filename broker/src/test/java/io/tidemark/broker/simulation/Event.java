@@ -12,14 +12,16 @@ record Event(Kind kind, Target target, int group, int amount) {
 
     enum Target {
         MASTER,
+        /** The first slave, which after a promotion is the old master. */
         SLAVE,
+        SECOND_SLAVE,
         /** The broker of the same name in another RocketMQ cluster. */
         OTHER
     }
 
     /** How much harm an event does. */
     enum Severity {
-        /** After it, only commits that were not sent yet may be repeated. */
+        /** Part of every script. */
         ROUTINE,
         /** A fault that a plug-in without lineages also survives. */
         FAULT,
@@ -37,6 +39,7 @@ record Event(Kind kind, Target target, int group, int amount) {
         /** The amount is the backlog that the consumer leaves. Its offsets travel with pulls. */
         CONSUME(Severity.ROUTINE, 12),
         CONSUME_AND_COMMIT(Severity.ROUTINE, 8),
+        CONSUME_AND_AWAIT_COMMIT(Severity.ROUTINE, 4),
         CONSUME_AND_FAIL(Severity.ROUTINE, 8),
         /** The amount is the target, in percent of each queue. */
         RESET(Severity.ROUTINE, 3),
@@ -49,7 +52,19 @@ record Event(Kind kind, Target target, int group, int amount) {
         STOP(Severity.ROUTINE, 2),
         CRASH(Severity.ROUTINE, 6),
         POWER_CUT(Severity.ROUTINE, 3),
+        /** An odd amount selects the last slave, and an even one the first. */
         PROMOTE(Severity.ROUTINE, 4),
+        /** The master loses its controller and its slaves, but keeps its role, its clients and Tidemark. */
+        DEPOSE(Severity.FAULT, 3),
+        /** Every broker hears from the controller again. */
+        REJOIN(Severity.ROUTINE, 2),
+        PAUSE(Severity.FAULT, 3),
+        /** Every paused broker continues. */
+        RESUME(Severity.ROUTINE, 2),
+        /** The host's requests to Tidemark time out. */
+        CUT_OFF(Severity.FAULT, 2),
+        /** A start fails before the plug-in is loaded, and saves an empty table. An odd amount empties the delay file too. */
+        FAIL_TO_START(Severity.FAULT, 2),
         NEW_ADDRESS(Severity.FAULT, 1),
         /** The amount selects a {@link Host.Link}. */
         SET_LINK(Severity.FAULT, 3),
@@ -73,6 +88,7 @@ record Event(Kind kind, Target target, int group, int amount) {
         PUT_BACK_DELAY_FILE(Severity.MISTAKE, 2),
         /** An odd amount also loses the backup. */
         LOSE_DELAY_FILE(Severity.FAULT, 1),
+        /** Also reconnects the hosts that were cut off. */
         TIDEMARK_UP(Severity.ROUTINE, 5),
         /** The amount is the number of requests that still succeed. */
         TIDEMARK_DOWN(Severity.FAULT, 3),
@@ -80,7 +96,9 @@ record Event(Kind kind, Target target, int group, int amount) {
         BACK_UP_TIDEMARK(Severity.ROUTINE, 2),
         RESTORE_TIDEMARK(Severity.MISTAKE, 2),
         FORGET_BROKER(Severity.MISTAKE, 1),
-        WIPE_TIDEMARK(Severity.MISTAKE, 1);
+        WIPE_TIDEMARK(Severity.MISTAKE, 1),
+        /** Ends every script; see {@link Finale}. The amount selects the last failure. */
+        HEAL_AND_FAIL(Severity.ROUTINE, 0);
 
         final Severity severity;
         /** How often the kind is drawn. */

@@ -28,6 +28,9 @@ final class Host {
     /** The state of the connection to the master, while this host is a slave. */
     Link link = Link.UP;
 
+    /** Whether this host's requests to Tidemark time out. */
+    boolean cutOff;
+
     Store store = new Store();
     /** An earlier copy of the store. */
     Store snapshot = new Store();
@@ -51,6 +54,7 @@ final class Host {
         useRightStore();
         rightStore = store;
         store = wrong;
+        store.replaced = true;
     }
 
     /** Puts another log into the store, and keeps the right one. */
@@ -58,6 +62,7 @@ final class Host {
         useRightStore();
         rightLog = store.log;
         store.useLog(wrong);
+        store.replaced = true;
     }
 
     void useRightStore() {
@@ -66,6 +71,7 @@ final class Host {
         }
         if (rightLog != null) {
             store.useLog(rightLog);
+            store.replaced = true;
         }
         rightStore = null;
         rightLog = null;

@@ -101,8 +101,16 @@ class KnownFaultsTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void theOtherClustersBrokerStartsFirst(boolean sameClusterName) {
-        simulation = consumed(
-                new Setup(Setup.Replication.NONE, false, false, false, false, sameClusterName, Setup.Bug.NONE));
+        simulation = consumed(new Setup(
+                Setup.Replication.NONE,
+                0,
+                true,
+                false,
+                false,
+                false,
+                Setup.Nodes.CURRENT,
+                sameClusterName,
+                Setup.Bug.NONE));
         play(
                 START.on(OTHER),
                 ATTACH,
@@ -142,7 +150,8 @@ class KnownFaultsTest {
 
     @Test
     void anOffsetIsBeyondARecreatedQueueOfAnOldBroker() {
-        simulation = consumed(new Setup(Setup.Replication.NONE, false, true, false, false, true, Setup.Bug.NONE));
+        simulation = consumed(new Setup(
+                Setup.Replication.NONE, 0, true, false, true, false, Setup.Nodes.CURRENT, true, Setup.Bug.NONE));
         play(
                 STOPS,
                 SET_JAR.with(2),
@@ -157,7 +166,8 @@ class KnownFaultsTest {
 
     @Test
     void aPopCheckpointIsLostWithTheBrokersMemory() {
-        simulation = consumed(new Setup(Setup.Replication.NONE, false, false, true, false, true, Setup.Bug.NONE));
+        simulation = consumed(new Setup(
+                Setup.Replication.NONE, 0, true, false, false, true, Setup.Nodes.CURRENT, true, Setup.Bug.NONE));
         play(PASS.with(6), CONSUME_AND_FAIL.with(0), PASS.with(3), CRASHES, STARTS);
         assertResumesAt(80, "");
     }

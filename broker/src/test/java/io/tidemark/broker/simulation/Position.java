@@ -1,5 +1,6 @@
 package io.tidemark.broker.simulation;
 
+import io.tidemark.broker.sync.DelayLevels;
 import io.tidemark.broker.sync.RowNames;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -16,6 +17,9 @@ record Position(String topic, String group, int queueId) {
     static final String POP = "pop";
 
     static final List<String> GROUPS = List.of(FROM_FIRST, FROM_LAST, POP);
+
+    /** Stands for the offset of the one delay level. */
+    static final Position DELAYS = new Position(DelayLevels.TOPIC, "broker", 0);
 
     static Position of(String row, int queueId) {
         return new Position(RowNames.topic(row), RowNames.group(row), queueId);

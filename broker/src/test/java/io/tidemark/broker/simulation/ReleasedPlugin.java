@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /**
  * A model of what a plug-in without lineages leaves in a master's table, in its store and in Tidemark. Its own decisions are
- * not under test, so the twin follows them.
+ * not under test; see {@link Exemption#OLDER_RELEASE}.
  */
 final class ReleasedPlugin {
     static final String RECORD = "The Tidemark plug-in compares this file's time with that of lock.\n";
@@ -78,7 +78,7 @@ final class ReleasedPlugin {
             if (row.held(i)) {
                 broker.reset(row.key(), Map.of(row.queueId(i), row.offset(i)));
             }
-            broker.tables.putBoth(Position.of(row.key(), row.queueId(i)), row.offset(i), broker.store.log, 0);
+            broker.commit(row.key(), row.queueId(i), row.offset(i));
         }
     }
 

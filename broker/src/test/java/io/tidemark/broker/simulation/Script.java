@@ -6,36 +6,50 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import org.jspecify.annotations.Nullable;
 
 /** The setup and the events of one simulation. */
 record Script(Setup setup, List<Event> events) {
     private static final int EVENTS = 80;
 
+    /** Longer than every timer of RocketMQ's replication and of the plug-in's protocol. */
+    private static final int LONG_PASS_SLICES = 900;
+
+    private static final int LONG_PASS_ODDS = 100;
+
     /** Draws a script. Each seed uses only some kinds of event, so that rare combinations of them occur together. */
     static Script of(long seed, Setup.Bug bug) {
         SplittableRandom random = new SplittableRandom(seed);
-        Event.Severity worst = List.of(Event.Severity.values()).get(Math.min(random.nextInt(5), 2));
+        Event.Severity worst = List.of(Event.Severity.values()).get((random.nextInt(4) + 1) / 2);
         // Without lineages, the plug-in is only as safe as the release that has none.
-        boolean mixesReleases = worst == Event.Severity.FAULT && random.nextBoolean();
+        boolean mixesReleases = worst == Event.Severity.FAULT && random.nextInt(6) == 0;
+        Setup.Replication replication = List.of(Setup.Replication.values()).get(Math.min(random.nextInt(5), 3));
+        Setup.Nodes nodes = mixesReleases && random.nextInt(3) == 0
+                ? Setup.Nodes.WITHOUT_LINEAGES
+                : random.nextInt(10) == 0 ? Setup.Nodes.WITHOUT_FEED : Setup.Nodes.CURRENT;
         Setup setup = new Setup(
-                List.of(Setup.Replication.values()).get(random.nextInt(4)),
+                replication,
+                replication == Setup.Replication.NONE ? 0 : random.nextInt(4) == 0 ? 2 : 1,
+                random.nextInt(3) != 0,
                 random.nextInt(8) == 0,
                 random.nextInt(4) == 0,
                 random.nextInt(4) == 0,
-                mixesReleases && random.nextBoolean(),
+                nodes,
                 random.nextBoolean(),
                 bug);
         List<Event.Kind> kinds = new ArrayList<>();
         for (Event.Kind kind : Event.Kind.values()) {
             boolean allowed = kind.severity.compareTo(worst) <= 0
                     || (kind == Event.Kind.SET_CLOCK && worst == Event.Severity.ROUTINE);
-            if (allowed && (kind.severity == Event.Severity.ROUTINE || random.nextBoolean())) {
+            if (allowed && (kind.severity == Event.Severity.ROUTINE || random.nextInt(5) < 2)) {
                 kinds.addAll(Collections.nCopies(kind.weight, kind));
             }
         }
-        boolean clashes = worst == Event.Severity.MISTAKE && random.nextInt(3) == 0;
+        boolean clashes = worst == Event.Severity.MISTAKE && random.nextInt(8) == 0;
         List<Event> events = new ArrayList<>();
+        // Most sites have had a message before their first fault.
+        if (random.nextInt(16) != 0) {
+            events.addAll(List.of(Event.Kind.PRODUCE.with(1), Event.Kind.PASS.with(setup.transientPool() ? 50 : 20)));
+        }
         if (clashes) {
             events.add(Event.Kind.START.on(Event.Target.OTHER));
             addTraffic(events, Event.Target.OTHER, random);
@@ -47,19 +61,14 @@ record Script(Setup setup, List<Event> events) {
             Event.Target target = clashes && draw < 3
                     ? Event.Target.OTHER
                     : draw == 7 && setup.replication() != Setup.Replication.NONE
-                            ? Event.Target.SLAVE
+                            ? (random.nextBoolean() ? Event.Target.SLAVE : Event.Target.SECOND_SLAVE)
                             : Event.Target.MASTER;
             int amount = kind == Event.Kind.SET_JAR
                     ? List.of(Host.Jar.values()).indexOf(jar(mixesReleases, random))
                     : amount(kind, random);
             add(events, new Event(kind, target, random.nextInt(Position.GROUPS.size()), amount), random);
         }
-        events.add(Event.Kind.TIDEMARK_UP.with(0));
-        events.add(Event.Kind.START.with(0));
-        for (int group = 0; group < Position.GROUPS.size(); group++) {
-            events.add(new Event(Event.Kind.CONSUME, Event.Target.MASTER, group, 0));
-        }
-        events.add(Event.Kind.PASS.with(25));
+        events.add(Event.Kind.HEAL_AND_FAIL.with(random.nextInt(8)));
         return new Script(setup, events);
     }
 
@@ -70,7 +79,10 @@ record Script(Setup setup, List<Event> events) {
 
     private static int amount(Event.Kind kind, SplittableRandom random) {
         return switch (kind) {
-            case PASS -> 1 + random.nextInt(random.nextBoolean() ? 10 : 70);
+            case PASS ->
+                random.nextInt(LONG_PASS_ODDS) == 0
+                        ? LONG_PASS_SLICES
+                        : 1 + random.nextInt(random.nextBoolean() ? 10 : 70);
             case PRODUCE, PRODUCE_DELAYED -> 1 + random.nextInt(5);
             case RESET, RESET_IN_TIDEMARK, EDIT_FILE -> 25 * random.nextInt(5);
             default -> random.nextInt(6);
@@ -80,15 +92,23 @@ record Script(Setup setup, List<Event> events) {
     /** Adds an event, with the stop that it needs, and usually with the start that follows a stop. */
     private static void add(List<Event> events, Event event, SplittableRandom random) {
         boolean needsStop = switch (event.kind()) {
-            case NEW_ADDRESS, SET_JAR, PUT_BACK_FILE, EDIT_FILE, LOSE_FILE, PUT_BACK_DELAY_FILE, LOSE_DELAY_FILE ->
-                true;
+            case NEW_ADDRESS,
+                    FAIL_TO_START,
+                    SET_JAR,
+                    PUT_BACK_FILE,
+                    EDIT_FILE,
+                    LOSE_FILE,
+                    PUT_BACK_DELAY_FILE,
+                    LOSE_DELAY_FILE -> true;
             default -> event.kind().name().startsWith("USE_");
         };
         boolean crashesFirst = event.kind() == Event.Kind.PROMOTE && random.nextBoolean();
         if (needsStop || crashesFirst) {
             events.add((needsStop && random.nextBoolean() ? Event.Kind.STOP : Event.Kind.CRASH).on(event.target()));
+            events.add(Event.Kind.PASS.with(10 * random.nextInt(2)));
         }
         events.add(event);
+        addSequel(events, event, random);
         boolean stops = EnumSet.of(Event.Kind.STOP, Event.Kind.CRASH, Event.Kind.POWER_CUT)
                 .contains(event.kind());
         if ((needsStop || stops || event.kind() == Event.Kind.PROMOTE) && random.nextInt(4) != 0) {
@@ -101,6 +121,60 @@ record Script(Setup setup, List<Event> events) {
                 && event.kind() != Event.Kind.USE_RIGHT_STORE
                 && random.nextBoolean()) {
             add(events, Event.Kind.USE_RIGHT_STORE.on(event.target()), random);
+        }
+    }
+
+    /** Usually adds the events that make a fault matter, and that end it. */
+    private static void addSequel(List<Event> events, Event fault, SplittableRandom random) {
+        List<Event.Kind> sequel = switch (fault.kind()) {
+            case DEPOSE ->
+                List.of(
+                        Event.Kind.PRODUCE,
+                        Event.Kind.CONSUME,
+                        Event.Kind.PASS,
+                        Event.Kind.PROMOTE,
+                        Event.Kind.CONSUME,
+                        Event.Kind.PASS,
+                        Event.Kind.REJOIN);
+            case PAUSE ->
+                List.of(
+                        Event.Kind.PASS,
+                        Event.Kind.PROMOTE,
+                        Event.Kind.CONSUME,
+                        Event.Kind.PASS,
+                        Event.Kind.RESUME,
+                        Event.Kind.PASS,
+                        Event.Kind.REJOIN);
+            case CRASH, POWER_CUT ->
+                random.nextInt(4) == 0 ? List.of(Event.Kind.PASS, Event.Kind.CONSUME, Event.Kind.PASS) : List.of();
+            case TIDEMARK_DOWN, TIDEMARK_FROZEN, CUT_OFF ->
+                random.nextBoolean()
+                        ? List.of()
+                        : List.of(
+                                Event.Kind.CONSUME,
+                                Event.Kind.PASS,
+                                Event.Kind.CRASH,
+                                Event.Kind.PROMOTE,
+                                Event.Kind.START,
+                                Event.Kind.CONSUME,
+                                Event.Kind.TIDEMARK_UP,
+                                Event.Kind.PASS);
+            case SET_JAR ->
+                random.nextBoolean()
+                        ? List.of()
+                        : List.of(
+                                Event.Kind.START,
+                                Event.Kind.RESET_IN_TIDEMARK,
+                                Event.Kind.CONSUME,
+                                Event.Kind.STOP,
+                                Event.Kind.SET_JAR);
+            default -> List.of();
+        };
+        for (Event.Kind kind : sequel) {
+            if (random.nextInt(6) != 0) {
+                events.add(new Event(
+                        kind, fault.target(), fault.group(), kind == Event.Kind.SET_JAR ? 0 : amount(kind, random)));
+            }
         }
     }
 
@@ -119,24 +193,29 @@ record Script(Setup setup, List<Event> events) {
     }
 
     /** Plays the script, and returns its violation, if any. */
-    Optional<String> violation(@Nullable List<String> trace) {
+    Optional<Violation> violation(Simulation simulation) {
         try {
-            new Simulation(setup, trace).play(events);
+            simulation.play(events);
             return Optional.empty();
-        } catch (Oracle.Violation e) {
-            return Optional.ofNullable(e.getMessage());
+        } catch (Violation e) {
+            return Optional.of(e);
         }
     }
 
-    /** Returns a part of this failing script that still fails, and from which no single event can be removed. */
+    Optional<Violation.Kind> failure() {
+        return violation(new Simulation(setup, null)).map(violation -> violation.kind);
+    }
+
+    /** Returns a part of this failing script that fails in the same way, and from which no single event can be removed. */
     Script minimize() {
+        Optional<Violation.Kind> failure = failure();
         List<Event> kept = events;
         for (boolean shrunk = true; shrunk; ) {
             shrunk = false;
             for (int at = kept.size() - 1; at >= 0; at--) {
                 List<Event> fewer = new ArrayList<>(kept);
                 fewer.remove(at);
-                if (new Script(setup, fewer).violation(null).isPresent()) {
+                if (new Script(setup, fewer).failure().equals(failure)) {
                     kept = fewer;
                     shrunk = true;
                 }
@@ -148,7 +227,7 @@ record Script(Setup setup, List<Event> events) {
     /** Returns the setup, the events with the plug-in's log, and the violation. */
     String describe() {
         List<String> trace = new ArrayList<>(List.of(setup.toString()));
-        violation(trace).ifPresent(trace::add);
+        violation(new Simulation(setup, trace)).map(Violation::getMessage).ifPresent(trace::add);
         return String.join("\n", trace);
     }
 }

@@ -5,19 +5,30 @@ package io.tidemark.broker.simulation;
  *
  * @param restartsQueues whether RocketMQ is older than 4.9.4, and keeps the offsets of a deleted topic
  * @param transientPool whether accepted messages stay in the broker's memory for a while
- * @param releasedNodes whether Tidemark is at a format level without lineages
+ * @param copies whether slaves copy their master's offsets, which those of RocketMQ 5.5.0 do not
  * @param sameClusterName whether the other RocketMQ cluster also has the same {@code brokerClusterName}
  */
 record Setup(
         Replication replication,
+        int slaves,
+        boolean copies,
         boolean strict,
         boolean restartsQueues,
         boolean transientPool,
-        boolean releasedNodes,
+        Nodes nodes,
         boolean sameClusterName,
         Bug bug) {
 
-    static final Setup PLAIN = new Setup(Replication.NONE, false, false, false, false, true, Bug.NONE);
+    static final Setup PLAIN = new Setup(Replication.NONE, 0, true, false, false, false, Nodes.CURRENT, true, Bug.NONE);
+
+    /** The release of Tidemark's nodes until a script heals its faults. */
+    enum Nodes {
+        CURRENT,
+        /** 0.3.0. */
+        WITHOUT_FEED,
+        /** 0.2.0. */
+        WITHOUT_LINEAGES
+    }
 
     enum Replication {
         NONE,
@@ -45,10 +56,21 @@ record Setup(
         /** Offsets are sent while messages that they depend on are still in the broker's memory. */
         PUBLISHED_BEFORE_WRITTEN,
         /** Offsets are sent before the log is on disk. */
-        PUBLISHED_BEFORE_FLUSHED
+        PUBLISHED_BEFORE_FLUSHED,
+        /** A reset made in Tidemark does not reach the table. */
+        RESET_DROPPED,
+        /** A reset made in Tidemark reaches the table with half its offset. */
+        RESET_MISPLACED,
+        /** No notice reaches Tidemark. */
+        NOTICE_LOST
     }
 
     Setup with(Replication other) {
-        return new Setup(other, strict, restartsQueues, transientPool, releasedNodes, sameClusterName, bug);
+        return new Setup(other, 1, copies, strict, restartsQueues, transientPool, nodes, sameClusterName, bug);
+    }
+
+    Setup withoutCopies() {
+        return new Setup(
+                replication, slaves, false, strict, restartsQueues, transientPool, nodes, sameClusterName, bug);
     }
 }

@@ -13,6 +13,8 @@ import io.tidemark.broker.wire.Tidemark;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** One process of a broker, with its timers and its plug-in. It also keeps the table of its stock twin. */
@@ -21,7 +23,8 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     private static final int SAVE_MILLIS = 5_000;
     private static final int SAVE_DELAYS_MILLIS = 10_000;
     private static final int FLUSH_MILLIS = 10_000;
-    private static final int TRANSIENT_MILLIS = 1_200;
+    private static final int FIRST_FLUSH_MILLIS = 2_000;
+    static final int TRANSIENT_MILLIS = 1_200;
     private static final int STEPS_MAX = 8;
     /** The queue id of the branch in the mark's row. No topic has such a queue. */
     private static final int BRANCH_FIELD = 2;
@@ -36,6 +39,19 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     final boolean observes;
     final Set<Position> pendingResets = new HashSet<>();
     long startMillis;
+    boolean paused;
+
+    /** Whether this master has lost its controller, and its slaves have disconnected for an election. */
+    boolean deposed;
+
+    /** From when the plug-in has had the time to reconnect to Tidemark. */
+    long contactMillis;
+
+    /** Whether RocketMQ has saved a file since the plug-in's threads last ran. */
+    boolean justSaved;
+
+    boolean hasSentNotice;
+    Duty duty = new Duty(0, 0);
 
     private final World world;
     private final SimulatedLog log;
@@ -45,12 +61,14 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     private final boolean ranWithoutPlugin;
     private @Nullable ReleasedPlugin released;
     private Role role = Role.STARTING;
-    /** A stated limit: a slave whose table lacks one of Tidemark's resets applies all that Tidemark still holds. */
-    private boolean tookOverWithoutReset;
 
     private long epoch;
     private long cut;
     private long nextStepMillis;
+    private long nextFollowMillis;
+
+    /** For how long the plug-in's current call would have waited for the network. */
+    private long blockedMillis;
 
     SimulatedBroker(World world, Host host) {
         this.world = world;
@@ -61,7 +79,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.observes = host.jar == Host.Jar.OBSERVING;
         this.delays = new SimulatedDelayLevels(world, store);
         this.log = new SimulatedLog(
-                store, world.setup, () -> world.replicatedEnd(this), () -> interfere("flushes the log"));
+                store, world.setup, () -> world.replicas.replicatedEnd(this), () -> interfere("flushes the log"));
         this.files = new SimulatedFiles(store, world.setup);
         this.environment = new SimulatedEnvironment(world, host);
         this.hasReleasedJar = host.jar == Host.Jar.RELEASED;
@@ -70,6 +88,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.plugin = host.jar != Host.Jar.CURRENT && !observes
                 ? null
                 : new Replicator(this, this::connect, ATTACH_TIMEOUT_MILLIS, mode, environment, environment);
+        tables.era = plugin == null || store.replaced ? Tables.FOREIGN : tables.era;
         store.recordFollowsLastStart = hasReleasedJar && !ranWithoutPlugin;
         store.record = hasReleasedJar ? ReleasedPlugin.RECORD : store.record;
     }
@@ -77,13 +96,17 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     /** Reports that the plug-in does something that a stock broker would not. */
     void interfere(String action) {
         if (observes) {
-            throw new Oracle.Violation("an observer " + action);
+            world.fail(new Violation(Violation.Kind.OBSERVER_INTERFERES, "an observer " + action));
         }
     }
 
     private Tidemark connect() {
-        return world.tidemark.connect(
-                store, millis -> nextStepMillis = Math.max(nextStepMillis, world.millis) + millis);
+        return world.tidemark.connect(this);
+    }
+
+    /** Makes the calling thread of the plug-in lose some time. */
+    void block(int millis) {
+        blockedMillis += millis;
     }
 
     void becomeMaster(long newEpoch) {
@@ -94,17 +117,20 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     }
 
     void become(Role next) {
+        world.trace(() -> host.name + " has " + next);
+        boolean wasSlave = isSlave();
         role = next;
         cut = store.readable;
-        tookOverWithoutReset = isReplica()
-                && world.tidemark.changes.entrySet().stream()
-                        .anyMatch(change -> !tables.hasReset(
-                                change.getKey(), change.getValue().id()));
+        deposed = false;
+        // The end of a term closes its connections, which ends the requests that wait.
+        nextStepMillis = world.millis;
+        nextFollowMillis = world.millis;
         released = null;
         pendingResets.clear();
-        world.oracle.allowForLuck(tables, store);
+        world.oracle.stock.findStrays(this);
+        world.oracle.protection.roleChanged(this, wasSlave);
         if (next.equals(Role.SLAVE)) {
-            delays.stop();
+            justSaved |= delays.stop();
         } else {
             delays.start(next.equals(Role.ACTING_MASTER));
         }
@@ -120,18 +146,18 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         return !role.equals(Role.SLAVE) && !role.equals(Role.ACTING_MASTER);
     }
 
-    boolean isAttached() {
-        Map<String, String> status = plugin == null ? Map.of() : plugin.statusFields();
-        return "ATTACHED".equals(status.get("tidemarkState")) && !"-1".equals(status.get("tidemarkLastWriteAgeMillis"));
+    boolean isSlave() {
+        return role.equals(Role.SLAVE);
     }
 
     /** Runs the broker's timers and the plug-in's threads for one slice of time. */
     void run() {
+        justSaved = false;
         long age = world.millis - startMillis;
         if (!world.setup.transientPool() || age % TRANSIENT_MILLIS == 0) {
             store.readable = store.log.size();
         }
-        if (age % FLUSH_MILLIS == 0) {
+        if (age % FLUSH_MILLIS == FIRST_FLUSH_MILLIS) {
             store.flushed = store.readable;
         }
         if (age % SAVE_MILLIS == 0) {
@@ -140,25 +166,31 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         if (age % SAVE_DELAYS_MILLIS == 0 && !role.equals(Role.SLAVE)) {
             delays.save();
         }
-        delays.run();
+        delays.run(this);
         if (age % 1_000 == 0) {
             runReleased();
         }
         if (plugin != null) {
             plugin.tick();
             plugin.recordSave();
-            if (world.tidemark.isUp()) {
-                plugin.follow();
-            }
-            for (int steps = 0; steps < STEPS_MAX && nextStepMillis <= world.millis; steps++) {
-                long pauseMillis = plugin.step();
-                nextStepMillis = Math.max(nextStepMillis, world.millis) + pauseMillis;
-            }
+            nextFollowMillis = runThread(plugin::follow, nextFollowMillis);
+            nextStepMillis = runThread(plugin::step, nextStepMillis);
             plugin.recordSave();
             if (world.setup.bug() == Setup.Bug.CLAMP_SAVED && isMaster()) {
                 Position.GROUPS.forEach(group -> plugin.beforePop(RowNames.of(Position.TOPIC, group)));
             }
         }
+    }
+
+    /** Runs one of the plug-in's threads if it is due, and returns when it is due again. */
+    private long runThread(LongSupplier step, long dueMillis) {
+        long nextMillis = dueMillis;
+        for (int steps = 0; steps < STEPS_MAX && nextMillis <= world.millis; steps++) {
+            blockedMillis = 0;
+            long pauseMillis = step.getAsLong();
+            nextMillis = world.millis + blockedMillis + pauseMillis;
+        }
+        return nextMillis;
     }
 
     private void runReleased() {
@@ -172,6 +204,10 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     void stop() {
         store.readable = store.log.size();
         store.flushed = store.readable;
+        paused = false;
+        justSaved = false;
+        world.replicas.drain(this);
+        world.oracle.protection.mayRun(this);
         runReleased();
         if (plugin != null) {
             plugin.stop();
@@ -243,13 +279,12 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
     public void commit(String row, int queueId, long offset) {
         if (RowNames.isReplicated(row)) {
             interfere("commits");
+            tables.putOwn(Position.of(row, queueId), offset, store);
+            return;
         }
         boolean forgetsBranch =
                 world.setup.bug() == Setup.Bug.MARKS_COMPARED_ACROSS_BRANCHES && queueId == BRANCH_FIELD;
-        Tables.put(tables.own, Position.of(row, queueId), forgetsBranch ? 0 : offset);
-        if (RowNames.isReplicated(row) && !store.log.isEmpty()) {
-            tables.dependencies.put(row, store.log.get(store.log.size() - 1));
-        }
+        tables.own.computeIfAbsent(row, name -> new ConcurrentHashMap<>()).put(queueId, forgetsBranch ? 0 : offset);
     }
 
     @Override
@@ -257,9 +292,6 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         interfere("deletes");
         tables.own.remove(row);
         pendingResets.removeIf(position -> position.row().equals(row));
-        if (RowNames.topic(row).equals(Position.TOPIC)) {
-            Position.ofGroup(RowNames.group(row)).forEach(position -> passToTwin(position, null));
-        }
     }
 
     @Override
@@ -267,20 +299,11 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         interfere("resets");
         offsets.forEach((queueId, offset) -> {
             Position position = Position.of(row, queueId);
-            Tables.put(tables.own, position, offset);
+            if (world.setup.bug() != Setup.Bug.RESET_DROPPED) {
+                tables.putOwn(position, world.setup.bug() == Setup.Bug.RESET_MISPLACED ? offset / 2 : offset, store);
+            }
             pendingResets.add(position);
-            passToTwin(position, offset);
         });
-    }
-
-    /** The twin gets a change that was made in Tidemark when the broker does, but only once and only on the right log. */
-    private void passToTwin(Position position, @Nullable Long offset) {
-        SimulatedTidemark.Change change = world.tidemark.changes.get(position);
-        if (change != null
-                && (!tables.hasReset(position, change.id()) || tookOverWithoutReset)
-                && change.logs().stream().anyMatch(log -> log.isEmpty() || store.log.contains(log.get(0)))) {
-            world.oracle.reset(tables, store, position, offset, change.id());
-        }
     }
 
     @Override

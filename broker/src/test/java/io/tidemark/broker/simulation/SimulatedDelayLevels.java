@@ -31,7 +31,7 @@ final class SimulatedDelayLevels implements DelayLevels {
     private boolean held;
     private boolean begun;
     private long startMillis;
-    private boolean canAttach;
+    private long heldMillis;
 
     /** The length of the log when no message was left to deliver, or -1. */
     private int idleAt;
@@ -51,23 +51,27 @@ final class SimulatedDelayLevels implements DelayLevels {
     }
 
     void start(boolean asActingMaster) {
-        if (!started) {
+        if (!started || acting) {
             table = store.loadDelays().clampedTo(queue().size());
             acting = asActingMaster;
             started = true;
             polled = false;
+            heldMillis = 0;
             begun = false;
             startMillis = world.millis;
-            canAttach = world.isClaimFreeFor(store);
+            world.oracle.delays.loaded(store, queue(), table);
         }
     }
 
-    void stop() {
-        if (started) {
-            started = false;
-            held = false;
-            save();
+    /** Returns whether it has saved the offsets. */
+    boolean stop() {
+        if (!started) {
+            return false;
         }
+        started = false;
+        held = false;
+        save();
+        return true;
     }
 
     void save() {
@@ -75,27 +79,36 @@ final class SimulatedDelayLevels implements DelayLevels {
     }
 
     /** Delivers the messages that are due. */
-    void run() {
+    void run(SimulatedBroker broker) {
         long age = world.millis - startMillis;
-        if (held && age > HELD_MILLIS_MAX) {
-            throw new Oracle.Violation("the delivery of delayed messages has waited for " + age + " ms");
+        heldMillis = held ? heldMillis + World.SLICE_MILLIS : 0;
+        if (heldMillis > HELD_MILLIS_MAX) {
+            throw new Violation(
+                    Violation.Kind.UNAVAILABLE,
+                    "the delivery of delayed messages has waited for " + heldMillis + " ms");
         }
         if (!started || held || acting || age < FIRST_DELAY_MILLIS || (begun && store.readable == idleAt)) {
             return;
         }
         List<Message> queue = queue();
+        DelayOracle oracle = world.oracle.delays;
         if (!begun) {
             begun = true;
-            world.trace(() ->
-                    "delivery starts at %d, its twin at %d, of %d".formatted(table.own(), table.twin(), queue.size()));
-            world.delayOracle.check(store, queue, table, canAttach);
-            world.delayOracle.followed(table.putBack());
+            oracle.check(broker, queue, table);
+            oracle.followed(table.putBack());
         }
+        int due = (int) queue.stream()
+                .filter(message -> oracle.isDue(message, world.millis))
+                .count();
         int next = (int) table.own();
-        for (; next < queue.size() && world.delayOracle.isDue(queue.get(next), world.millis); next++) {
-            world.delayOracle.delivered(queue.get(next), world.append(store, COPIES, 0), world.millis);
+        for (; next < due; next++) {
+            oracle.delivered(queue.get(next), world.append(store, COPIES, 0));
         }
-        table = new Delays(next, Math.max(next, table.twin()), 0);
+        boolean moved = next > table.own();
+        if (moved) {
+            oracle.advanced(broker, due);
+        }
+        table = new Delays(next, Math.max(due, table.twin()), 0, moved ? store.last() : table.dependency());
         idleAt = next == queue.size() ? store.readable : -1;
     }
 
@@ -119,12 +132,10 @@ final class SimulatedDelayLevels implements DelayLevels {
 
     @Override
     public void release(Map<Integer, Long> offsets) {
-        if (held) {
-            table = new Delays(Math.max(table.own(), offsets.getOrDefault(LEVEL, 0L)), table.twin(), table.putBack());
-            held = false;
-            world.delayOracle.check(store, queue(), table, canAttach);
-            // Luck: the twin gets as far within a second, and stays behind only if it fails before.
-            table = new Delays(table.own(), Math.max(table.own(), table.twin()), table.putBack());
+        long offset = offsets.getOrDefault(LEVEL, 0L);
+        if (held && offset > table.own()) {
+            table = new Delays(offset, table.twin(), table.putBack(), store.last());
         }
+        held = false;
     }
 }

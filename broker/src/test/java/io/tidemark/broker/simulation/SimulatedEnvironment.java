@@ -5,12 +5,15 @@ import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The plug-in's view of a host's clocks. A watch is a request that is repeated whenever the plug-in polls it. */
 final class SimulatedEnvironment implements Environment, PluginLog {
     private static final long EPOCH_MILLIS = 1_800_000_000_000L;
+    private static final String NOTICE = "notice=";
 
     private final World world;
     private final Host host;
@@ -48,7 +51,7 @@ final class SimulatedEnvironment implements Environment, PluginLog {
 
             @Override
             public @Nullable RowPage poll() {
-                if (!world.tidemark.isUp()) {
+                if (!world.tidemark.isUp() || host.cutOff) {
                     return null;
                 }
                 try {
@@ -79,10 +82,16 @@ final class SimulatedEnvironment implements Environment, PluginLog {
     @Override
     public void warn(String message) {
         info("WARN " + message);
+        if (message.startsWith(NOTICE)) {
+            world.oracle.notices.raised(
+                    Objects.requireNonNull(host.broker), message.substring(NOTICE.length(), message.indexOf(':')));
+        }
     }
 
     @Override
     public void error(String message, Throwable cause) {
-        world.errors.add(cause);
+        world.fail(new Violation(
+                Violation.Kind.INTERNAL_ERROR,
+                cause + " at " + Arrays.stream(cause.getStackTrace()).limit(4).toList()));
     }
 }

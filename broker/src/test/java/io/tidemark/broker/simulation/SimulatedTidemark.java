@@ -37,7 +37,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,45 +52,49 @@ final class SimulatedTidemark {
         FROZEN
     }
 
-    /**
-     * An operator's reset or delete in Tidemark.
-     *
-     * @param logs the logs that the operator may have had in mind: that of the offsets, and that of the claim's holder
-     */
-    record Change(int id, List<List<Message>> logs) {}
+    Setup.Nodes nodes;
 
-    private final int level;
+    private int level;
+    private final boolean losesNotices;
     private final boolean forgetsBranches;
     private final LongSupplier millis;
     private final List<Command> applied = new ArrayList<>();
     private final List<Command> inFlight = new ArrayList<>();
     private OffsetTable table;
     private int restarts;
-    private Store holder = new Store();
+
     private State state = State.UP;
     /** The number of requests that still succeed in a state other than UP. */
     private int requestsLeft;
 
     private List<Command> backup = List.of();
-    private Map<Position, Change> changesInBackup = Map.of();
 
-    /** The operator's latest change of each position. */
-    final Map<Position, Change> changes = new HashMap<>();
     /** The text of the latest note that is only for the history. */
     String observation = "";
 
-    /** The log of the last broker that wrote offsets, up to the position that they depend on. */
-    List<Message> dependency = List.of();
-
     SimulatedTidemark(Setup setup, LongSupplier millis) {
         this.forgetsBranches = setup.bug() == Setup.Bug.MARKS_COMPARED_ACROSS_BRANCHES;
-        this.level = setup.releasedNodes() ? FormatLevel.HISTORY : FormatLevel.NEWEST;
+        this.losesNotices = setup.bug() == Setup.Bug.NOTICE_LOST;
+        this.nodes = setup.nodes();
+        this.level = nodes == Setup.Nodes.WITHOUT_LINEAGES ? FormatLevel.HISTORY : FormatLevel.NEWEST;
         this.millis = millis;
         this.table = OffsetTable.empty(level);
     }
 
     boolean isUp() {
         return state == State.UP;
+    }
+
+    /** Whether a write that is sent now may be applied, now or later. */
+    boolean mayAccept() {
+        return state != State.DOWN || requestsLeft > 0;
+    }
+
+    /** Replaces the nodes with an empty cluster of the current release. */
+    void upgrade() {
+        nodes = Setup.Nodes.CURRENT;
+        level = FormatLevel.NEWEST;
+        wipe();
     }
 
     void enter(State next, int afterRequests) {
@@ -103,7 +106,6 @@ final class SimulatedTidemark {
 
     void backUp() {
         backup = List.copyOf(applied);
-        changesInBackup = Map.copyOf(changes);
     }
 
     void wipe() {
@@ -111,13 +113,11 @@ final class SimulatedTidemark {
         table = OffsetTable.empty(level);
         applied.clear();
         inFlight.clear();
-        changes.clear();
     }
 
     void restore() {
         wipe();
         backup.forEach(this::apply);
-        changes.putAll(changesInBackup);
     }
 
     /** Returns a position's offset, or -1. */
@@ -129,35 +129,23 @@ final class SimulatedTidemark {
         return table.read(view -> view.held(key(position)));
     }
 
-    /** Whether this store's broker holds the claim, or the holder has been silent for as long as a broker takes to start. */
-    boolean isHolderOrSilent(Store store) {
-        var claim = table.read(view -> view.claim(BROKER));
-        return claim == null || holder.equals(store) || claim.idleMillis(millis.getAsLong()) >= 1_000;
-    }
-
     /** Returns the kind of the claim's notice, or "". */
     String notice() {
         var claim = table.read(view -> view.claim(BROKER));
         return claim == null || claim.notice() == null ? "" : claim.notice().kind();
     }
 
-    void reset(Position position, long offset, int id) {
+    void reset(Position position, long offset) {
         apply(new ResetOffsets(
                 new CommitOffsets.Builder().put(key(position), offset).build(millis.getAsLong())));
-        changes.put(position, change(id));
     }
 
-    void delete(String group, int id) {
+    void delete(String group) {
         apply(new DeleteOffsets(millis.getAsLong(), new RowSelection(Position.TOPIC, group, BROKER)));
-        Position.ofGroup(group).forEach(position -> changes.put(position, change(id)));
     }
 
     void forget() {
         apply(new ForgetBroker(millis.getAsLong(), BROKER));
-    }
-
-    private Change change(int id) {
-        return new Change(id, List.of(dependency, List.copyOf(holder.log)));
     }
 
     private static PositionKey key(Position position) {
@@ -178,9 +166,8 @@ final class SimulatedTidemark {
         return table.summary().index();
     }
 
-    /** @param blocked receives the milliseconds for which a call would have blocked */
-    Tidemark connect(Store store, IntConsumer blocked) {
-        return new Connection(store, blocked);
+    Tidemark connect(SimulatedBroker broker) {
+        return new Connection(broker);
     }
 
     private static BrokerRows encode(List<Row> rows) {
@@ -214,8 +201,8 @@ final class SimulatedTidemark {
     }
 
     private final class Connection implements Tidemark {
-        private final Store store;
-        private final IntConsumer blocked;
+        private final SimulatedBroker broker;
+
         private boolean closed;
         private int restartsSeen = restarts;
 
@@ -224,14 +211,17 @@ final class SimulatedTidemark {
 
         private long followedRevision = FeedPage.NO_REVISION;
 
-        Connection(Store store, IntConsumer blocked) {
-            this.store = store;
-            this.blocked = blocked;
+        Connection(SimulatedBroker broker) {
+            this.broker = broker;
         }
 
         private void reach(@Nullable Command command) throws IOException {
             if (closed) {
                 throw new IOException("closed");
+            }
+            if (broker.host.cutOff) {
+                broker.block(TIMEOUT_MILLIS);
+                throw new IOException("timed out");
             }
             if (restartsSeen != restarts) {
                 restartsSeen = restarts;
@@ -242,7 +232,7 @@ final class SimulatedTidemark {
                 return;
             }
             if (state == State.FROZEN) {
-                blocked.accept(TIMEOUT_MILLIS);
+                broker.block(TIMEOUT_MILLIS);
                 Optional.ofNullable(command).ifPresent(inFlight::add);
             }
             throw new IOException("Tidemark is " + state);
@@ -281,7 +271,6 @@ final class SimulatedTidemark {
         @Override
         public void claim(long previous, long epoch, String owner, long session, boolean acting) throws IOException {
             propose(new ClaimBroker(millis.getAsLong(), BROKER, previous, new Claimant(epoch, owner, session, acting)));
-            holder = store;
         }
 
         @Override
@@ -299,9 +288,7 @@ final class SimulatedTidemark {
                             encode(write.rows),
                             level < FormatLevel.LINEAGE ? "" : write.lineage),
                     byAdmin ? encode(write.previous) : null));
-            if (write.mark != 0) {
-                dependency = List.copyOf(store.log.subList(0, (int) write.logPosition));
-            }
+
             return List.of();
         }
 
@@ -320,8 +307,9 @@ final class SimulatedTidemark {
             if (informational) {
                 reach(null);
                 observation = text;
-            } else {
+            } else if (!losesNotices) {
                 propose(new NoteBroker(BROKER, new Notice(kind, text, millis.getAsLong())));
+                broker.hasSentNotice = true;
             }
         }
 
@@ -357,7 +345,7 @@ final class SimulatedTidemark {
         @Override
         public FeedPage follow(long since, int waitMillis) throws IOException {
             Claim claim = describeClaim();
-            if (level < FormatLevel.LINEAGE) {
+            if (nodes != Setup.Nodes.CURRENT) {
                 throw new RejectedException("UNSUPPORTED", "unknown request");
             }
             boolean relist = since == FeedPage.NO_REVISION || since != followedRevision;

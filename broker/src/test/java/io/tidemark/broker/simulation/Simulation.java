@@ -1,95 +1,108 @@
 package io.tidemark.broker.simulation;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Plays events in a {@link World}. */
 final class Simulation {
     private static final int HOUR_MILLIS = 3_600_000;
-    /** A lineage has a limited number of branches, and each new master adds up to two. */
-    private static final int TAKEOVERS_MAX = 3;
 
     final World world;
 
     private final Clients clients;
-    private int takeovers;
 
     /** Starts the replica set. */
     Simulation(Setup setup, @Nullable List<String> trace) {
         world = new World(setup, trace);
         clients = new Clients(world);
-        world.start(world.masterHost);
-        world.start(world.slaveHost());
+        world.replicaSet().forEach(world::start);
         world.pass(500);
     }
 
-    /** @throws Oracle.Violation if a consumer does worse than its stock twin, or the plug-in has an internal error */
+    /** @throws Violation if the plug-in breaks a promise */
     Simulation play(List<Event> events) {
         for (Event event : events) {
             world.trace(event::toString);
-            play(event);
-            if (!world.errors.isEmpty()) {
-                Throwable error = world.errors.get(0);
-                throw new Oracle.Violation("internal error: " + error + " at " + error.getStackTrace()[0]);
+            Host host = switch (event.target()) {
+                case MASTER -> world.masterHost;
+                case SLAVE -> slave(0);
+                case SECOND_SLAVE -> slave(1);
+                case OTHER -> world.otherHost;
+            };
+            if (host != null) {
+                play(event, host);
             }
+            world.throwIfFailed();
         }
         return this;
     }
 
-    private void play(Event event) {
-        Host host = switch (event.target()) {
-            case MASTER -> world.masterHost;
-            case SLAVE -> world.slaveHost();
-            case OTHER -> world.otherHost();
-        };
-        Oracle oracle = world.oracle;
-        boolean routine = event.kind().severity == Event.Severity.ROUTINE || event.kind() == Event.Kind.SET_CLOCK;
-        oracle.expectsProgress &= routine && event.target() != Event.Target.OTHER;
+    private @Nullable Host slave(int index) {
+        return world.slaveHosts.isEmpty() ? null : world.slaveHosts.get(index % world.slaveHosts.size());
+    }
+
+    private void play(Event event, Host host) {
+        Protection protection = world.oracle.protection;
         SimulatedTidemark tidemark = world.tidemark;
         String group = Position.GROUPS.get(event.group());
         switch (event.kind()) {
             case PASS -> world.pass((long) event.amount() * World.SLICE_MILLIS);
             case CONSUME -> consume(host, event, Clients.Commit.WITH_PULL);
             case CONSUME_AND_COMMIT -> consume(host, event, Clients.Commit.ONEWAY);
+            case CONSUME_AND_AWAIT_COMMIT -> consume(host, event, Clients.Commit.SYNCHRONOUS);
             case CONSUME_AND_FAIL -> consume(host, event, Clients.Commit.AFTER_FAILURE);
             case PRODUCE -> onMaster(host, broker -> clients.produce(broker, event.amount()));
             case PRODUCE_DELAYED -> onMaster(host, broker -> clients.produceDelayed(broker, event.amount()));
-            case RESET -> {
-                oracle.expectsProgress &= host.broker == null || host.broker.isAttached();
-                onMaster(host, broker -> clients.reset(broker, group, event.amount()));
-                // A reset that was not sent makes the table diverge from Tidemark's, which is not routine.
-                world.pass(oracle.expectsProgress ? 1_500 : 0);
-            }
+            case RESET -> onMaster(host, broker -> clients.reset(broker, group, event.amount()));
             case DELETE_GROUP -> onMaster(host, broker -> clients.deleteGroup(broker, group));
             case RECREATE_TOPIC -> onMaster(host, clients::recreateTopic);
             case RESET_IN_TIDEMARK -> resetInTidemark(group, event.amount());
-            case DELETE_GROUP_IN_TIDEMARK -> {
-                if (tidemark.isUp()) {
-                    tidemark.delete(group, world.newId());
-                }
-            }
-            case START -> start(host);
+            case DELETE_GROUP_IN_TIDEMARK -> deleteInTidemark(group);
+            case START -> world.start(host);
             case STOP -> world.stop(host);
-            case CRASH, POWER_CUT -> {
-                // The plug-in needs a moment to record a save. That moment is not routine.
-                world.pass(oracle.expectsProgress ? World.SLICE_MILLIS : 0);
-                // A slave saves a copy again once it trusts it.
-                world.pass(oracle.expectsProgress && world.copiedMillis == world.millis ? World.SLICE_MILLIS : 0);
-                world.end(host, event.kind() == Event.Kind.CRASH ? host.store.readable : host.store.flushed);
-            }
-            case PROMOTE -> promote();
+            case CRASH -> world.end(host, host.store.readable);
+            case POWER_CUT -> world.end(host, host.store.flushed);
+            case PROMOTE -> Optional.ofNullable(slave(event.amount())).ifPresent(world::promote);
+            case DEPOSE ->
+                onMaster(
+                        world.masterHost,
+                        broker -> broker.deposed = world.setup.replication() == Setup.Replication.CONTROLLER);
+            case REJOIN -> world.replicaSet().forEach(world::rejoin);
+            case PAUSE -> Optional.ofNullable(host.broker).ifPresent(broker -> broker.paused = true);
+            case RESUME -> world.brokers().forEach(broker -> world.resume(broker.host));
+            case CUT_OFF -> host.cutOff = true;
             case SET_LINK ->
-                world.slaveHost().link = List.of(Host.Link.values()).get(event.amount() % 3);
+                Optional.ofNullable(slave(event.amount() / 3))
+                        .ifPresent(slave ->
+                                slave.link = List.of(Host.Link.values()).get(event.amount() % 3));
             case SET_CLOCK -> host.clockOffsetMillis = (event.amount() % 3 - 1L) * HOUR_MILLIS;
             case COPY_STORE -> host.snapshot = host.store.copy();
-            case TIDEMARK_UP -> tidemark.enter(SimulatedTidemark.State.UP, 0);
+            case TIDEMARK_UP -> {
+                tidemark.enter(SimulatedTidemark.State.UP, 0);
+                world.replicaSet().forEach(each -> each.cutOff = false);
+            }
             case TIDEMARK_DOWN -> tidemark.enter(SimulatedTidemark.State.DOWN, event.amount());
             case TIDEMARK_FROZEN -> tidemark.enter(SimulatedTidemark.State.FROZEN, event.amount());
-            case BACK_UP_TIDEMARK -> tidemark.backUp();
-            case RESTORE_TIDEMARK -> tidemark.restore();
-            case FORGET_BROKER -> tidemark.forget();
-            case WIPE_TIDEMARK -> tidemark.wipe();
+            case BACK_UP_TIDEMARK -> {
+                tidemark.backUp();
+                protection.backedUp();
+            }
+            case RESTORE_TIDEMARK -> {
+                tidemark.restore();
+                protection.dataReplaced(true);
+            }
+            case FORGET_BROKER -> {
+                tidemark.forget();
+                protection.dataReplaced(false);
+            }
+            case WIPE_TIDEMARK -> {
+                tidemark.wipe();
+                protection.dataReplaced(false);
+            }
+            case HEAL_AND_FAIL -> new Finale(this).play(event.amount());
             default -> {
                 if (host.broker == null) {
                     changeStoppedHost(host, event);
@@ -109,8 +122,14 @@ final class Simulation {
             case USE_RIGHT_STORE -> host.useRightStore();
             case PUT_BACK_FILE -> putBackFile(host);
             case EDIT_FILE -> editFile(host.store, Position.GROUPS.get(event.group()), event.amount());
+            case FAIL_TO_START -> {
+                host.store.backup = host.store.file == null ? host.store.backup : host.store.file;
+                host.store.file = new Tables();
+                if (event.amount() % 2 == 1) {
+                    host.store.saveDelays(Delays.NONE);
+                }
+            }
             case LOSE_FILE -> {
-                world.oracle.lost(host.store.load().twin.keySet());
                 host.store.file = null;
                 host.store.backup = event.amount() % 2 == 1 ? null : host.store.backup;
             }
@@ -123,61 +142,49 @@ final class Simulation {
         }
     }
 
-    private void start(Host host) {
-        if (host.broker == null && host.equals(world.masterHost)) {
-            countTakeover();
-        }
-        world.start(host);
-    }
-
-    private void promote() {
-        if (world.setup.replication() != Setup.Replication.NONE) {
-            countTakeover();
-            world.promote();
-        }
-    }
-
-    private void countTakeover() {
-        world.oracle.expectsProgress &=
-                ++takeovers <= TAKEOVERS_MAX || world.setup.replication() == Setup.Replication.NONE;
-    }
-
     private static void onMaster(Host host, Consumer<SimulatedBroker> request) {
-        if (host.broker != null && host.broker.isMaster()) {
+        if (host.broker != null && host.broker.isMaster() && !host.broker.paused) {
             request.accept(host.broker);
         }
     }
 
-    /** Consumers read from the slave only while the master is down. */
+    /** Consumers read from a slave only while the master is down. Some still find a master that has been replaced. */
     private void consume(Host host, Event event, Clients.Commit commit) {
-        SimulatedBroker broker = host.equals(world.otherHost()) ? host.broker : world.masterHost.broker;
+        boolean direct = host.equals(world.otherHost) || (host.broker != null && host.broker.isMaster());
+        SimulatedBroker broker = direct ? host.broker : world.masterHost.broker;
         String group = Position.GROUPS.get(event.group());
-        if (broker == null && !host.equals(world.otherHost()) && !group.equals(Position.POP)) {
-            broker = world.slaveHost().broker;
+        if (broker == null && !direct && !group.equals(Position.POP)) {
+            broker = world.brokers().stream()
+                    .filter(slave -> !slave.host.equals(world.otherHost))
+                    .min(Comparator.comparing(SimulatedBroker::isSlave))
+                    .orElse(null);
         }
-        if (broker == null) {
-            return;
+        if (broker != null && !broker.paused) {
+            world.oracle.stock.findStrays(broker);
+            clients.consume(broker, group, event.amount(), commit);
         }
-        // A new master may have to wait for its predecessor's claim to expire.
-        for (int waited = 0; world.oracle.expectsProgress && !broker.isAttached() && waited < 4_000; waited += 100) {
-            world.pass(100);
-        }
-        if (!broker.isMaster()) {
-            world.checkLog(broker);
-            // A slave does not serve a reset.
-            world.oracle.expectsProgress &= Position.ofGroup(group).stream().noneMatch(world.tidemark::isHeld);
-        }
-        world.oracle.allowForLuck(broker.tables, broker.store);
-        clients.consume(broker, group, event.amount(), commit);
     }
 
-    private void resetInTidemark(String group, int percent) {
-        int id = world.newId();
-        for (Position position : Position.ofGroup(group)) {
-            long offset = world.tidemark.offset(position);
-            if (world.tidemark.isUp() && offset >= 0) {
-                world.tidemark.reset(position, offset * percent / 80, id);
-            }
+    /** Returns the positions of a group that an operator finds in Tidemark. */
+    private List<Position> listed(String group) {
+        return Position.ofGroup(group).stream()
+                .filter(position -> world.tidemark.isUp() && world.tidemark.offset(position) >= 0)
+                .toList();
+    }
+
+    /** The highest amounts lead beyond the end of the queue. */
+    private void resetInTidemark(String group, int amount) {
+        for (Position position : listed(group)) {
+            long offset = share(world.masterHost.store, position, amount * 5 / 4);
+            world.tidemark.reset(position, offset);
+            world.oracle.resets.add(position, offset);
+        }
+    }
+
+    private void deleteInTidemark(String group) {
+        if (!listed(group).isEmpty()) {
+            world.tidemark.delete(group);
+            Position.ofGroup(group).forEach(position -> world.oracle.resets.add(position, null));
         }
     }
 
@@ -188,23 +195,21 @@ final class Simulation {
             return;
         }
         Tables file = old.copy();
-        int id = world.newId();
         for (String group : Position.GROUPS) {
             for (Position position : Position.ofGroup(group)) {
-                Long offset = Tables.get(file.own, position);
-                if (offset != null) {
-                    world.oracle.reset(file, host.store, position, offset, id);
-                }
+                // The operator has read the file, and wants the offsets that it shows.
+                world.oracle.reset(file, host.store, position, Tables.get(file.own, position));
             }
         }
-        world.oracle.lost(host.store.load().twin.keySet());
         host.store.file = file;
+        host.store.replaced = true;
     }
 
     private void putBackDelayFile(Host host) {
         Delays old = host.snapshot.delayFile;
         if (old != null && host.store.delayFile != null && old.own() != host.store.delayFile.own()) {
-            host.store.delayFile = new Delays(old.own(), old.own(), world.newId());
+            host.store.delayFile = new Delays(old.own(), old.own(), world.newId(), old.dependency());
+            host.store.replaced = true;
         }
     }
 
@@ -213,13 +218,12 @@ final class Simulation {
             return;
         }
         Tables file = store.file.copy();
-        Position.ofGroup(group).forEach(position -> Tables.put(file.own, position, share(store, position, percent)));
+        Position.ofGroup(group).forEach(position -> file.putOwn(position, share(store, position, percent), store));
         // An edit that changes nothing, or that undoes an earlier one, is no reset.
         if (file.digest() != store.file.digest() && file.digest() != store.savedDigest) {
-            int id = world.newId();
+            store.replaced = true;
             Position.ofGroup(group)
-                    .forEach(
-                            position -> world.oracle.reset(file, store, position, share(store, position, percent), id));
+                    .forEach(position -> world.oracle.reset(file, store, position, share(store, position, percent)));
             store.file = file;
         }
     }

@@ -1,10 +1,8 @@
 package io.tidemark.broker.simulation;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A broker's directory: its log, its offset files and the plug-in's record. The saved tables are never modified. */
@@ -27,11 +25,8 @@ final class Store {
     @Nullable
     Delays delayBackup;
 
-    /**
-     * The positions that a consumer has moved back because the log was too short or the master lacked the row. Luck: a
-     * stock broker returns to the higher offset only if it fails before its next save or copy.
-     */
-    final Set<Position> movedBack = new HashSet<>();
+    /** Whether an operator has replaced a part of this store since the broker last saved its offsets. */
+    boolean replaced;
 
     /** The digest of the file as a broker last saved it. */
     long savedDigest;
@@ -42,7 +37,7 @@ final class Store {
     Store copy() {
         Store copy = new Store();
         copy.useLog(log.subList(0, readable));
-        copy.movedBack.addAll(movedBack);
+        copy.replaced = true;
         copy.file = file;
         copy.backup = backup;
         copy.delayFile = delayFile;
@@ -69,6 +64,7 @@ final class Store {
         backup = file == null ? backup : file;
         file = tables.copy();
         savedDigest = file.digest();
+        replaced = false;
     }
 
     /** Returns what a starting broker loads. */
@@ -105,10 +101,34 @@ final class Store {
         return queue(position.topic(), position.queueId(), Long.MAX_VALUE);
     }
 
+    @Nullable
+    Message last() {
+        return lastOf(log.size());
+    }
+
+    /** Returns the last of the log's first messages, which stands for all of them. Null stands for the empty log. */
+    @Nullable
+    Message lastOf(int length) {
+        return length == 0 ? null : log.get(length - 1);
+    }
+
+    boolean has(@Nullable Message message) {
+        return message == null
+                || (message.index() < log.size() && log.get(message.index()).id() == message.id());
+    }
+
     /** Whether offsets that were committed when the log ended with a message still mean the same. */
-    boolean continues(Message message) {
-        int at = log.indexOf(message);
-        return at >= 0 && !deletesTopicFrom(at + 1);
+    boolean continues(@Nullable Message message) {
+        return has(message) && !deletesTopicFrom(message == null ? 0 : message.index() + 1);
+    }
+
+    /** Returns the number of readable messages that both logs begin with. */
+    int commonLength(Store other) {
+        int length = Math.min(readable, other.readable);
+        while (!other.has(lastOf(length))) {
+            length--;
+        }
+        return length;
     }
 
     /** Whether the log deletes the topic at or after a log position. */

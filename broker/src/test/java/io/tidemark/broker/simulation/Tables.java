@@ -1,47 +1,71 @@
 package io.tidemark.broker.simulation;
 
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A broker's offset table together with that of its stock twin. Both are saved, copied and lost at the same moments. */
 final class Tables {
+    /** The era of a table that began empty, and that no master has published. */
+    static final int BLANK = 0;
+
+    /** The era of a table that was changed behind the plug-in's back. */
+    static final int FOREIGN = -1;
+
     final Map<String, Map<Integer, Long>> own = new ConcurrentHashMap<>();
-    final Map<String, Map<Integer, Long>> twin = new HashMap<>();
-    /** By position, the ids of the resets and deletes that these tables have received. */
-    final Map<Position, Set<Integer>> resets = new HashMap<>();
-    /** By row, the log's last message when the row last changed. */
-    final Map<String, Message> dependencies = new HashMap<>();
-    /** By position, the oracle's logical time at which the twin's offset was committed. */
-    final Map<Position, Integer> committedAt = new HashMap<>();
+
+    /** Only consumers and operators change the twin. */
+    final Map<Position, Move> twin = new HashMap<>();
+
+    /** By position, the log's last message when the offset in {@link #own} was written. */
+    final Map<Position, Message> dependencies = new HashMap<>();
+
+    /** Tables of one era differ only by events that the plug-in could see. See {@link Protection}. */
+    int era = BLANK;
+
+    /** The logical time at which a master last merged this table, or -1 if it has served as master without ever being merged. */
+    int mergedAt;
+
+    /** The logical time at which a master last merged this table, or a slave without copies followed one with it. */
+    int relatedAt;
 
     Tables copy() {
         Tables copy = new Tables();
-        copy.putAll(this);
+        own.forEach((row, offsets) -> copy.own.put(row, new ConcurrentHashMap<>(offsets)));
+        copy.twin.putAll(twin);
+        copy.dependencies.putAll(dependencies);
+        copy.era = era;
+        copy.relatedAt = relatedAt;
+        copy.mergedAt = mergedAt;
         return copy;
     }
 
     /** Replaces the rows that the other tables have and keeps the rest, as a slave does. */
     void putAll(Tables other) {
         other.own.forEach((row, offsets) -> own.put(row, new ConcurrentHashMap<>(offsets)));
-        // Luck: the twin's master may lack a row only because its timer had not fired before a crash.
-        other.own.forEach((row, offsets) -> twin.put(row, new HashMap<>(offsets)));
-        other.twin.forEach((row, offsets) -> twin.put(row, new HashMap<>(offsets)));
-        resets.keySet()
-                .removeIf(position -> other.twin.containsKey(position.row()) || other.own.containsKey(position.row()));
-        other.resets.forEach((position, ids) -> {
-            if (other.twin.containsKey(position.row()) || !twin.containsKey(position.row())) {
-                resets.put(position, new HashSet<>(ids));
+        other.twin.forEach((position, move) -> {
+            if (move.offset() != null || twin(position).offset() == null) {
+                twin.put(position, move);
             }
         });
-        dependencies.putAll(other.dependencies);
-        committedAt.keySet().removeIf(position -> other.own.containsKey(position.row()));
-        committedAt.putAll(other.committedAt);
+        other.dependencies.forEach((position, message) -> {
+            if (get(other.own, position) != null) {
+                dependencies.put(position, message);
+            }
+        });
+        era = other.era;
+        relatedAt = other.relatedAt;
+        mergedAt = other.mergedAt;
+    }
+
+    Move twin(Position position) {
+        return twin.getOrDefault(position, Move.NONE);
+    }
+
+    boolean twinHasOffsets() {
+        return twin.values().stream().anyMatch(move -> move.offset() != null);
     }
 
     static @Nullable Long get(Map<String, Map<Integer, Long>> table, Position position) {
@@ -52,21 +76,9 @@ final class Tables {
         table.computeIfAbsent(position.row(), row -> new ConcurrentHashMap<>()).put(position.queueId(), offset);
     }
 
-    void putBoth(Position position, long offset, List<Message> log, int now) {
-        committedAt.put(position, now);
+    void putOwn(Position position, long offset, Store store) {
         put(own, position, offset);
-        put(twin, position, offset);
-        if (!log.isEmpty()) {
-            dependencies.put(position.row(), log.get(log.size() - 1));
-        }
-    }
-
-    boolean hasReset(Position position, int id) {
-        return resets.getOrDefault(position, Set.of()).contains(id);
-    }
-
-    void addReset(Position position, int id) {
-        resets.computeIfAbsent(position, key -> new HashSet<>()).add(id);
+        dependencies.compute(position, (key, before) -> store.last());
     }
 
     /** Returns a digest of the broker's own table, which is above 0. */

@@ -1,54 +1,44 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.MessageLog;
 import io.tidemark.broker.sync.Role;
-import io.tidemark.broker.sync.RowNames;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The hosts, Tidemark and the clock of one simulation. Two hosts form a replica set, and one is another cluster's broker. */
+/** The hosts, Tidemark and the clock of one simulation. Up to three hosts form a replica set, and one is another cluster's broker. */
 final class World {
     static final int SLICE_MILLIS = 100;
 
-    private static final int FIRST_COPY_MILLIS = 3_000;
-    private static final int COPY_MILLIS = 12_000;
-
     final Setup setup;
     final SplittableRandom random = new SplittableRandom(1);
-    final Oracle oracle = new Oracle();
-    final DelayOracle delayOracle = new DelayOracle(oracle);
+    final Oracle oracle = new Oracle(this);
+    final Replicas replicas = new Replicas(this);
     final SimulatedTidemark tidemark;
-    final List<Host> hosts;
-    /** The internal errors that the plug-in has logged. */
-    final List<Throwable> errors = new ArrayList<>();
+    final List<Host> slaveHosts = new ArrayList<>();
+    final Host otherHost;
 
     long millis;
-    /** When a slave last copied its master's offsets. */
-    long copiedMillis = -1;
 
     /** The host of the replica set that starts as master. */
-    Host masterHost;
+    Host masterHost = new Host("a", "east");
 
     private final @Nullable List<String> trace;
     private long epoch;
     private int lastId;
+
+    /** A violation that was found inside a call of the plug-in, which would have caught it. */
+    private @Nullable Violation violation;
 
     /** @param trace receives the events and the plug-in's log lines; null to save the time */
     World(Setup setup, @Nullable List<String> trace) {
         this.setup = setup;
         this.trace = trace;
         this.tidemark = new SimulatedTidemark(setup, () -> millis);
-        this.hosts = List.of(
-                new Host("a", "east"),
-                new Host("b", "east"),
-                new Host("other", setup.sameClusterName() ? "east" : "west"));
-        this.masterHost = hosts.get(0);
+        this.otherHost = new Host("other", setup.sameClusterName() ? "east" : "west");
+        List.of("b", "c").subList(0, setup.slaves()).forEach(name -> slaveHosts.add(new Host(name, "east")));
     }
 
     void trace(Supplier<String> line) {
@@ -57,12 +47,23 @@ final class World {
         }
     }
 
+    void fail(Violation found) {
+        violation = violation == null ? found : violation;
+    }
+
+    void throwIfFailed() {
+        if (violation != null) {
+            throw violation;
+        }
+    }
+
+    /** Returns a number above all earlier ones, which also serves as a logical time. */
     int newId() {
         return ++lastId;
     }
 
     Message append(Store store, String topic, int queueId) {
-        Message message = new Message(newId(), topic, queueId);
+        Message message = new Message(newId(), topic, queueId, store.log.size());
         store.log.add(message);
         if (!setup.transientPool() || queueId == Message.TOPIC_DELETED) {
             store.readable = store.log.size();
@@ -70,22 +71,30 @@ final class World {
         return message;
     }
 
-    Host slaveHost() {
-        return hosts.get(masterHost.equals(hosts.get(0)) ? 1 : 0);
+    /** Returns the hosts of the replica set, the master's first. */
+    List<Host> replicaSet() {
+        List<Host> hosts = new ArrayList<>(slaveHosts);
+        hosts.add(0, masterHost);
+        return hosts;
     }
 
-    Host otherHost() {
-        return hosts.get(2);
+    /** Returns the running brokers, the master first. */
+    List<SimulatedBroker> brokers() {
+        List<SimulatedBroker> brokers = new ArrayList<>();
+        for (Host host : replicaSet()) {
+            Optional.ofNullable(host.broker).ifPresent(brokers::add);
+        }
+        Optional.ofNullable(otherHost.broker).ifPresent(brokers::add);
+        return brokers;
     }
 
     void start(Host host) {
-        if (host.broker != null || (host.equals(slaveHost()) && setup.replication() == Setup.Replication.NONE)) {
+        if (host.broker != null) {
             return;
         }
         SimulatedBroker broker = new SimulatedBroker(this, host);
         host.broker = broker;
-        oracle.mixesReleases |= setup.releasedNodes() || host.jar == Host.Jar.RELEASED;
-        if (host.equals(slaveHost())) {
+        if (slaveHosts.contains(host)) {
             broker.become(Role.SLAVE);
         } else {
             makeMaster(broker);
@@ -93,69 +102,23 @@ final class World {
     }
 
     private void makeMaster(SimulatedBroker broker) {
-        checkLog(broker);
-        SimulatedBroker slave = slaveHost().broker;
-        if (slave != null && slave.role().equals(Role.ACTING_MASTER) && broker.host.equals(masterHost)) {
-            slave.become(Role.SLAVE);
+        boolean ofSet = broker.host.equals(masterHost);
+        for (SimulatedBroker slave : brokers()) {
+            if (ofSet && slave.role().equals(Role.ACTING_MASTER)) {
+                slave.become(Role.SLAVE);
+            }
         }
-        boolean hasEpochs = setup.replication() == Setup.Replication.CONTROLLER && broker.host.equals(masterHost);
-        broker.becomeMaster(hasEpochs ? ++epoch : 0);
-    }
-
-    /** Tells the oracle if a broker that is about to serve consumers lacks what Tidemark's offsets depend on. */
-    void checkLog(SimulatedBroker broker) {
-        List<Message> log = broker.store.log;
-        List<Message> needed = tidemark.dependency;
-        boolean intact =
-                log.size() >= needed.size() && log.subList(0, needed.size()).equals(needed);
-        oracle.logsWereIntact &= intact;
-        // A replica may lack what only the other one had. A lone broker has no such excuse.
-        oracle.expectsProgress &=
-                setup.replication() == Setup.Replication.NONE || (intact && needed.isEmpty() == log.isEmpty());
+        broker.becomeMaster(ofSet && setup.replication() == Setup.Replication.CONTROLLER ? ++epoch : 0);
     }
 
     /** Ends a host's broker. The log keeps its first {@code surviving} messages. */
     void end(Host host, int surviving) {
-        if (host.broker != null) {
-            oracle.expectsProgress &= !host.broker.isMaster() || host.broker.isAttached();
+        SimulatedBroker broker = host.broker;
+        if (broker != null) {
             host.broker = null;
             host.store.truncate(surviving);
-            if (host.equals(masterHost)) {
-                masterEnded();
-            }
-        }
-    }
-
-    /** Whether a new master gets the claim in time. Without epochs, it must wait until another holder has been silent. */
-    boolean isClaimFreeFor(Store store) {
-        return setup.replication() == Setup.Replication.CONTROLLER || tidemark.isHolderOrSilent(store);
-    }
-
-    private void masterEnded() {
-        oracle.masterEnded();
-        delayOracle.masterEnded();
-    }
-
-    /** Makes the slave the master. A master that still runs becomes a slave, or is stopped without a controller. */
-    void promote() {
-        Host old = masterHost;
-        Host next = slaveHost();
-        masterEnded();
-        oracle.expectsProgress &= old.broker == null || old.broker.isAttached();
-        if (setup.replication() != Setup.Replication.CONTROLLER) {
-            stop(old);
-            stop(next);
-        }
-        masterHost = next;
-        if (old.broker != null) {
-            old.store.readable = old.store.log.size();
-            old.broker.become(Role.SLAVE);
-            old.broker.startMillis = millis;
-        }
-        if (next.broker == null) {
-            start(next);
-        } else {
-            makeMaster(next.broker);
+            host.store.replaced |= broker.justSaved;
+            oracle.protection.ended(broker);
         }
     }
 
@@ -166,82 +129,71 @@ final class World {
         }
     }
 
-    /** Returns the number of a broker's messages that its slave has. */
-    long replicatedEnd(SimulatedBroker broker) {
-        if (!broker.isMaster()) {
-            return broker.store.readable;
+    /**
+     * Makes a slave the master. Without a controller, both are stopped for that. With one, the old master becomes a slave,
+     * unless it is paused or deposed and so does not learn of the election.
+     */
+    void promote(Host next) {
+        Host old = masterHost;
+        if (setup.replication() != Setup.Replication.CONTROLLER) {
+            stop(old);
+            stop(next);
         }
-        Host slave = slaveHost();
-        boolean connected = broker.host.equals(masterHost) && slave.broker != null && slave.link != Host.Link.DOWN;
-        return connected ? commonLength(broker.store, slave.store) : MessageLog.NONE;
+        resume(next);
+        rejoin(next);
+        if (old.broker != null && old.broker.paused && next.broker != null) {
+            replicas.requestCopy(old.broker, next.broker);
+        }
+        masterHost = next;
+        slaveHosts.remove(next);
+        slaveHosts.add(0, old);
+        if (old.broker != null && !old.broker.deposed) {
+            rejoin(old);
+        }
+        if (next.broker == null) {
+            start(next);
+        } else {
+            makeMaster(next.broker);
+        }
     }
 
-    private static int commonLength(Store first, Store second) {
-        int length = Math.min(first.readable, second.readable);
-        while (length > 0 && !first.log.get(length - 1).equals(second.log.get(length - 1))) {
-            length--;
+    void resume(Host host) {
+        SimulatedBroker broker = host.broker;
+        if (broker != null && broker.paused) {
+            broker.paused = false;
+            replicas.resumed(broker);
         }
-        return length;
+    }
+
+    /** Lets a broker hear from its controller, which makes a master that has been replaced a slave. */
+    void rejoin(Host host) {
+        SimulatedBroker broker = host.broker;
+        if (broker == null || broker.paused) {
+            return;
+        }
+        broker.deposed = false;
+        if (broker.isMaster() && slaveHosts.contains(host)) {
+            host.store.readable = host.store.log.size();
+            broker.become(Role.SLAVE);
+            broker.startMillis = millis;
+        }
     }
 
     void pass(long durationMillis) {
+        List<SimulatedBroker> brokers = brokers();
         for (long left = durationMillis; left > 0; left -= SLICE_MILLIS) {
             millis += SLICE_MILLIS;
-            replicate();
-            for (Host host : hosts) {
-                if (host.broker != null) {
-                    host.broker.run();
+            replicas.run();
+            for (SimulatedBroker broker : brokers) {
+                oracle.protection.mayRun(broker);
+                if (!broker.paused) {
+                    broker.run();
                 }
+                throwIfFailed();
+                oracle.protection.hasRun(broker);
+                oracle.notices.check(broker);
             }
-            if (oracle.expectsProgress && masterHost.broker != null) {
-                oracle.settle(millis);
-                // A master without consumer offsets does not replace the checkpoint of an empty log.
-                if (!tidemark.dependency.isEmpty()) {
-                    delayOracle.settle(millis);
-                }
-            }
-        }
-    }
-
-    private void replicate() {
-        SimulatedBroker master = masterHost.broker;
-        SimulatedBroker slave = slaveHost().broker;
-        if (slave == null) {
-            return;
-        }
-        if (master == null) {
-            if (setup.replication() == Setup.Replication.ACTING && slave.role().equals(Role.SLAVE)) {
-                checkLog(slave);
-                slave.become(Role.ACTING_MASTER);
-            }
-            return;
-        }
-        if (slave.host.link == Host.Link.UP) {
-            int common = commonLength(master.store, slave.store);
-            slave.store.truncate(common);
-            slave.store.log.addAll(master.store.log.subList(common, master.store.readable));
-            slave.store.readable = slave.store.log.size();
-        }
-        // Offsets travel on another connection than messages, so they can overtake them.
-        long age = millis - Math.max(slave.startMillis, master.startMillis);
-        if (slave.host.link != Host.Link.DOWN && age % COPY_MILLIS == FIRST_COPY_MILLIS) {
-            trace(() -> slave.host.name + " copies the offsets");
-            Set<String> leftOver = new HashSet<>(slave.tables.twin.keySet());
-            leftOver.addAll(slave.tables.own.keySet());
-            leftOver.removeIf(row -> !RowNames.isReplicated(row));
-            leftOver.removeAll(master.tables.twin.keySet());
-            oracle.lost(leftOver);
-            leftOver.forEach(row -> slave.tables
-                    .twin
-                    .getOrDefault(row, Map.of())
-                    .keySet()
-                    .forEach(queueId -> slave.store.movedBack.add(Position.of(row, queueId))));
-            slave.store.movedBack.addAll(master.store.movedBack);
-            slave.tables.putAll(master.tables);
-            copiedMillis = millis;
-            slave.save();
-            slave.delays.table = master.delays.table;
-            slave.delays.save();
+            replicas.chooseActingMaster();
         }
     }
 }

@@ -1,0 +1,78 @@
+package io.tidemark.broker.simulation;
+
+import java.util.List;
+
+/** The end of every random script: heals all faults, fails once more, and requires protection without any exemption. */
+final class Finale {
+    /** Long enough to reconnect, to wait for a claim, and to publish. */
+    private static final int RECOVERY_SLICES = 100;
+
+    private final Simulation simulation;
+    private final World world;
+
+    Finale(Simulation simulation) {
+        this.simulation = simulation;
+        this.world = simulation.world;
+    }
+
+    /** @param failure its bits select a crash or a power cut, a restart or a promotion, and the slave */
+    void play(int failure) {
+        heal();
+        play(Event.Kind.PRODUCE.with(1));
+        consumeAll();
+        play(Event.Kind.PASS.with(RECOVERY_SLICES));
+        // Lets the brokers save and copy their tables, if they still have those from before the faults.
+        for (int waited = 0;
+                waited < 2 * Replicas.COPY_MILLIS && !world.oracle.protection.isSettled();
+                waited += 1_000) {
+            world.pass(1_000);
+        }
+
+        play(Event.Kind.PRODUCE.with(2), Event.Kind.PRODUCE_DELAYED.with(2), Event.Kind.PASS.with(12));
+        consumeAll();
+        play(Event.Kind.PASS.with(world.setup.transientPool() ? 28 : 4));
+
+        play(((failure & 1) == 0 ? Event.Kind.CRASH : Event.Kind.POWER_CUT).with(0));
+        if ((failure & 2) != 0 && !world.slaveHosts.isEmpty()) {
+            // Without a controller, an operator first has to restart the slave.
+            play(Event.Kind.PASS.with(world.setup.replication() == Setup.Replication.CONTROLLER ? 0 : 10));
+            play(Event.Kind.PROMOTE.with(world.setup.replication() == Setup.Replication.ACTING ? 0 : failure / 4));
+        }
+        play(Event.Kind.START.with(0));
+        world.oracle.healed = true;
+        consumeAll();
+        play(Event.Kind.PASS.with(12));
+    }
+
+    /** Does what an operator would, and restarts only the brokers that need it. A wrong store stays, as if the right one were lost. */
+    private void heal() {
+        play(Event.Kind.TIDEMARK_UP.with(0), Event.Kind.RESUME.with(0), Event.Kind.REJOIN.with(0));
+        world.stop(world.otherHost);
+        boolean upgrades = world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES
+                || (world.tidemark.nodes == Setup.Nodes.WITHOUT_FEED && !world.setup.copies());
+        if (upgrades) {
+            world.tidemark.upgrade();
+        }
+        if (upgrades || world.oracle.protection.clashes()) {
+            play(Event.Kind.FORGET_BROKER.with(0));
+        }
+        for (Host host : world.replicaSet()) {
+            if (upgrades || host.jar != Host.Jar.CURRENT) {
+                world.stop(host);
+            }
+            host.jar = Host.Jar.CURRENT;
+            host.link = Host.Link.UP;
+            world.start(host);
+        }
+    }
+
+    private void consumeAll() {
+        for (int group = 0; group < Position.GROUPS.size(); group++) {
+            play(new Event(Event.Kind.CONSUME, Event.Target.MASTER, group, 0));
+        }
+    }
+
+    private void play(Event... events) {
+        simulation.play(List.of(events));
+    }
+}

@@ -1,0 +1,85 @@
+package io.tidemark.broker.simulation;
+
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Checks that each notice has a cause, and that a broker reports to Tidemark when a consumer has lost its protection. */
+final class NoticeRules {
+    private static final int REPORT_MILLIS = 4_000;
+
+    /** A slave may take this long to report for the first time, so a shorter stall is healthy. */
+    private static final int STALL_MILLIS = 5_000;
+
+    private static final Set<Exemption> REPORTED = EnumSet.of(
+            Exemption.TIDEMARK_UNREACHABLE,
+            Exemption.CLAIM_NOT_EXPIRED,
+            Exemption.LOG_LACKS_CHECKPOINT,
+            Exemption.FORKED_TABLE,
+            Exemption.UNRELATED_TABLE);
+
+    private final World world;
+
+    NoticeRules(World world) {
+        this.world = world;
+    }
+
+    /** @throws Violation if nothing has happened that the notice could be about */
+    void raised(SimulatedBroker broker, String kind) {
+        if (!hasCause(broker, kind)) {
+            world.fail(new Violation(
+                    Violation.Kind.FALSE_NOTICE, broker.host.name + " raises " + kind + " without a cause"));
+        } else if (kind.equals("dropped-changes")) {
+            world.oracle.resets.doubtAll();
+        }
+    }
+
+    private boolean hasCause(SimulatedBroker broker, String kind) {
+        Duty duty = broker.duty;
+        Exemption handicap = world.oracle.protection.handicap(broker);
+        boolean unrelated = duty.obstacle == Exemption.UNRELATED_TABLE
+                || world.oracle.protection.clashes()
+                || world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES
+                || handicap == Exemption.DEPOSED;
+        boolean forked =
+                duty.forked || duty.obstacle != null || (broker.isSlave() && world.oracle.protection.hasForked(broker));
+        return switch (kind) {
+            case "stalled-slave" -> world.replicas.longestStallMillis() > STALL_MILLIS;
+            case "short-log", "other-log" -> unrelated || duty.obstacle != null;
+            case "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
+            case "diverged" -> unrelated || forked;
+            case "dropped-changes" -> !world.oracle.resets.isEmpty() && (unrelated || forked || handicap != null);
+            case "rewound" -> unrelated || !world.oracle.resets.isEmpty() || hasBeenRewound();
+            case "late-load" -> unrelated || duty.delay != null || broker.contactMillis > duty.beganMillis;
+            // The error itself is the violation.
+            case "failed" -> true;
+            default -> false;
+        };
+    }
+
+    private boolean hasBeenRewound() {
+        return Position.GROUPS.stream()
+                .flatMap(group -> Position.ofGroup(group).stream())
+                .anyMatch(position -> world.oracle.movesAfter(position, 0).anyMatch(Move::rewinds));
+    }
+
+    /** Records that a consumer repeats messages whose commits Tidemark had. */
+    void lostProtection(Start start, Exemption exemption) {
+        Duty duty = start.broker().duty;
+        if (REPORTED.contains(exemption) && duty.unreported == null && !world.oracle.resets.mayHold(start.position())) {
+            duty.unreported = start + " because of " + exemption;
+            duty.unreportedMillis = world.millis;
+        }
+    }
+
+    /** @throws Violation if a broker has had the time to report a loss of protection, and has not */
+    void check(SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        long ableMillis = Math.max(duty.unreportedMillis, Math.max(broker.contactMillis, duty.claimMillis));
+        if (duty.unreported != null
+                && !broker.hasSentNotice
+                && world.millis - ableMillis >= REPORT_MILLIS
+                && world.oracle.protection.handicap(broker) == null) {
+            throw new Violation(Violation.Kind.MISSING_NOTICE, "no notice reports that " + duty.unreported);
+        }
+    }
+}

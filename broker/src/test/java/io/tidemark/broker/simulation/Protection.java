@@ -1,0 +1,514 @@
+package io.tidemark.broker.simulation;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Derives from the events which moves Tidemark and each broker must have. What the plug-in <i>may</i> do counts from the first
+ * moment, and what it <i>must</i> do only once it has had the time.
+ *
+ * <p>A new <i>era</i> begins when a master publishes a table that is unrelated to Tidemark's offsets, or Tidemark's data is replaced.
+ */
+final class Protection {
+    /** How long a move may take to reach Tidemark: a slice each for the scan, the slave and the write. */
+    static final int SEND_MILLIS = 300;
+
+    /** How long a master may wait for a slave that has stalled or left. */
+    private static final int SLAVE_WAIT_MILLIS = 5_000;
+
+    /** How long a broker may take to come back after an outage: a request's timeout and the pause before the next. */
+    static final int RECONNECT_MILLIS = 4_000;
+
+    private static final int CLAIM_EXPIRY_MILLIS = 2_500;
+    private static final int CLAIM_WATCH_MILLIS = 1_600;
+    private static final int MARK_MILLIS = 1_000;
+    private static final int LATE_COPY_MILLIS = 1_500;
+
+    private record Holder(String address, boolean acting) {
+        static Holder of(SimulatedBroker broker) {
+            return new Holder(broker.address(), !broker.isMaster());
+        }
+    }
+
+    private final World world;
+
+    /** The move that Tidemark must have of each position, unless it has a later one. */
+    private final Map<Position, Move> stored = new HashMap<>();
+
+    /** The ids of the resets at brokers that must have reached Tidemark. */
+    private final Set<Integer> storedResets = new HashSet<>();
+
+    /** For each store whose broker may have written last, the longest log that its checkpoint can name. */
+    private final Map<Store, Message> checkpoints = new HashMap<>();
+
+    /** For each address that may hold the claim, when its broker last could write. */
+    private final Map<Holder, Long> holders = new HashMap<>();
+
+    private int era = 1;
+
+    /** Whether a master has published its whole table in this era. */
+    private boolean published;
+
+    /** Whether Tidemark's checkpoint must name at least one message. */
+    private boolean checkpointHasMessage;
+
+    /** When a master last could publish a checkpoint without any message. */
+    private long emptyLogMillis;
+
+    /** The logical time at which a master last could overwrite offsets that its own do not descend from. */
+    private int forkedAt;
+
+    /** When a master last could take the claim. */
+    private long claimedMillis;
+
+    /** The logical time at which a master last could decline all of Tidemark's offsets. */
+    private int declinedAt;
+
+    private boolean clashes;
+    private boolean clashesInBackup;
+
+    /** The logical time until which Tidemark may have had offsets without a lineage; -1 if it never had. */
+    private int olderReleaseUntil = -1;
+
+    Protection(World world) {
+        this.world = world;
+    }
+
+    boolean isPublished() {
+        return published;
+    }
+
+    /** Whether every running broker has saved a table of the current era. */
+    boolean isSettled() {
+        return published
+                && world.brokers().stream()
+                        .allMatch(broker -> broker.store.file != null
+                                && broker.store.file.era == era
+                                && broker.store.file.relatedAt >= declinedAt);
+    }
+
+    boolean clashes() {
+        return clashes;
+    }
+
+    boolean hasOlderReleaseRunSince(Move move) {
+        return move.id() <= olderReleaseUntil;
+    }
+
+    /** Returns why nothing is expected of a broker, or null. */
+    @Nullable
+    Exemption handicap(SimulatedBroker broker) {
+        return broker.observes ? Exemption.NOT_IN_FULL_MODE : whyNotPublishing(broker);
+    }
+
+    private @Nullable Exemption whyNotPublishing(SimulatedBroker broker) {
+        if (broker.plugin == null) {
+            return Exemption.NOT_IN_FULL_MODE;
+        }
+        if (world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES) {
+            return Exemption.NODES_WITHOUT_LINEAGES;
+        }
+        if (clashes) {
+            return Exemption.NAME_CLASH;
+        }
+        return broker.isMaster() && !broker.host.equals(world.masterHost) ? Exemption.DEPOSED : null;
+    }
+
+    /** Returns why a broker may lack the latest stored move of a position, or null if it must have that move. */
+    @Nullable
+    Exemption exemption(SimulatedBroker broker, Position position) {
+        Exemption handicap = handicap(broker);
+        if (handicap != null) {
+            return handicap;
+        }
+        boolean lacksClaim = broker.isSlave() || (!broker.duty.merged && whyNotLoaded(broker) != null);
+        if (lacksClaim && world.oracle.resets.mayHold(position)) {
+            return Exemption.RESET_HELD_FOR_MASTER;
+        }
+        Duty duty = broker.duty;
+        Move known = duty.known.get(position);
+        if (known != null && known.id() >= best(duty, position).id()) {
+            return null;
+        }
+        if (duty.waived.containsKey(position)) {
+            return Objects.requireNonNullElse(duty.obstacle, Exemption.UNSENT_RESET);
+        }
+        return duty.merged ? null : hasUnsentReset(broker, position) ? Exemption.UNSENT_RESET : whyNotLoaded(broker);
+    }
+
+    private @Nullable Exemption whyNotLoaded(SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        if (duty.obstacle != null) {
+            return duty.obstacle;
+        }
+        return isInContact(broker) ? duty.delay : Exemption.TIDEMARK_UNREACHABLE;
+    }
+
+    /** Whether a master that serves requests must have loaded Tidemark's offsets. */
+    boolean hasLoaded(SimulatedBroker broker) {
+        return handicap(broker) == null && world.millis > broker.duty.beganMillis && whyNotLoaded(broker) == null;
+    }
+
+    /** Returns the move at or after which a broker must resume. */
+    Move owed(SimulatedBroker broker, Position position) {
+        Exemption exemption = exemption(broker, position);
+        if (handicap(broker) != null || exemption == Exemption.RESET_HELD_FOR_MASTER) {
+            return Move.NONE;
+        }
+        Move known = broker.duty.known.getOrDefault(position, Move.NONE);
+        return exemption == null ? Move.later(known, stored.getOrDefault(position, Move.NONE)) : known;
+    }
+
+    /** Returns the move that a broker would owe without any exemption. */
+    Move best(Duty duty, Position position) {
+        return Move.later(duty.waived.getOrDefault(position, Move.NONE), stored.getOrDefault(position, Move.NONE));
+    }
+
+    private boolean hasUnsentReset(SimulatedBroker broker, Position position) {
+        for (int queueId = 0; queueId < Position.QUEUES; queueId++) {
+            Move move = broker.tables.twin(new Position(position.topic(), position.group(), queueId));
+            if (!storedResets.containsAll(move.resets())
+                    && (move.id() < broker.duty.id || !hasLoaded(broker) || broker.isSlave())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a broker's table and Tidemark's offsets may differ by more than the progress of one of them. */
+    boolean hasForked(SimulatedBroker broker) {
+        return broker.tables.mergedAt < forkedAt
+                || broker.tables.twin.values().stream()
+                        .anyMatch(move -> !storedResets.containsAll(move.resets()) || !broker.store.has(move.passed()));
+    }
+
+    boolean isInContact(SimulatedBroker broker) {
+        return world.millis >= broker.contactMillis && canReach(broker);
+    }
+
+    private boolean canReach(SimulatedBroker broker) {
+        return world.tidemark.isUp() && !broker.host.cutOff && !broker.paused;
+    }
+
+    /** Gives a broker the duty of its new role. */
+    void roleChanged(SimulatedBroker broker, boolean wasSlave) {
+        Duty before = broker.duty;
+        Duty duty = new Duty(world.newId(), world.millis);
+        broker.duty = duty;
+        if (wasSlave) {
+            duty.known.putAll(before.known);
+        }
+        clashes |= broker.host.equals(world.otherHost) && broker.host.jar != Host.Jar.NONE;
+        if (broker.host.jar == Host.Jar.RELEASED || world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES) {
+            olderReleaseUntil = Integer.MAX_VALUE;
+        }
+        duty.obstacle = obstacle(broker);
+        if (!broker.isSlave() && world.setup.replication() != Setup.Replication.CONTROLLER) {
+            holders.forEach((holder, millis) -> {
+                // A master takes the claim from an acting master at once.
+                if (!holder.address.equals(broker.address()) && !(holder.acting && broker.isMaster())) {
+                    duty.claimMillis = Math.max(
+                            duty.claimMillis,
+                            Math.max(millis + CLAIM_EXPIRY_MILLIS, world.millis + CLAIM_WATCH_MILLIS));
+                }
+            });
+            duty.delay = duty.claimMillis > world.millis + CLAIM_WATCH_MILLIS ? Exemption.CLAIM_NOT_EXPIRED : null;
+        }
+        if (broker.host.jar == Host.Jar.RELEASED) {
+            mayRun(broker);
+        }
+        world.oracle.resets.mayReach(broker);
+    }
+
+    private @Nullable Exemption obstacle(SimulatedBroker broker) {
+        if ((broker.tables.era != era && broker.tables.era != Tables.BLANK) || (!published && era > 1)) {
+            return Exemption.UNRELATED_TABLE;
+        }
+        if (!checkpoints.values().stream().allMatch(broker.store::has)) {
+            return Exemption.LOG_LACKS_CHECKPOINT;
+        }
+        if (!checkpointHasMessage && (broker.isSlave() ? broker.store.readable : broker.takeCut()) > 0) {
+            return Exemption.EMPTY_CHECKPOINT;
+        }
+        boolean isEmpty = broker.tables.era == Tables.BLANK && !broker.tables.twinHasOffsets();
+        return broker.tables.relatedAt < declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
+    }
+
+    void moved(SimulatedBroker broker, Position position, Move move) {
+        Duty duty = broker.duty;
+        if (!broker.isSlave()) {
+            duty.known.put(position, move);
+            broker.tables.mergedAt = broker.tables.mergedAt > 0 || hasLoaded(broker) ? broker.tables.mergedAt : -1;
+        }
+        duty.unsent.add(new Duty.Unsent(position, move, world.millis));
+    }
+
+    /** Records that Tidemark must have a move. */
+    void store(Position position, Move move) {
+        if (!world.oracle.resets.mayOverrule(position, move)) {
+            stored.merge(position, move, Move::later);
+            storedResets.addAll(move.resets());
+            checkpointHasMessage |= move.passed() != null;
+            world.oracle.resets.stored(position, move);
+        }
+    }
+
+    /** Records what a broker may do in the slice that begins. */
+    void mayRun(SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        if (!canReach(broker)) {
+            broker.contactMillis = world.millis + RECONNECT_MILLIS;
+        }
+        if (broker.isSlave()) {
+            duty.obstacle = obstacle(broker);
+            return;
+        }
+        duty.forked |= !duty.merged && hasForked(broker);
+        if (!duty.merged && !isInContact(broker)) {
+            duty.delay = Exemption.TIDEMARK_UNREACHABLE;
+            duty.claimMillis = Math.max(duty.claimMillis, broker.contactMillis + CLAIM_EXPIRY_MILLIS);
+        }
+        boolean fenced =
+                whyNotPublishing(broker) == Exemption.DEPOSED && !holders.containsKey(Holder.of(broker)) && published;
+        if (broker.host.jar == Host.Jar.NONE
+                || broker.paused
+                || broker.host.cutOff
+                || !world.tidemark.mayAccept()
+                || fenced) {
+            return;
+        }
+        if (!duty.merged && duty.obstacle == null && obstacle(broker) != null) {
+            duty.obstacle = obstacle(broker);
+            duty.mayHaveWritten = false;
+            world.oracle.resets.mayReach(broker);
+        }
+        if (!duty.mayHaveWritten) {
+            duty.mayHaveWritten = true;
+            waive(broker);
+        }
+        if (!duty.merged) {
+            claimedMillis = world.millis;
+            declinedAt = duty.obstacle != null ? world.newId() : declinedAt;
+            forkedAt = duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : forkedAt;
+        }
+        holders.put(Holder.of(broker), world.millis);
+        mayCheckpoint(broker);
+    }
+
+    private void mayCheckpoint(SimulatedBroker master) {
+        int length = master.store.readable;
+        if (world.replicas.keepUpWith(master) && world.millis - master.duty.steadyMillis > SEND_MILLIS) {
+            length = (int) world.replicas.replicatedEnd(master);
+        }
+        Message last = master.store.lastOf(length);
+        if (last == null) {
+            checkpointHasMessage = false;
+            emptyLogMillis = world.millis;
+        } else {
+            checkpoints.merge(
+                    master.store,
+                    last,
+                    (old, next) -> master.store.has(old) && old.index() < next.index() ? next : old);
+        }
+    }
+
+    /** Gives up the stored moves that a new master may decline and overwrite. */
+    private void waive(SimulatedBroker master) {
+        Duty duty = master.duty;
+        boolean unrelated = duty.obstacle == Exemption.UNRELATED_TABLE || whyNotPublishing(master) != null;
+        for (Position position : List.copyOf(stored.keySet())) {
+            if (unrelated || duty.obstacle != null || master.observes || hasUnsentReset(master, position)) {
+                duty.waived.put(position, stored.remove(position));
+                world.brokers().stream()
+                        .filter(SimulatedBroker::isSlave)
+                        .forEach(slave -> slave.duty.known.remove(position));
+            }
+        }
+
+        if (unrelated) {
+            era++;
+            published = false;
+        }
+    }
+
+    /** Records what a broker must have done in the slice that ends. */
+    void hasRun(SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        if (!broker.isSlave() && Objects.equals(holders.get(Holder.of(broker)), world.millis)) {
+            mayCheckpoint(broker);
+        }
+        if (broker.paused || (broker.isSlave() ? world.replicas.hasMaster() : !world.replicas.keepUpWith(broker))) {
+            duty.steadyMillis = world.millis;
+        }
+        if (whyNotPublishing(broker) != null || !isInContact(broker)) {
+            return;
+        }
+        if (broker.isSlave()) {
+            follow(broker);
+        } else {
+            publish(broker);
+        }
+    }
+
+    /** Whether nothing keeps a master from publishing a move at once. */
+    boolean isHealthy(SimulatedBroker master) {
+        return master.duty.merged
+                && master.duty.inStepMillis == world.millis
+                && handicap(master) == null
+                && isInContact(master)
+                && sendMillis(master) == SEND_MILLIS;
+    }
+
+    /** Returns how long a master may take to publish a move. */
+    private int sendMillis(SimulatedBroker master) {
+        int readable = world.setup.transientPool() ? 2 * SimulatedBroker.TRANSIENT_MILLIS : 0;
+        return SEND_MILLIS + readable + (world.replicas.mayDelay(master) ? SLAVE_WAIT_MILLIS : 0);
+    }
+
+    private void publish(SimulatedBroker master) {
+        Duty duty = master.duty;
+        long sentMillis = world.millis - sendMillis(master);
+        // A master on another log leaves Tidemark alone until it has offsets.
+        if (!duty.merged && duty.obstacle != null && !master.tables.twinHasOffsets()) {
+            duty.claimMillis = Math.max(duty.claimMillis, world.millis);
+        }
+        if (Math.max(duty.claimMillis, master.contactMillis) > sentMillis) {
+            return;
+        }
+        if (!duty.merged) {
+            world.trace(() -> "oracle: " + master.host.name + " must have merged; obstacle=" + duty.obstacle);
+            duty.merged = true;
+            published = true;
+            master.tables.era = era;
+            master.tables.mergedAt = world.newId();
+            master.tables.relatedAt = master.tables.mergedAt;
+            olderReleaseUntil = Math.min(olderReleaseUntil, world.newId());
+            stored.forEach((position, move) -> duty.known.merge(position, move, Move::later));
+            holders.keySet().retainAll(Set.of(Holder.of(master)));
+            checkpoints.clear();
+            mayCheckpoint(master);
+        }
+        duty.inStepMillis = world.millis;
+        checkpointHasMessage |= emptyLogMillis + MARK_MILLIS <= sentMillis;
+        while (!duty.unsent.isEmpty() && duty.unsent.get(0).millis() <= sentMillis) {
+            Duty.Unsent sent = duty.unsent.remove(0);
+            store(sent.position(), sent.move());
+        }
+    }
+
+    private void follow(SimulatedBroker slave) {
+        Duty duty = slave.duty;
+        // Only a message from the claim's holder shows a slave that the end of its log is that holder's.
+        boolean hasHoldersLog = duty.receivedMillis
+                > Math.max(claimedMillis, Math.max(duty.beganMillis, slave.contactMillis)) + MARK_MILLIS;
+        if (world.replicas.hasMaster() || !hasHoldersLog || duty.obstacle != null || slave.observes) {
+            duty.unsent.clear();
+        }
+        long sentMillis = world.millis - SEND_MILLIS;
+        while (!duty.unsent.isEmpty()
+                && Math.max(
+                                duty.unsent.get(0).millis(),
+                                Math.max(duty.steadyMillis, slave.contactMillis) + CLAIM_EXPIRY_MILLIS)
+                        <= sentMillis) {
+            Duty.Unsent sent = duty.unsent.remove(0);
+            if (!duty.unconfirmedRows.contains(sent.position().row())
+                    && !sent.move().rewinds()) {
+                store(sent.position(), sent.move());
+            }
+        }
+        boolean proven = published
+                && checkpointHasMessage
+                && checkpoints.values().stream().allMatch(slave.store::has);
+        if (!proven || duty.beganMillis > sentMillis || world.tidemark.nodes != Setup.Nodes.CURRENT) {
+            return;
+        }
+        SimulatedBroker master = world.masterHost.broker;
+        if (!world.setup.copies()
+                && master != null
+                && master.duty.inStepMillis >= world.millis - World.SLICE_MILLIS
+                && world.millis - duty.beganMillis >= RECONNECT_MILLIS) {
+            slave.tables.era = era;
+            slave.tables.relatedAt = declinedAt;
+            // Without copies, a reset that only this table has ends when its group has moved on under the master.
+            stored.forEach((position, move) -> {
+                if (move.id() > duty.id) {
+                    storedResets.addAll(slave.tables.twin(position).resets());
+                }
+            });
+        }
+        if (duty.obstacle == null) {
+            duty.standbyLogEnd = slave.store.last();
+            stored.forEach((position, move) -> {
+                if (duty.known.getOrDefault(position, Move.NONE).id() != move.id()
+                        && !hasUnsentReset(slave, position)) {
+                    duty.known.put(position, move);
+                }
+            });
+        }
+    }
+
+    /** Records that RocketMQ has changed a slave's log or table, which may void its standby state. */
+    void replicated(SimulatedBroker slave, boolean copied) {
+        Duty duty = slave.duty;
+        if (!slave.store.has(duty.standbyLogEnd)
+                || (copied && (slave.tables.era != era || slave.tables.relatedAt < declinedAt))) {
+            duty.known.clear();
+        } else if (copied) {
+            duty.known.keySet().removeIf(position -> hasUnsentReset(slave, position));
+        }
+    }
+
+    /** Records that a copy from the previous master has replaced a master's rows. */
+    void copiedLate(SimulatedBroker master) {
+        Duty duty = master.duty;
+        duty.known.clear();
+        duty.unsent.clear();
+
+        mergeAgain(duty, Exemption.LATE_COPY, LATE_COPY_MILLIS);
+        world.oracle.resets.doubtAll();
+    }
+
+    private void mergeAgain(Duty duty, Exemption delay, int withinMillis) {
+        duty.merged = false;
+        duty.mayHaveWritten = false;
+        duty.delay = delay;
+        duty.claimMillis = Math.max(duty.claimMillis, world.millis + withinMillis);
+    }
+
+    /** Records that a broker has ended. In full mode, it has published no checkpoint that its own disk lacks. */
+    void ended(SimulatedBroker broker) {
+        Message checkpoint = checkpoints.get(broker.store);
+        if (broker.duty.merged && !broker.observes && !broker.store.has(checkpoint)) {
+            checkpoints.compute(broker.store, (store, lost) -> store.last());
+        }
+    }
+
+    void backedUp() {
+        clashesInBackup = clashes;
+    }
+
+    /** Records that an operator has wiped or restored Tidemark, or has made it forget the broker. */
+    void dataReplaced(boolean fromBackup) {
+        stored.clear();
+        era++;
+        published = false;
+        clashes = world.otherHost.broker != null || (fromBackup && clashesInBackup);
+        holders.put(new Holder("unknown", false), world.millis);
+        world.oracle.resets.doubtAll();
+        for (SimulatedBroker broker : world.brokers()) {
+            broker.duty.obstacle = Exemption.UNRELATED_TABLE;
+            broker.duty.unreported = null;
+            broker.duty.waived.clear();
+            broker.duty.known.values().removeIf(move -> broker.isSlave() || move.id() < broker.duty.id);
+            broker.contactMillis = world.millis + RECONNECT_MILLIS;
+            if (!broker.isSlave()) {
+                mergeAgain(broker.duty, Exemption.UNRELATED_TABLE, RECONNECT_MILLIS);
+            }
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package io.tidemark.broker.simulation;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/** The result of playing a range of seeds, on all processors. */
+final class SeedRun {
+    static final int PROTECTED_PERCENT_MIN = 80;
+
+    final Coverage coverage = new Coverage();
+
+    /** The failing seeds in ascending order, by the kind of their first violation. */
+    final Map<Violation.Kind, List<Long>> failures = new EnumMap<>(Violation.Kind.class);
+
+    private long seeds;
+
+    /** Plays the seeds that the properties {@code tidemark.test.seed}, or {@code firstSeed} and {@code seeds}, select. */
+    static SeedRun ofProperties() {
+        Long only = Long.getLong("tidemark.test.seed");
+        long first = only != null ? only : Long.getLong("tidemark.test.firstSeed", 0);
+        long count = only != null ? 1 : Long.getLong("tidemark.test.seeds", 1_000);
+        return LongStream.range(first, first + count).parallel().collect(SeedRun::new, SeedRun::play, SeedRun::add);
+    }
+
+    /** Prints the result of {@link #ofProperties}, and exits with code 1 unless it passes. */
+    public static void main(String[] arguments) {
+        SeedRun run = ofProperties();
+        System.out.print(run.examples() + run);
+        System.exit(run.failures.isEmpty() && run.coversEnough() ? 0 : 1);
+    }
+
+    private void play(long seed) {
+        Script script = Script.of(seed, Setup.Bug.NONE);
+        Simulation simulation = new Simulation(script.setup(), null);
+        try {
+            script.violation(simulation)
+                    .ifPresent(violation -> failing(violation.kind).add(seed));
+        } catch (RuntimeException e) {
+            throw new IllegalStateException("-Dtidemark.test.seed=" + seed + " throws", e);
+        }
+        coverage.add(simulation.world.oracle.coverage);
+        seeds++;
+    }
+
+    private List<Long> failing(Violation.Kind kind) {
+        return failures.computeIfAbsent(kind, key -> new ArrayList<>());
+    }
+
+    private void add(SeedRun later) {
+        seeds += later.seeds;
+        coverage.add(later.coverage);
+        later.failures.forEach((kind, failed) -> failing(kind).addAll(failed));
+    }
+
+    /** Whether the oracle has required protection often enough. The share of a few seeds means nothing. */
+    boolean coversEnough() {
+        return seeds < 100 || coverage.protectedPercent() >= PROTECTED_PERCENT_MIN;
+    }
+
+    /** Returns a minimal trace of the first failure of each kind. */
+    String examples() {
+        return failures.values().stream()
+                .map(failed -> "-Dtidemark.test.seed=%d fails with these events:%n%s%n%n"
+                        .formatted(
+                                failed.get(0),
+                                Script.of(failed.get(0), Setup.Bug.NONE)
+                                        .minimize()
+                                        .describe()))
+                .collect(Collectors.joining());
+    }
+
+    @Override
+    public String toString() {
+        StringBuilder text = new StringBuilder(coverage.toString());
+        failures.forEach((kind, failed) -> text.append("%s: %d seeds %s%n".formatted(kind, failed.size(), failed)));
+        int failed = failures.values().stream().mapToInt(List::size).sum();
+        return text.append("%d of %d seeds failed%n".formatted(failed, seeds)).toString();
+    }
+}

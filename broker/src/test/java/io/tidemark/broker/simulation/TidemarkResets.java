@@ -1,0 +1,208 @@
+package io.tidemark.broker.simulation;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The resets and deletes that an operator has made in Tidemark. Once a reset has had time to arrive, the next consumer must start
+ * at the operator's offset. Before that it may, and after the group has moved on it must not.
+ */
+final class TidemarkResets {
+    private static final int ARRIVAL_MILLIS = 500;
+
+    private static final class Reset {
+        final Position position;
+        final Move move;
+        final long millis;
+        final Host master;
+
+        /** The lowest offset to which a master may have lowered the reset, because its queue ended there. */
+        long lowest;
+
+        boolean inDoubt;
+
+        /** Whether the position has moved at a broker since. */
+        boolean overtaken;
+
+        /** Whether a consumer has started at the offset, or the group has moved on. */
+        boolean answered;
+
+        /** Whether Tidemark has a move that a master made after the reset had arrived. */
+        boolean released;
+
+        Reset(Position position, Move move, long millis, Host master) {
+            this.master = master;
+            this.position = position;
+            this.move = move;
+            this.millis = millis;
+            this.lowest = move.offsetOrZero();
+        }
+
+        boolean explains(Start start) {
+            Long offset = start.offset();
+            return move.offset() == null
+                    ? offset == null
+                    : offset != null
+                            && offset <= move.offsetOrZero()
+                            && offset >= Math.min(lowest, start.queue().size());
+        }
+
+        @Override
+        public String toString() {
+            return (move.offset() == null ? "the delete" : "the reset to " + move.offset()) + " from " + millis + " ms";
+        }
+    }
+
+    private final World world;
+
+    /** Newest first. */
+    private final List<Reset> resets = new ArrayList<>();
+
+    TidemarkResets(World world) {
+        this.world = world;
+    }
+
+    private List<Reset> of(Position position) {
+        return resets.stream().filter(reset -> reset.position.equals(position)).toList();
+    }
+
+    boolean isEmpty() {
+        return resets.isEmpty();
+    }
+
+    /** @param offset null for a delete */
+    void add(Position position, @Nullable Long offset) {
+        doubt(position);
+        Store store = world.masterHost.store;
+        Reset reset = new Reset(
+                position,
+                Move.NONE.then(world.newId(), Move.Kind.RESET, offset, store, position),
+                world.millis,
+                world.masterHost);
+        reset.inDoubt = !world.oracle.protection.isPublished();
+        resets.add(0, reset);
+        world.brokers().forEach(this::mayReach);
+    }
+
+    /** Records that a broker may receive the resets from now on. */
+    void mayReach(SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        boolean unproven = duty.obstacle != null && !duty.merged;
+        for (Reset reset : resets) {
+            reset.lowest = unproven
+                    ? 0
+                    : Math.min(reset.lowest, broker.store.queue(reset.position).size());
+            reset.inDoubt |= !broker.isSlave() && (unproven || world.oracle.protection.handicap(broker) != null);
+        }
+    }
+
+    void doubt(Position position) {
+        of(position).forEach(reset -> reset.inDoubt = true);
+    }
+
+    void doubtAll() {
+        resets.forEach(reset -> reset.inDoubt = true);
+    }
+
+    /** Whether Tidemark may still hold the position for a reset. */
+    boolean mayHold(Position position) {
+        return of(position).stream().anyMatch(reset -> !reset.released);
+    }
+
+    /** Whether a move was made before the broker had one of the resets, so that Tidemark may ignore it. */
+    boolean mayOverrule(Position position, Move move) {
+        return of(position).stream()
+                .anyMatch(reset -> !reset.released && !move.resets().contains(reset.move.id()));
+    }
+
+    /** Whether a delete that no consumer has met yet comes after a move. */
+    boolean deletes(Position position, Move move) {
+        return of(position).stream()
+                .anyMatch(reset -> reset.move.offset() == null
+                        && !reset.answered
+                        && !move.resets().contains(reset.move.id()));
+    }
+
+    void stored(Position position, Move move) {
+        of(position).forEach(reset -> reset.released |= move.resets().contains(reset.move.id()));
+    }
+
+    private boolean hasArrived(Reset reset, SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        return !broker.isSlave()
+                && (duty.inStepMillis >= reset.millis + ARRIVAL_MILLIS
+                        || (reset.move.id() < duty.id && world.oracle.protection.hasLoaded(broker)));
+    }
+
+    /**
+     * Returns whether a consumer starts at a reset that it may follow. The twin then follows the operator's reset too.
+     *
+     * @throws Violation if the consumer misses a reset that it must follow
+     */
+    boolean isFollowed(Start start, Move owed) {
+        SimulatedBroker broker = start.broker();
+        for (Reset reset : of(start.position())) {
+            int id = reset.move.id();
+            if (start.twinMove().resets().contains(id) || owed.resets().contains(id)) {
+                continue;
+            }
+            if (reset.explains(start)) {
+                follow(reset, start);
+                return true;
+            }
+            if (reset.answered) {
+                continue;
+            }
+            // As on stock, a delete does not outlast a later commit or a failover.
+            reset.inDoubt |= reset.move.offset() == null && (reset.overtaken || !reset.master.equals(broker.host));
+            if (!reset.inDoubt && hasArrived(reset, broker)) {
+                throw start.violation(Violation.Kind.RESET_NOT_FOLLOWED, "misses " + reset);
+            }
+            world.oracle.exempt(reset.inDoubt ? Exemption.RESET_IN_DOUBT : Exemption.RESET_IN_TRANSIT);
+        }
+        return false;
+    }
+
+    private void follow(Reset reset, Start start) {
+        world.trace(() -> "follows " + reset);
+        SimulatedBroker broker = start.broker();
+        Long lowest = reset.move.offset() == null
+                ? null
+                : (Long) Math.min(reset.lowest, start.queue().size());
+        // Before the reset has arrived, the consumer may be at its offset by chance.
+        boolean certain = !reset.answered && !reset.inDoubt && hasArrived(reset, broker);
+        Move move = world.oracle.move(broker.tables, broker.store, start.position(), Move.Kind.RESET, lowest);
+        world.oracle.stock.reset(
+                broker.store,
+                start.position(),
+                move.id(),
+                certain ? lowest : null,
+                certain ? reset.move.offset() : null);
+        reset.answered = true;
+    }
+
+    /** Records that a consumer or an operator is about to move a position. The resets that come before that are over. */
+    void movedOn(SimulatedBroker broker, Position position, @Nullable Long offset) {
+        boolean withoutPlugin = broker.isMaster()
+                && broker.host.jar == Host.Jar.NONE
+                && !Objects.equals(offset, Tables.get(broker.tables.own, position));
+        for (Reset reset : of(position)) {
+            if (hasArrived(reset, broker) || withoutPlugin) {
+                reset.answered = true;
+                broker.tables.twin.put(position, broker.tables.twin(position).after(List.of(reset.move.id())));
+            }
+            reset.overtaken = true;
+        }
+    }
+
+    /** Names the reset at which a consumer has wrongly started, if there is one. */
+    Violation explain(Start start, Violation violation) {
+        return of(start.position()).stream()
+                .filter(reset -> Objects.equals(reset.move.offset(), start.offset()))
+                .findFirst()
+                .map(reset -> new Violation(Violation.Kind.STALE_RESET, reset + " was over. " + violation.getMessage()))
+                .orElse(violation);
+    }
+}
