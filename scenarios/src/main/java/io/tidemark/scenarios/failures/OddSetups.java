@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Names, releases and settings that the plug-in cannot use. The broker must work as a stock broker does. */
+/** Names, releases and settings that the plug-in does not expect. The broker must work at least as well as a stock broker. */
 final class OddSetups {
 
     private OddSetups() {}
@@ -61,17 +61,18 @@ final class OddSetups {
     private static Received blankInName(Trial trial) throws Exception {
         Broker broker = trial.side().broker("broker", V4_9, JavaRuntime.find(8));
         broker.set("brokerName", broker.name() + " ");
-        return declined(trial, broker, "brokerName");
+        trial.begin(broker, MESSAGES, LATE);
+        checkCommit(trial, broker, trial.side().group());
+        broker.kill();
+        broker.start();
+        return trial.finish(broker);
     }
 
     private static Received tooOld(Trial trial) throws Exception {
         Broker broker = trial.side().broker("broker", V4_5, JavaRuntime.find(8));
         // This release spells the setting differently.
         broker.set("mapedFileSizeCommitLog", 16 << 20);
-        return declined(trial, broker, V4_5.version());
-    }
 
-    private static Received declined(Trial trial, Broker broker, String cause) throws Exception {
         broker.launch();
         broker.awaitStarted();
         trial.side().createTopicAndGroup(broker);
@@ -79,11 +80,13 @@ final class OddSetups {
         trial.group().consumeUpTo(broker, LATE);
         checkCommit(trial, broker, trial.side().group());
         Received received = trial.group().drain(broker);
-        trial.check("the plug-in declines at the start, and its warning names " + cause, () -> {
+        trial.check("the plug-in declines at the start, and its warning names the release", () -> {
             requireEqual("it has attached", hasLogged(broker, "tidemark: attached"), false);
             requireEqual("a method is missing", hasLogged(broker, "NoSuchMethodError"), false);
             requireEqual(
-                    "it has warned", hasLogged(broker, "(WARN|ERROR).* tidemark: .*" + Pattern.quote(cause)), true);
+                    "it has warned",
+                    hasLogged(broker, "(WARN|ERROR).* tidemark: .*" + Pattern.quote(V4_5.version())),
+                    true);
         });
         return received;
     }
