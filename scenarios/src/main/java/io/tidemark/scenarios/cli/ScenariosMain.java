@@ -29,6 +29,7 @@ public final class ScenariosMain {
         return new CommandLine(new ScenariosMain())
                 .addSubcommand(new ListCommand(out))
                 .addSubcommand(new RunCommand(out))
+                .addSubcommand(new ChaosCommand(out))
                 .addSubcommand(new DemoCommand(out))
                 .addSubcommand(new PlaygroundCommand(out))
                 .addSubcommand(new DuplicatesCommand(out))

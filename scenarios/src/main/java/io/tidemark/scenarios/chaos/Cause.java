@@ -1,0 +1,20 @@
+package io.tidemark.scenarios.chaos;
+
+import io.tidemark.scenarios.rocketmq.PluginWarning;
+import java.util.Set;
+
+/** A condition that the harness has brought about, with the warnings that are true under it. None allows a repeat. */
+enum Cause {
+    /** A broker served consumers from a log that lacked the tail of another member's. */
+    LOST_TAIL,
+    /** A broker took over while Tidemark had no leader. */
+    NO_TIDEMARK_LEADER;
+
+    boolean explains(PluginWarning warning) {
+        Set<String> kinds = switch (this) {
+            case LOST_TAIL -> Set.of("short-log");
+            case NO_TIDEMARK_LEADER -> Set.of(PluginWarning.TIMED_OUT_LOAD, "late-load");
+        };
+        return kinds.contains(warning.kind());
+    }
+}

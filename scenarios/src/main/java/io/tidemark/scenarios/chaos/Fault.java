@@ -1,0 +1,28 @@
+package io.tidemark.scenarios.chaos;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * One step of a plan.
+ *
+ * @param lead the time before the fault, which varies its phase in RocketMQ's cycles
+ * @param length how long a pause, partition or idle period lasts, unless an election ends it
+ * @param target selects the slave or node; not negative
+ * @param quiet whether the producer stops for the fault, as at night
+ */
+record Fault(FaultKind kind, Duration lead, Duration length, int target, boolean quiet) {
+
+    <T> T targetAmong(List<T> candidates) {
+        return candidates.get(target % candidates.size());
+    }
+
+    void awaitEnd() throws InterruptedException {
+        Thread.sleep(length.toMillis());
+    }
+
+    @Override
+    public String toString() {
+        return kind + (quiet && kind != FaultKind.IDLE ? " without messages" : "");
+    }
+}

@@ -1,0 +1,45 @@
+package io.tidemark.scenarios.chaos;
+
+import java.util.Locale;
+
+/** The faults of a chaos run. A DLedger leader counts as master, and its followers as slaves. */
+public enum FaultKind {
+    KILL_MASTER,
+    /** One node is paused as the master is killed, as when their common host fails. */
+    KILL_MASTER_AND_NODE,
+    /** All nodes are killed together with the master. */
+    KILL_MASTER_AND_TIDEMARK,
+    POWER_CUT_MASTER,
+    /** An elected master wakes just after the election of its successor. */
+    PAUSE_MASTER,
+    /**
+     * An elected master loses its controller or its peers, and is deposed while it runs. A fixed master loses its slave
+     * and Tidemark, and is then killed.
+     */
+    PARTITION_MASTER,
+    /** An operator moves the master role. */
+    ELECTION,
+    /** An operator moves the master role, and then moves it back. */
+    FAIL_BACK,
+    /** A rolling restart with SIGTERM, slaves first. */
+    RESTART_BROKERS,
+    KILL_SLAVE,
+    POWER_CUT_SLAVE,
+    PAUSE_SLAVE,
+    /** One broker cannot reach any node. */
+    PARTITION_TIDEMARK,
+    KILL_NODE,
+    PAUSE_NODE,
+    /** No broker can reach one node. */
+    PARTITION_NODE,
+    NODE_ELECTION,
+    /** A rolling restart with SIGTERM. */
+    RESTART_NODES,
+    /** No message is sent. */
+    IDLE;
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,150 @@
+package io.tidemark.scenarios.chaos;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.Signals;
+import io.tidemark.scenarios.fault.Link;
+import io.tidemark.scenarios.rocketmq.Broker;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Injects faults into the current master, and undoes them. Each method returns the causes for warnings that it gave. */
+record MasterFaults(Site site, Clients clients, Broker master) {
+
+    Set<Cause> kill() throws IOException, InterruptedException {
+        clients.leave(master);
+        master.kill();
+        bringBack(failOver());
+        return Set.of();
+    }
+
+    Set<Cause> killWith(ClusterNode node) throws IOException, InterruptedException {
+        boolean leads = site.nodes().awaitLeader().equals(node);
+        clients.leave(master);
+        node.pause();
+        master.kill();
+        bringBack(failOver());
+        node.resume();
+        return leads ? Set.of(Cause.NO_TIDEMARK_LEADER) : Set.of();
+    }
+
+    Set<Cause> killWithTidemark() throws IOException, InterruptedException {
+        clients.leave(master);
+        site.nodes().killAll();
+        master.kill();
+        Broker successor = failOver();
+        clients.consume(successor);
+        site.nodes().start();
+        bringBack(successor);
+        return Set.of(Cause.NO_TIDEMARK_LEADER);
+    }
+
+    Set<Cause> cutPower() throws IOException, InterruptedException {
+        clients.leave(master);
+        long lostBytes = site.cutPower(master);
+        Broker successor = failOver();
+        if (site.elects() || lostBytes == 0) {
+            bringBack(successor);
+            return Set.of();
+        }
+        consumeOnSlave(successor);
+        // RocketMQ never truncates a fixed slave, so an operator must replace a log that is ahead of the master's.
+        successor.kill();
+        Path log = successor.store().resolve("commitlog");
+        ClusterNode.deleteTree(log);
+        ClusterNode.copyTree(master.store().resolve("commitlog"), log);
+        restartFixedMaster();
+        return Set.of(Cause.LOST_TAIL);
+    }
+
+    Set<Cause> pause(Fault fault) throws IOException, InterruptedException {
+        clients.leave(master);
+        Signals.send("STOP", master.process().process());
+        Broker successor = master;
+        if (site.elects()) {
+            successor = site.awaitElected(site.others(master));
+        } else {
+            fault.awaitEnd();
+        }
+        Signals.send("CONT", master.process().process());
+        clients.query(successor);
+        return Set.of();
+    }
+
+    Set<Cause> partition(Fault fault) throws IOException, InterruptedException {
+        List<Link> links = new ArrayList<>(site.network().toReplicaSet(master));
+        clients.leave(master);
+        if (site.elects()) {
+            links.forEach(Link::cut);
+            failOver();
+            links.forEach(Link::reset);
+        } else {
+            links.addAll(site.network().toTidemark(master));
+            links.forEach(Link::cut);
+            fault.awaitEnd();
+            master.kill();
+            links.forEach(Link::reset);
+            bringBack(failOver());
+        }
+        return Set.of();
+    }
+
+    Set<Cause> elect(Broker successor) throws IOException, InterruptedException {
+        handOver(master, successor);
+        return Set.of();
+    }
+
+    Set<Cause> failBack(Broker successor) throws IOException, InterruptedException {
+        handOver(handOver(master, successor), master);
+        return Set.of();
+    }
+
+    Set<Cause> restartAfterSlaves() throws IOException, InterruptedException {
+        for (Broker slave : site.others(master)) {
+            slave.stop();
+            site.launchBrokers();
+            site.awaitHealthy();
+        }
+        clients.leave(master);
+        master.stop();
+        bringBack(failOver());
+        return Set.of();
+    }
+
+    private Broker handOver(Broker from, Broker to) throws IOException, InterruptedException {
+        clients.leave(from);
+        Broker elected = site.elect(from, to);
+        clients.query(elected);
+        return elected;
+    }
+
+    /** Returns the broker that serves consumers in the master's place, after querying it as early as a client could. */
+    private Broker failOver() {
+        List<Broker> others = site.others(master);
+        Broker successor = site.elects() ? site.awaitElected(others) : others.get(0);
+        clients.query(successor);
+        return successor;
+    }
+
+    private void bringBack(Broker successor) throws IOException, InterruptedException {
+        if (site.elects()) {
+            site.launchBrokers();
+            clients.consume(successor);
+        } else {
+            consumeOnSlave(successor);
+            restartFixedMaster();
+        }
+    }
+
+    private void consumeOnSlave(Broker slave) throws IOException, InterruptedException {
+        clients.consume(slave);
+        clients.leave(slave);
+    }
+
+    private void restartFixedMaster() throws IOException {
+        site.launchBrokers();
+        clients.query(site.awaitElected(List.of(master)));
+    }
+}

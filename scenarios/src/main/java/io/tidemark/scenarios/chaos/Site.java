@@ -1,0 +1,197 @@
+package io.tidemark.scenarios.chaos;
+
+import static java.util.Objects.requireNonNull;
+import static org.awaitility.Awaitility.await;
+
+import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.failover.cluster.LocalCluster;
+import io.tidemark.scenarios.fault.PowerSupply;
+import io.tidemark.scenarios.replicated.ReplicaSet;
+import io.tidemark.scenarios.replicated.Replication;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.rocketmq.Distribution;
+import io.tidemark.scenarios.rocketmq.PluginWarning;
+import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.rocketmq.client.exception.MQClientException;
+
+/** The servers of a chaos run: a replica set with RocketMQ's default intervals, and three nodes. Owned by one thread. */
+final class Site {
+
+    private static final int NODES = 3;
+
+    private final Side side;
+    private final Setup setup;
+    private final List<Broker> members;
+    private final Network network;
+    private final Elections elections;
+    private final ReplicaSet replicas;
+    private final Map<Broker, PowerSupply> power = new HashMap<>();
+    private final Map<Broker, Integer> warningsTaken = new HashMap<>();
+
+    /** Starts all servers, and waits for a master. */
+    Site(Stage stage, Setup setup) throws IOException {
+        this.setup = setup;
+        Replication replication = setup.topology().replication(setup.release());
+        stage.start(NODES, setup.release(), replication.nameServerSettings());
+        side = stage.side(BrokerKind.PLUGIN);
+        side.use(setup.workload());
+        members = replication.installMembers(side);
+        network = new Network(side, replication, members);
+        for (Broker member : members) {
+            // Without the timer wheel, the thread of each revive queue logs a warning every second.
+            member.set("reviveQueueNum", 1);
+            setup.brokerSettings().forEach(member::set);
+            if (setup.topology().supports(FaultKind.POWER_CUT_MASTER)) {
+                power.put(member, new PowerSupply(member));
+            }
+        }
+        elections = new Elections(stage.remoting(), replication, network, members);
+        replicas = new ReplicaSet(side, replication, members);
+        if (!elects()) {
+            // Not before the first start, which waits for a slave that connects by itself.
+            network.relaySlave(members.get(0), members.get(1));
+            members.get(1).kill();
+            launchBrokers();
+        }
+    }
+
+    boolean elects() {
+        return setup.topology().elects();
+    }
+
+    List<Broker> members() {
+        return members;
+    }
+
+    List<Broker> others(Broker member) {
+        return replicas.others(member);
+    }
+
+    LocalCluster nodes() {
+        return side.stage().tidemark().cluster();
+    }
+
+    Network network() {
+        return network;
+    }
+
+    /** Creates the topic, the consumer's group and further groups on all members. */
+    Traffic traffic(List<String> groups) throws IOException, MQClientException {
+        Broker master = awaitHealthy();
+        if (setup.release() != Distribution.V4_9) {
+            for (String group : groups) {
+                replicas.createGroup(group);
+            }
+            return replicas.traffic(master);
+        }
+        // A slave of version 4 rejects these changes, and copies them instead.
+        for (String group : groups) {
+            master.admin().createGroup(group);
+        }
+        Traffic traffic = side.traffic(master);
+        replicas.awaitTopicCopied(master);
+        return traffic;
+    }
+
+    /** Returns as soon as clients can find one of the candidates as master, whatever the state of its plug-in. */
+    Broker awaitElected(List<Broker> candidates) {
+        return replicas.awaitElected(candidates);
+    }
+
+    /** Moves the master role, and returns the new master. */
+    Broker elect(Broker master, Broker successor) throws IOException {
+        awaitEligible(master);
+        elections.request(master, successor);
+        return awaitElected(others(master));
+    }
+
+    /** Ends a broker, and returns the number of unflushed bytes that its log has lost. */
+    long cutPower(Broker broker) throws IOException {
+        return requireNonNull(power.get(broker)).cut();
+    }
+
+    /** Starts the brokers that are down, without waiting for them. */
+    void launchBrokers() throws IOException {
+        for (Broker member : members) {
+            if (!member.isRunning()) {
+                if (setup.topology() == Topology.DLEDGER) {
+                    // The crash recovery of 5.3.3 truncates DLedger's queues too far, and shifts all later offsets.
+                    // Without this file the normal recovery runs, which is enough after SIGKILL.
+                    Files.deleteIfExists(member.store().resolve("abort"));
+                }
+                member.launch();
+            }
+        }
+    }
+
+    /** Waits until the running members can deliver all messages that this broker can deliver now. */
+    void awaitLogOf(Broker broker) throws IOException {
+        Map<Integer, Long> ends = ends(broker);
+        for (Broker other : others(broker)) {
+            if (other.isRunning()) {
+                other.process()
+                        .await(
+                                other + " has the queues up to " + ends,
+                                () -> ends(other).entrySet().stream()
+                                        .allMatch(end -> end.getValue() >= ends.getOrDefault(end.getKey(), 0L)));
+            }
+        }
+    }
+
+    /** Waits until all brokers run, the master is attached, and each slave could take over. Returns the master. */
+    Broker awaitHealthy() throws IOException {
+        members.forEach(Broker::awaitStarted);
+        if (!elects() && setup.release() != Distribution.V4_9) {
+            network.connectSlave(members.get(0), members.get(1));
+        }
+        // The name server may still list a deposed master.
+        Broker master = await("the master is ATTACHED, and each other member is SLAVE")
+                .atMost(ClusterNode.PATIENCE)
+                .ignoreExceptions()
+                .until(this::attachedMaster, Optional::isPresent)
+                .orElseThrow();
+        replicas.awaitReplicated(master);
+        awaitEligible(master);
+        return master;
+    }
+
+    /** Returns the warnings that the brokers have logged since the last call. */
+    List<PluginWarning> takeWarnings() throws IOException {
+        List<PluginWarning> warnings = new ArrayList<>();
+        for (Broker member : members) {
+            List<PluginWarning> all = member.pluginWarnings();
+            warnings.addAll(all.subList(warningsTaken.getOrDefault(member, 0), all.size()));
+            warningsTaken.put(member, all.size());
+        }
+        return warnings;
+    }
+
+    private Optional<Broker> attachedMaster() throws IOException {
+        Broker master = awaitElected(members);
+        for (Broker member : members) {
+            String expected = member.equals(master) ? "ATTACHED" : "SLAVE";
+            if (!expected.equals(member.admin().runtimeInfo().get("tidemarkState"))) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(master);
+    }
+
+    private void awaitEligible(Broker master) {
+        master.process().await("the controller has all members in sync", elections::allAreEligible);
+    }
+
+    private Map<Integer, Long> ends(Broker broker) throws IOException {
+        return broker.admin().ends(side.topic(), Traffic.QUEUES);
+    }
+}
