@@ -1,9 +1,6 @@
 package io.tidemark.broker.host;
 
 import io.tidemark.broker.sync.MessageLog;
-import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -47,7 +44,7 @@ final class RocketMqLog implements MessageLog {
     /** The replication to slaves; null with DLedger. */
     private final @Nullable Object replication;
 
-    private final ReflectiveAccess.@Nullable Call epochEntries;
+    private final boolean hasEpochs;
     private final ReflectiveAccess.@Nullable Call wakeReplication;
     private final AtomicInteger slaves;
     private final AtomicLong slavePosition;
@@ -67,7 +64,7 @@ final class RocketMqLog implements MessageLog {
         store = (DefaultMessageStore) outermost;
         files = (MappedFileQueue) ReflectiveAccess.field(store.getCommitLog(), "mappedFileQueue");
         replication = ReflectiveAccess.getIfPresent(store, "getHaService");
-        epochEntries = replication == null ? null : ReflectiveAccess.optionalMethod(replication, "getEpochEntries");
+        hasEpochs = replication != null && ReflectiveAccess.optionalMethod(replication, "getEpochEntries") != null;
         wakeReplication = replication == null
                 ? null
                 : ReflectiveAccess.method(ReflectiveAccess.get(replication, "getWaitNotifyObject"), "wakeupAll");
@@ -90,18 +87,6 @@ final class RocketMqLog implements MessageLog {
         return config.isEnableDLegerCommitLog()
                 ? ReflectiveAccess.get(ReflectiveAccess.get(store.getCommitLog(), "getdLedgerServer"), "getMemberState")
                 : null;
-    }
-
-    /** Returns the log position at which each master epoch began. Empty unless the broker runs in controller mode. */
-    NavigableMap<Long, Long> epochs() {
-        NavigableMap<Long, Long> starts = new TreeMap<>();
-        if (epochEntries != null) {
-            for (Object entry : (List<?>) epochEntries.get()) {
-                starts.put(((Number) ReflectiveAccess.get(entry, "getEpoch")).longValue(), (Long)
-                        ReflectiveAccess.get(entry, "getStartOffset"));
-            }
-        }
-        return starts;
     }
 
     @Override
@@ -131,7 +116,7 @@ final class RocketMqLog implements MessageLog {
             return end();
         }
         // In controller mode with allAckInSyncStateSet, the confirmed position is what every electable slave has.
-        return Math.min(slavePosition.get(), epochEntries == null ? end() : Math.max(0, store.getConfirmOffset()));
+        return Math.min(slavePosition.get(), hasEpochs ? Math.max(0, store.getConfirmOffset()) : end());
     }
 
     /** An asynchronous master sends only every 100 ms. A slave would then have a whole round more than Tidemark's offsets cover. */

@@ -3,6 +3,7 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,5 +49,32 @@ class LineageTest {
     void clusterNamesBecomePrintableAndShort() {
         assertThat(Lineage.clusterName("a b\u4e1c")).isEqualTo("a%20b%4e1c");
         assertThat(Lineage.clusterName("x".repeat(5_000))).hasSize(127);
+    }
+
+    @Test
+    void stampsAreWrittenAsRuns() {
+        Lineage lineage = Lineage.parse(TEXT + " stamps=0:a,3:0,v:b,");
+
+        assertThat(IntStream.of(0, 2, 3, 30, 31).mapToLong(lineage.stamps::of)).containsExactly(10L, 10L, 0L, 0L, 11L);
+        assertThat(lineage.format()).isEqualTo(TEXT + " stamps=0:a,3:0,v:b,");
+    }
+
+    @Test
+    void stampsThatDoNotFitAreLeftOutAsAWhole() {
+        StringBuilder text = new StringBuilder(TEXT + " delay=");
+        IntStream.rangeClosed(1, 100).forEach(level -> text.append(Integer.toString(level, 36) + ":zzzzzzzzzz,"));
+
+        assertThat(Lineage.parse(text + " stamps=0:aaaaaa,1:b,").format()).doesNotContain("stamps");
+    }
+
+    @Test
+    void theBucketOfARowIsPartOfTheFormat() {
+        assertThat(Stream.of("orders@billing", "orders@audit").map(Stamps::bucket))
+                .containsExactly(11, 10);
+    }
+
+    @Test
+    void blanksAfterAStoredClusterNameAreIgnored() {
+        assertThat(Lineage.parse(TEXT.replace("east", "east%20%20")).cluster).isEqualTo("east");
     }
 }
