@@ -99,5 +99,57 @@
                 </dependency>
             </dependencies>
         </profile>
+        <!-- Mutation tests of the classes that decide which offset a broker uses; see HACKING.md. -->
+        <profile>
+            <id>mutations</id>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.pitest</groupId>
+                        <artifactId>pitest-maven</artifactId>
+                        <version>${pitest-maven.version}</version>
+                        <dependencies>
+                            <dependency>
+                                <groupId>org.pitest</groupId>
+                                <artifactId>pitest-junit5-plugin</artifactId>
+                                <version>${pitest-junit5-plugin.version}</version>
+                            </dependency>
+                        </dependencies>
+                        <configuration>
+                            <targetClasses>
+                                <param>io.tidemark.broker.sync.decision.*</param>
+                                <param>io.tidemark.broker.sync.master.ClaimAcquirer</param>
+                                <param>io.tidemark.broker.sync.master.Merge</param>
+                                <param>io.tidemark.broker.sync.master.Preload</param>
+                                <param>io.tidemark.broker.sync.term.Standby</param>
+                            </targetClasses>
+                            <targetTests>
+                                <param>io.tidemark.broker.sync.*</param>
+                                <param>io.tidemark.broker.simulation.*</param>
+                            </targetTests>
+                            <!-- These take seconds for each mutant. -->
+                            <excludedTestClasses>
+                                <param>*.ReplicatorTest</param>
+                                <param>*.SimulationTest</param>
+                            </excludedTestClasses>
+                            <jvmArgs>
+                                <arg>-XX:TieredStopAtLevel=1</arg>
+                                <arg>-XX:+UseSerialGC</arg>
+                            </jvmArgs>
+                            <outputFormats>HTML,CSV</outputFormats>
+                            <mutationThreshold>90</mutationThreshold>
+                        </configuration>
+                        <executions>
+                            <execution>
+                                <phase>test-compile</phase>
+                                <goals>
+                                    <goal>mutationCoverage</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
     </profiles>
 </project>
