@@ -125,9 +125,7 @@ final class SlaveReads {
     }
 
     private void readSlave() throws IOException, InterruptedException {
-        trial.group().consumeUpTo(slave, LATE);
-        // Clients do not commit with their pulls from a slave.
-        trial.group().commit(slave, LATE);
+        trial.group().consumeOnSlave(slave, LATE);
         trial.check("the commits on the slave reach Tidemark", () -> trial.awaitInTidemark(slave, LATE));
     }
 

@@ -75,7 +75,9 @@ public final class ElectedPair {
 
     /** As {@link #begin}, without the slave. */
     public void beginAlone(long consumed) throws IOException {
-        trial.begin(first, Trial.MESSAGES, consumed);
+        first.start();
+        first.process().await(first + " is master", () -> isMaster(first));
+        trial.fill(first, Trial.MESSAGES, consumed);
         first.admin().advertiseReplicationPort(replication.port());
     }
 
@@ -151,7 +153,11 @@ public final class ElectedPair {
 
     /** Returns whether the name server lists the slave as master. */
     public boolean isSlavePromoted() throws IOException {
-        return stage.nameServer().masterAddress(first.name()).equals(slave().address());
+        return isMaster(slave());
+    }
+
+    private boolean isMaster(Broker broker) throws IOException {
+        return stage.nameServer().masterAddress(broker.name()).equals(broker.address());
     }
 
     /** Waits until the slave is master, and returns it. */

@@ -95,10 +95,15 @@ public final class RawGroup {
 
     /** Consumes each queue up to an offset. Commits with a pull, which never waits for Tidemark. */
     public void consumeUpTo(Broker broker, long end) throws IOException {
-        consume(broker, end, queueId -> {
-            Optional<Long> committed = broker.admin().queryOffset(topic, name, queueId);
-            return OptionalLong.of(committed.isPresent() ? committed.get() : queueEnd(broker, queueId));
-        });
+        consume(broker, end, queueId -> OptionalLong.of(start(broker, queueId)));
+    }
+
+    /** Consumes each queue up to an offset, and then commits with request 15. Clients do not commit with pulls from a slave. */
+    public void consumeOnSlave(Broker slave, long end) throws IOException {
+        for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
+            read(slave, queueId, start(slave, queueId), end);
+        }
+        commit(slave, end);
     }
 
     /**
@@ -130,7 +135,7 @@ public final class RawGroup {
     }
 
     /** Commits an offset for each queue with a synchronous request 15. */
-    public void commit(Broker broker, long offset) throws IOException {
+    void commit(Broker broker, long offset) throws IOException {
         for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
             broker.admin().commit(topic, name, queueId, offset);
         }
@@ -189,6 +194,11 @@ public final class RawGroup {
             offset = next;
         }
         return offset;
+    }
+
+    private long start(Broker broker, int queueId) throws IOException {
+        Optional<Long> committed = broker.admin().queryOffset(topic, name, queueId);
+        return committed.isPresent() ? committed.get() : queueEnd(broker, queueId);
     }
 
     private long queueEnd(Broker broker, int queueId) throws IOException {

@@ -72,10 +72,15 @@ public final class Trial {
     /** Starts a new broker, sends messages, and consumes some of them. */
     public Broker begin(Broker broker, int messages, long consumed) throws IOException {
         broker.start();
+        fill(broker, messages, consumed);
+        return broker;
+    }
+
+    /** Creates topic and group on a running master, sends messages, and consumes some of them. */
+    void fill(Broker broker, int messages, long consumed) throws IOException {
         side.createTopicAndGroup(broker);
         group.send(broker, messages);
         advance(broker, consumed);
-        return broker;
     }
 
     /** Consumes up to an offset, and waits until Tidemark has that offset. */
