@@ -119,7 +119,7 @@ final class Evidence {
     }
 
     boolean acceptsChanges(String row) {
-        return Decision.acceptsChanges(log, table, resets(row));
+        return Decision.acceptsChanges(log, own.wasReplaced() ? Decision.Table.REPLACED : table, resets(row));
     }
 
     /**

@@ -83,6 +83,13 @@ final class StoreRecord {
             return backup == SavedFile.MISSING || backup == last || backup == previous;
         }
 
+        /** The next save of a missing file keeps the backup, so that backup must remain the previous save. */
+        void forgetIfLost() {
+            if (file.loadedDigest() == SavedFile.MISSING && file.backupDigest() != SavedFile.MISSING) {
+                set(file.backupDigest(), last);
+            }
+        }
+
         void adoptLoaded() {
             set(file.loadedDigest(), file.backupDigest());
         }
@@ -117,6 +124,8 @@ final class StoreRecord {
             offsetFile.adoptLoaded();
             delayFile.adoptLoaded();
         }
+        offsetFile.forgetIfLost();
+        delayFile.forgetIfLost();
         savesAtStart = saves;
     }
 

@@ -195,6 +195,7 @@ final class TableMark {
         if (before.version.branch == origin.version.branch) {
             boolean trusted = origin.store == store;
             long flags = TableState.DETACHED | (trusted && origin.isLost() ? TableState.LOST : 0);
+            flags |= !trusted || origin.wasReplaced() ? TableState.WAS_REPLACED : 0;
             startBranch(branch, 0, store, flags, trusted ? before.stamps : Stamps.NONE);
             if (trusted && !before.hasUnmasteredReset()) {
                 setLastReset(before.lastReset);

@@ -6,6 +6,7 @@ final class TableState {
     static final long DETACHED = 2;
     static final long CHANGED_ON_SLAVE = 4;
     static final long STOPPED = 8;
+    static final long WAS_REPLACED = 16;
 
     /** The {@link #lastReset} of a reset or edit that no master has made, so that no lineage includes it. */
     static final Version UNMASTERED = new Version(Version.UNKNOWN_BRANCH, Long.MAX_VALUE);
@@ -69,6 +70,11 @@ final class TableState {
     /** Whether the plug-in that wrote the row has stopped, so that the broker may be running without it. */
     boolean isStopped() {
         return (flags & STOPPED) != 0;
+    }
+
+    /** Whether the table was untrusted when a detached branch began, and has not been merged since. */
+    boolean wasReplaced() {
+        return (flags & WAS_REPLACED) != 0;
     }
 
     boolean hasUnmasteredReset() {

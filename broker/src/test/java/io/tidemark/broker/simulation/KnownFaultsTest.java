@@ -192,6 +192,12 @@ class KnownFaultsTest {
     }
 
     @Test
+    void theOffsetFileIsLostTwiceAndTheSameBackupIsLoaded() {
+        play(CRASHES, LOSE_FILE.with(0), STARTS, CONSUME.with(10), PASS.with(4), CRASHES, LOSE_FILE.with(0), STARTS);
+        assertResumesAt(90, "");
+    }
+
+    @Test
     void theStoreMovesToAnotherHost() {
         play(CONSUME.with(10), PASS.with(2), CRASHES, NEW_ADDRESS.on(MASTER), STARTS);
         assertResumesAt(90, "");
@@ -218,6 +224,13 @@ class KnownFaultsTest {
         play(STOPS, SET_JAR.with(0), STARTS, ATTACH);
         assertThat(simulation.world.tidemark.offset(QUEUE)).isEqualTo(90);
         assertThat(simulation.world.tidemark.notice()).isEqualTo("dropped-changes");
+    }
+
+    @Test
+    void aResetFromWhileTheJarWasRemovedIsNotAppliedAfterADetachedRun() {
+        play(STOPS, SET_JAR.with(2), STARTS, RESET_IN_TIDEMARK.with(0), CONSUME.with(10), STOPS);
+        play(TIDEMARK_DOWN.with(0), SET_JAR.with(0), STARTS, SAVE, STOPS, TIDEMARK_UP.with(0), STARTS);
+        assertResumesAt(90, "dropped-changes");
     }
 
     @Test
