@@ -53,6 +53,7 @@ final class Clients {
             if (awaitResponse(broker, position)) {
                 consume(broker, position, position.topic().equals(Position.TOPIC) ? backlog : 0, commit);
             }
+            world.replicas.chooseActingMaster();
         }
     }
 
@@ -178,7 +179,7 @@ final class Clients {
             if (waited >= TIMEOUT_MILLIS) {
                 throw new Violation(Violation.Kind.UNAVAILABLE, request + " timed out");
             }
-            world.pass(World.SLICE_MILLIS);
+            world.passSlice();
         }
     }
 

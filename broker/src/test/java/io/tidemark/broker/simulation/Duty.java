@@ -24,6 +24,18 @@ final class Duty {
     /** The moves that Tidemark had, and that this master was allowed to decline. */
     final Map<Position, Move> waived = new HashMap<>();
 
+    /** The reasons for those of {@link #waived} that concern only their row. */
+    final Map<Position, Exemption> doubts = new HashMap<>();
+
+    /** The number of masters up to this one. */
+    int rank;
+
+    /** Until when a master must have published its marks, or -1. */
+    long publishedMillis = -1;
+
+    /** Whether the table of a new master is known to precede Tidemark's offsets. */
+    boolean precedes;
+
     final List<Unsent> unsent = new ArrayList<>();
 
     /** The rows whose consumers may have started ahead of Tidemark, so that a slave need not pass their commits on. */
@@ -55,6 +67,11 @@ final class Duty {
 
     /** Since when a master's slaves, or a slave's master, have been as they are now. */
     long steadyMillis;
+
+    /** The logical time from which a slave has followed one master without a gap, and when it last did. */
+    int followsFrom;
+
+    long followedMillis;
 
     /** When a slave last received a message. */
     long receivedMillis;

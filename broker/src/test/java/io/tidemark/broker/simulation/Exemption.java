@@ -42,15 +42,19 @@ enum Exemption {
     LOG_LACKS_CHECKPOINT(2),
     /** Tidemark's last master may have had no message yet, and an empty log proves nothing. Ends a second after the first message. */
     EMPTY_CHECKPOINT(2),
-    /** A master has declined Tidemark's offsets since the table was last in step. Ends with a commit, a copy, or 4 s as a standby. */
+    /** A master has declined Tidemark's offsets since the table was last in step. Ends with a commit or a copy. */
     FORKED_TABLE(2),
     /**
      * An operator has replaced the table or Tidemark's data, or a crash came before the plug-in could see a save. Nothing then orders
      * the two. Ends as {@link #FORKED_TABLE} does.
      */
     UNRELATED_TABLE(2),
-    /** The row has a reset or delete that Tidemark may lack, which wins over Tidemark's progress. Ends when it is sent. */
+    /** A slave cannot tell a master that does not reach Tidemark from one without the plug-in. Ends with a commit or the next copy. */
+    UNCONFIRMED_COPY(2),
+    /** The row has a reset or delete that Tidemark may lack, which wins over Tidemark's progress. Ends with a commit or a copy. */
     UNSENT_RESET(2),
+    /** Tidemark has a reset of the row, and the table may have later commits that Tidemark lacks. Ends with a commit or a copy. */
+    CONCURRENT_RESET(2),
     /** Only the claim's holder can release a reset made in Tidemark, so others serve their own offset. Ends with its next commit. */
     RESET_HELD_FOR_MASTER(2),
     /** A late copy has just replaced a master's rows. Ends after 1.5 s. */

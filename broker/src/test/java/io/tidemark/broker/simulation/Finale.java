@@ -4,8 +4,8 @@ import java.util.List;
 
 /** The end of every random script: heals all faults, fails once more, and requires protection without any exemption. */
 final class Finale {
-    /** Long enough to reconnect, to wait for a claim, and to publish. */
-    private static final int RECOVERY_SLICES = 100;
+    /** Long enough to reconnect, to wait for a claim, to publish, and for two copies. */
+    private static final int RECOVERY_MILLIS_MAX = 40_000;
 
     private final Simulation simulation;
     private final World world;
@@ -20,15 +20,26 @@ final class Finale {
         heal();
         play(Event.Kind.PRODUCE.with(1));
         consumeAll();
-        play(Event.Kind.PASS.with(RECOVERY_SLICES));
-        // Lets the brokers save and copy their tables, if they still have those from before the faults.
-        for (int waited = 0;
-                waited < 2 * Replicas.COPY_MILLIS && !world.oracle.protection.isSettled();
-                waited += 1_000) {
-            world.pass(1_000);
+        recover();
+        if (!world.oracle.resets.isEmpty()) {
+            // These consumers follow the resets that were still on their way.
+            consumeAll();
+            recover();
         }
 
-        play(Event.Kind.PRODUCE.with(2), Event.Kind.PRODUCE_DELAYED.with(2), Event.Kind.PASS.with(12));
+        // A slave without copies stays in doubt about a row until that has moved beyond the slave's own offsets.
+        Store store = world.masterHost.store;
+        for (Position position : Position.ALL) {
+            for (long left = Math.max(
+                            0,
+                            world.oracle.highestOffset(position)
+                                    - store.queue(position).size());
+                    left >= 0;
+                    left--) {
+                world.append(store, position.topic(), position.queueId());
+            }
+        }
+        play(Event.Kind.PRODUCE_DELAYED.with(2), Event.Kind.PASS.with(12));
         consumeAll();
         play(Event.Kind.PASS.with(world.setup.transientPool() ? 28 : 4));
 
@@ -64,6 +75,14 @@ final class Finale {
             host.link = Host.Link.UP;
             world.start(host);
         }
+    }
+
+    private void recover() {
+        int waitedMillis = 0;
+        do {
+            world.pass(500);
+            waitedMillis += 500;
+        } while (waitedMillis < RECOVERY_MILLIS_MAX && !world.oracle.protection.isSettled());
     }
 
     private void consumeAll() {

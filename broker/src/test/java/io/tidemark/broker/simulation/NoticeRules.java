@@ -15,6 +15,7 @@ final class NoticeRules {
             Exemption.CLAIM_NOT_EXPIRED,
             Exemption.LOG_LACKS_CHECKPOINT,
             Exemption.FORKED_TABLE,
+            Exemption.UNCONFIRMED_COPY,
             Exemption.UNRELATED_TABLE);
 
     private final World world;
@@ -28,7 +29,7 @@ final class NoticeRules {
         if (!hasCause(broker, kind)) {
             world.fail(new Violation(
                     Violation.Kind.FALSE_NOTICE, broker.host.name + " raises " + kind + " without a cause"));
-        } else if (kind.equals("dropped-changes")) {
+        } else if (kind.equals("dropped-changes") || kind.equals("diverged")) {
             world.oracle.resets.doubtAll();
         }
     }
@@ -37,9 +38,10 @@ final class NoticeRules {
         Duty duty = broker.duty;
         Exemption handicap = world.oracle.protection.handicap(broker);
         boolean unrelated = duty.obstacle == Exemption.UNRELATED_TABLE
+                || duty.obstacle == Exemption.UNCONFIRMED_COPY
                 || world.oracle.protection.clashes()
                 || world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES
-                || handicap == Exemption.DEPOSED;
+                || (broker.isMaster() && !broker.host.equals(world.masterHost));
         boolean forked =
                 duty.forked || duty.obstacle != null || (broker.isSlave() && world.oracle.protection.hasForked(broker));
         return switch (kind) {
@@ -48,18 +50,12 @@ final class NoticeRules {
             case "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
             case "diverged" -> unrelated || forked;
             case "dropped-changes" -> !world.oracle.resets.isEmpty() && (unrelated || forked || handicap != null);
-            case "rewound" -> unrelated || !world.oracle.resets.isEmpty() || hasBeenRewound();
+            case "rewound" -> unrelated || world.oracle.hasSeenRewind();
             case "late-load" -> unrelated || duty.delay != null || broker.contactMillis > duty.beganMillis;
             // The error itself is the violation.
             case "failed" -> true;
             default -> false;
         };
-    }
-
-    private boolean hasBeenRewound() {
-        return Position.GROUPS.stream()
-                .flatMap(group -> Position.ofGroup(group).stream())
-                .anyMatch(position -> world.oracle.movesAfter(position, 0).anyMatch(Move::rewinds));
     }
 
     /** Records that a consumer repeats messages whose commits Tidemark had. */

@@ -34,6 +34,8 @@ final class Oracle {
     /** Every move of each position, oldest first. */
     private final Map<Position, List<Move>> history = new HashMap<>();
 
+    private boolean rewound;
+
     Oracle(World world) {
         this.world = world;
         this.stock = new StockComparison(world);
@@ -49,6 +51,17 @@ final class Oracle {
         if (healed && exemption.promise == 2) {
             throw new Violation(Violation.Kind.LASTING_EXEMPTION, exemption.name());
         }
+    }
+
+    /** Whether any position has been reset, deleted or corrected. */
+    boolean hasSeenRewind() {
+        return rewound || !resets.isEmpty();
+    }
+
+    long highestOffset(Position position) {
+        return Math.max(
+                resets.highestOffset(position),
+                movesAfter(position, 0).mapToLong(Move::offsetOrZero).max().orElse(0));
     }
 
     Stream<Move> movesAfter(Position position, int id) {
@@ -96,7 +109,12 @@ final class Oracle {
         boolean isLatest = owed.offset() != null
                 && movesAfter(start.position(), owed.id()).findAny().isEmpty();
         if (isLatest && start.own() > owed.offsetOrZero() && stock.needsAny(start, owed)) {
-            throw start.violation(Violation.Kind.UNPROTECTED, "needlessly skips offset " + owed.offset());
+            if (protection.precedes(start.broker())
+                    || (owed.id() > start.broker().duty.id && !start.broker().isSlave())) {
+                throw start.violation(Violation.Kind.UNPROTECTED, "needlessly skips offset " + owed.offset());
+            }
+            coverage.protectedStarts -= exemption == null ? 1 : 0;
+            exempt(Exemption.CONCURRENT_RESET);
         }
         Duty duty = start.broker().duty;
         if (exemption != null
@@ -128,6 +146,9 @@ final class Oracle {
         resets.movedOn(broker, start.position(), Math.max(offset, start.own()));
         Move move = move(broker.tables, broker.store, start.position(), kind, offset);
         protection.moved(broker, start.position(), move);
+        if (offset > start.own() && offset >= highestOffset(start.position())) {
+            protection.advances.add(move.id());
+        }
         return move;
     }
 
@@ -148,11 +169,8 @@ final class Oracle {
     Move move(Tables tables, Store store, Position position, Move.Kind kind, @Nullable Long offset) {
         Move move = tables.twin(position).then(world.newId(), kind, offset, store, position);
         tables.twin.put(position, move);
-        record(position, move);
-        return move;
-    }
-
-    void record(Position position, Move move) {
         history.computeIfAbsent(position, key -> new ArrayList<>()).add(move);
+        rewound |= move.rewinds();
+        return move;
     }
 }

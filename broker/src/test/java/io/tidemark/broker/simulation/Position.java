@@ -3,7 +3,10 @@ package io.tidemark.broker.simulation;
 import io.tidemark.broker.sync.DelayLevels;
 import io.tidemark.broker.sync.RowNames;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** A group's place in one queue. */
 record Position(String topic, String group, int queueId) {
@@ -21,6 +24,14 @@ record Position(String topic, String group, int queueId) {
     /** Stands for the offset of the one delay level. */
     static final Position DELAYS = new Position(DelayLevels.TOPIC, "broker", 0);
 
+    /** The positions of all groups. Two of their rows share a reset stamp. */
+    static final List<Position> ALL = GROUPS.stream()
+            .flatMap(group -> Stream.concat(ofGroup(group).stream(), Stream.of(ofRetries(group))))
+            .toList();
+
+    private static final Map<Integer, List<Position>> BY_STAMP =
+            ALL.stream().collect(Collectors.groupingBy(Position::bucket));
+
     static Position of(String row, int queueId) {
         return new Position(RowNames.topic(row), RowNames.group(row), queueId);
     }
@@ -35,6 +46,15 @@ record Position(String topic, String group, int queueId) {
     /** Returns the position in the queue of the group's retries and POP checkpoints. */
     static Position ofRetries(String group) {
         return new Position("%RETRY%" + group, group, 0);
+    }
+
+    /** Returns the positions whose rows have the same reset stamp as this one's, by the hash of the stored format. */
+    List<Position> sharingStamp() {
+        return BY_STAMP.getOrDefault(bucket(), List.of());
+    }
+
+    private int bucket() {
+        return (row().hashCode() * 0x9e3779b9) >>> 27;
     }
 
     String row() {

@@ -29,6 +29,9 @@ final class Protection {
     private static final int MARK_MILLIS = 1_000;
     private static final int LATE_COPY_MILLIS = 1_500;
 
+    /** A lineage has six branches, and each master adds up to two. */
+    private static final int MASTERS_IN_LINEAGE = 2;
+
     private record Holder(String address, boolean acting) {
         static Holder of(SimulatedBroker broker) {
             return new Holder(broker.address(), !broker.isMaster());
@@ -49,7 +52,11 @@ final class Protection {
     /** For each address that may hold the claim, when its broker last could write. */
     private final Map<Holder, Long> holders = new HashMap<>();
 
+    /** The ids of the commits with which a consumer has moved beyond all earlier offsets. */
+    final Set<Integer> advances = new HashSet<>();
+
     private int era = 1;
+    private int masters;
 
     /** Whether a master has published its whole table in this era. */
     private boolean published;
@@ -69,6 +76,7 @@ final class Protection {
     /** The logical time at which a master last could decline all of Tidemark's offsets. */
     private int declinedAt;
 
+    private boolean mayLackClaim;
     private boolean clashes;
     private boolean clashesInBackup;
 
@@ -83,13 +91,30 @@ final class Protection {
         return published;
     }
 
-    /** Whether every running broker has saved a table of the current era. */
+    /** Whether every running broker is in step with Tidemark, and has saved a table of the current era, with all resets. */
     boolean isSettled() {
-        return published
-                && world.brokers().stream()
-                        .allMatch(broker -> broker.store.file != null
-                                && broker.store.file.era == era
-                                && broker.store.file.relatedAt >= declinedAt);
+        return published && world.brokers().stream().allMatch(this::isSettled);
+    }
+
+    private boolean isSettled(SimulatedBroker broker) {
+        Duty duty = broker.duty;
+        boolean inStep = broker.isSlave()
+                ? world.setup.copies() || duty.followedMillis == world.millis
+                : duty.inStepMillis == world.millis && duty.unsent.isEmpty();
+        Tables file = broker.store.file;
+        if (!inStep
+                || !isInContact(broker)
+                || file == null
+                || (world.setup.copies() && file.ancestry.mergedAt < 0)
+                || file.ancestry.era != era
+                || file.ancestry.relatedAt < declinedAt) {
+            return false;
+        }
+        return (broker.isSlave() && !world.setup.copies())
+                || stored.entrySet().stream()
+                        .allMatch(move -> file.twin(move.getKey())
+                                .resets()
+                                .equals(move.getValue().resets()));
     }
 
     boolean clashes() {
@@ -136,9 +161,10 @@ final class Protection {
             return null;
         }
         if (duty.waived.containsKey(position)) {
-            return Objects.requireNonNullElse(duty.obstacle, Exemption.UNSENT_RESET);
+            return duty.obstacle != null ? duty.obstacle : duty.doubts.getOrDefault(position, Exemption.NAME_CLASH);
         }
-        return duty.merged ? null : hasUnsentReset(broker, position) ? Exemption.UNSENT_RESET : whyNotLoaded(broker);
+        Exemption doubt = doubt(broker, position);
+        return duty.merged ? null : doubt != null ? doubt : whyNotLoaded(broker);
     }
 
     private @Nullable Exemption whyNotLoaded(SimulatedBroker broker) {
@@ -169,20 +195,52 @@ final class Protection {
         return Move.later(duty.waived.getOrDefault(position, Move.NONE), stored.getOrDefault(position, Move.NONE));
     }
 
-    private boolean hasUnsentReset(SimulatedBroker broker, Position position) {
-        for (int queueId = 0; queueId < Position.QUEUES; queueId++) {
-            Move move = broker.tables.twin(new Position(position.topic(), position.group(), queueId));
-            if (!storedResets.containsAll(move.resets())
-                    && (move.id() < broker.duty.id || !hasLoaded(broker) || broker.isSlave())) {
-                return true;
+    /** Returns why nothing may order the table's row and Tidemark's, or null. */
+    private @Nullable Exemption doubt(SimulatedBroker broker, Position position) {
+        Ancestry ancestry = broker.tables.ancestry;
+        for (Position queue : position.sharingStamp()) {
+            Move own = broker.tables.twin(queue);
+            Move witnessed = ancestry.witnessed.get(queue);
+            if (position.equals(Position.DELAYS)
+                    || (own.id() > broker.duty.id && !broker.isSlave() && hasLoaded(broker))) {
+                continue;
+            }
+            if (witnessed == null
+                    && (ancestry.adopted
+                            || (ancestry.mergedAt < 0 && own.offset() != null && stored.containsKey(queue)))) {
+                return Exemption.FORKED_TABLE;
+            }
+            if (witnessed == null && !storedResets.containsAll(own.resets())) {
+                return Exemption.UNSENT_RESET;
+            }
+            if (!precedes(broker)
+                    && !(witnessed == null ? own : witnessed)
+                            .resets()
+                            .containsAll(stored.getOrDefault(queue, Move.NONE).resets())) {
+                return Exemption.CONCURRENT_RESET;
             }
         }
-        return false;
+        return null;
+    }
+
+    /** Whether Tidemark must know that it has all of the table with which a broker began its role. */
+    boolean precedes(SimulatedBroker broker) {
+        return broker.isSlave() ? precedes(broker.tables.ancestry) : broker.duty.precedes;
+    }
+
+    private boolean precedes(Ancestry table) {
+        Duty writer = table.writer;
+        return !table.adopted
+                && (writer == null
+                        || (writer.publishedMillis >= table.writtenMillis + MARK_MILLIS
+                                && masters - writer.rank <= MASTERS_IN_LINEAGE
+                                && table.mergedAt >= forkedAt));
     }
 
     /** Whether a broker's table and Tidemark's offsets may differ by more than the progress of one of them. */
     boolean hasForked(SimulatedBroker broker) {
-        return broker.tables.mergedAt < forkedAt
+        return broker.tables.ancestry.mergedAt < forkedAt
+                || (!precedes(broker) && world.oracle.hasSeenRewind())
                 || broker.tables.twin.values().stream()
                         .anyMatch(move -> !storedResets.containsAll(move.resets()) || !broker.store.has(move.passed()));
     }
@@ -200,6 +258,11 @@ final class Protection {
         Duty before = broker.duty;
         Duty duty = new Duty(world.newId(), world.millis);
         broker.duty = duty;
+        duty.precedes = precedes(broker.tables.ancestry);
+        if (!broker.isSlave()) {
+            duty.rank = ++masters;
+            broker.tables.ancestry.written(duty, world.millis);
+        }
         if (wasSlave) {
             duty.known.putAll(before.known);
         }
@@ -226,7 +289,11 @@ final class Protection {
     }
 
     private @Nullable Exemption obstacle(SimulatedBroker broker) {
-        if ((broker.tables.era != era && broker.tables.era != Tables.BLANK) || (!published && era > 1)) {
+        if (broker.tables.ancestry.era == Ancestry.UNCONFIRMED) {
+            return Exemption.UNCONFIRMED_COPY;
+        }
+        if ((broker.tables.ancestry.era != era && broker.tables.ancestry.era != Ancestry.BLANK)
+                || (!published && era > 1)) {
             return Exemption.UNRELATED_TABLE;
         }
         if (!checkpoints.values().stream().allMatch(broker.store::has)) {
@@ -235,15 +302,27 @@ final class Protection {
         if (!checkpointHasMessage && (broker.isSlave() ? broker.store.readable : broker.takeCut()) > 0) {
             return Exemption.EMPTY_CHECKPOINT;
         }
-        boolean isEmpty = broker.tables.era == Tables.BLANK && !broker.tables.twinHasOffsets();
-        return broker.tables.relatedAt < declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
+        boolean isEmpty = broker.startedEmpty
+                && !broker.isSlave()
+                && broker.startMillis == broker.duty.beganMillis
+                && broker.tables.ancestry.era == Ancestry.BLANK;
+        return broker.tables.ancestry.relatedAt < declinedAt && !isEmpty ? Exemption.FORKED_TABLE : null;
     }
 
     void moved(SimulatedBroker broker, Position position, Move move) {
         Duty duty = broker.duty;
         if (!broker.isSlave()) {
             duty.known.put(position, move);
-            broker.tables.mergedAt = broker.tables.mergedAt > 0 || hasLoaded(broker) ? broker.tables.mergedAt : -1;
+        }
+        Ancestry ancestry = broker.tables.ancestry;
+        ancestry.written(duty, world.millis);
+        if (ancestry.mergedAt == 0
+                && !position.equals(Position.DELAYS)
+                && (broker.isSlave() ? ancestry.relatedAt == 0 : !hasLoaded(broker))) {
+            ancestry.mergedAt = -1;
+        }
+        if (broker.isSlave() || move.rewinds()) {
+            ancestry.witnessed.remove(position);
         }
         duty.unsent.add(new Duty.Unsent(position, move, world.millis));
     }
@@ -268,6 +347,7 @@ final class Protection {
             duty.obstacle = obstacle(broker);
             return;
         }
+        broker.tables.ancestry.written(duty, world.millis);
         duty.forked |= !duty.merged && hasForked(broker);
         if (!duty.merged && !isInContact(broker)) {
             duty.delay = Exemption.TIDEMARK_UNREACHABLE;
@@ -320,9 +400,12 @@ final class Protection {
     /** Gives up the stored moves that a new master may decline and overwrite. */
     private void waive(SimulatedBroker master) {
         Duty duty = master.duty;
-        boolean unrelated = duty.obstacle == Exemption.UNRELATED_TABLE || whyNotPublishing(master) != null;
+        boolean unrelated = duty.obstacle == Exemption.UNRELATED_TABLE
+                || duty.obstacle == Exemption.UNCONFIRMED_COPY
+                || whyNotPublishing(master) != null;
+        stored.keySet().forEach(position -> duty.doubts.compute(position, (key, old) -> doubt(master, position)));
         for (Position position : List.copyOf(stored.keySet())) {
-            if (unrelated || duty.obstacle != null || master.observes || hasUnsentReset(master, position)) {
+            if (unrelated || duty.obstacle != null || master.observes || duty.doubts.containsKey(position)) {
                 duty.waived.put(position, stored.remove(position));
                 world.brokers().stream()
                         .filter(SimulatedBroker::isSlave)
@@ -374,7 +457,10 @@ final class Protection {
         Duty duty = master.duty;
         long sentMillis = world.millis - sendMillis(master);
         // A master on another log leaves Tidemark alone until it has offsets.
-        if (!duty.merged && duty.obstacle != null && !master.tables.twinHasOffsets()) {
+        // An observer does so while Tidemark has offsets without a claim.
+        if (!duty.merged
+                && duty.obstacle != null
+                && (!master.tables.twinHasOffsets() || (master.observes && mayLackClaim))) {
             duty.claimMillis = Math.max(duty.claimMillis, world.millis);
         }
         if (Math.max(duty.claimMillis, master.contactMillis) > sentMillis) {
@@ -384,9 +470,12 @@ final class Protection {
             world.trace(() -> "oracle: " + master.host.name + " must have merged; obstacle=" + duty.obstacle);
             duty.merged = true;
             published = true;
-            master.tables.era = era;
-            master.tables.mergedAt = world.newId();
-            master.tables.relatedAt = master.tables.mergedAt;
+            mayLackClaim = false;
+            master.tables.ancestry.era = era;
+            master.tables.ancestry.adopted = false;
+            master.tables.ancestry.witnessed.clear();
+            master.tables.ancestry.mergedAt = world.newId();
+            master.tables.ancestry.relatedAt = master.tables.ancestry.mergedAt;
             olderReleaseUntil = Math.min(olderReleaseUntil, world.newId());
             stored.forEach((position, move) -> duty.known.merge(position, move, Move::later));
             holders.keySet().retainAll(Set.of(Holder.of(master)));
@@ -394,6 +483,7 @@ final class Protection {
             mayCheckpoint(master);
         }
         duty.inStepMillis = world.millis;
+        duty.publishedMillis = sentMillis;
         checkpointHasMessage |= emptyLogMillis + MARK_MILLIS <= sentMillis;
         while (!duty.unsent.isEmpty() && duty.unsent.get(0).millis() <= sentMillis) {
             Duty.Unsent sent = duty.unsent.remove(0);
@@ -432,20 +522,28 @@ final class Protection {
                 && master != null
                 && master.duty.inStepMillis >= world.millis - World.SLICE_MILLIS
                 && world.millis - duty.beganMillis >= RECONNECT_MILLIS) {
-            slave.tables.era = era;
-            slave.tables.relatedAt = declinedAt;
-            // Without copies, a reset that only this table has ends when its group has moved on under the master.
+            Ancestry ancestry = slave.tables.ancestry;
+            if (duty.obstacle != null) {
+                ancestry.adopted = true;
+                ancestry.witnessed.clear();
+            }
+            ancestry.era = era;
+            ancestry.relatedAt = Math.max(1, declinedAt);
+            duty.followsFrom =
+                    master.duty.id < duty.followsFrom && duty.followedMillis == world.millis - World.SLICE_MILLIS
+                            ? duty.followsFrom
+                            : world.newId();
+            duty.followedMillis = world.millis;
             stored.forEach((position, move) -> {
-                if (move.id() > duty.id) {
-                    storedResets.addAll(slave.tables.twin(position).resets());
+                if (move.id() > duty.followsFrom && advances.contains(move.id())) {
+                    ancestry.witnessed.put(position, move);
                 }
             });
         }
         if (duty.obstacle == null) {
             duty.standbyLogEnd = slave.store.last();
             stored.forEach((position, move) -> {
-                if (duty.known.getOrDefault(position, Move.NONE).id() != move.id()
-                        && !hasUnsentReset(slave, position)) {
+                if (duty.known.getOrDefault(position, Move.NONE).id() != move.id() && doubt(slave, position) == null) {
                     duty.known.put(position, move);
                 }
             });
@@ -455,11 +553,24 @@ final class Protection {
     /** Records that RocketMQ has changed a slave's log or table, which may void its standby state. */
     void replicated(SimulatedBroker slave, boolean copied) {
         Duty duty = slave.duty;
+        Ancestry ancestry = slave.tables.ancestry;
+        boolean confirmed = isInContact(slave)
+                && ancestry.writer != null
+                && ancestry.writer.inStepMillis >= world.millis - SEND_MILLIS;
+        if (copied && !confirmed && ancestry.era != Ancestry.FOREIGN) {
+            ancestry.era = Ancestry.UNCONFIRMED;
+        }
+        if (copied) {
+            Tables file = Objects.requireNonNull(slave.store.file);
+            file.savedByCopy = true;
+            // An observer may not save the copy again once it trusts it.
+            file.ancestry.era = slave.observes ? Ancestry.UNCONFIRMED : ancestry.era;
+        }
         if (!slave.store.has(duty.standbyLogEnd)
-                || (copied && (slave.tables.era != era || slave.tables.relatedAt < declinedAt))) {
+                || (copied && (slave.tables.ancestry.era != era || slave.tables.ancestry.relatedAt < declinedAt))) {
             duty.known.clear();
         } else if (copied) {
-            duty.known.keySet().removeIf(position -> hasUnsentReset(slave, position));
+            duty.known.keySet().removeIf(position -> doubt(slave, position) != null);
         }
     }
 
@@ -468,6 +579,7 @@ final class Protection {
         Duty duty = master.duty;
         duty.known.clear();
         duty.unsent.clear();
+        duty.precedes = false;
 
         mergeAgain(duty, Exemption.LATE_COPY, LATE_COPY_MILLIS);
         world.oracle.resets.doubtAll();
@@ -495,6 +607,7 @@ final class Protection {
     /** Records that an operator has wiped or restored Tidemark, or has made it forget the broker. */
     void dataReplaced(boolean fromBackup) {
         stored.clear();
+        mayLackClaim = true;
         era++;
         published = false;
         clashes = world.otherHost.broker != null || (fromBackup && clashesInBackup);

@@ -4,6 +4,7 @@ import static io.tidemark.broker.simulation.Event.Kind.CONSUME;
 import static io.tidemark.broker.simulation.Event.Kind.CRASH;
 import static io.tidemark.broker.simulation.Event.Kind.CUT_OFF;
 import static io.tidemark.broker.simulation.Event.Kind.DEPOSE;
+import static io.tidemark.broker.simulation.Event.Kind.EDIT_FILE;
 import static io.tidemark.broker.simulation.Event.Kind.FAIL_TO_START;
 import static io.tidemark.broker.simulation.Event.Kind.NEW_ADDRESS;
 import static io.tidemark.broker.simulation.Event.Kind.PASS;
@@ -19,8 +20,10 @@ import static io.tidemark.broker.simulation.Event.Kind.SET_JAR;
 import static io.tidemark.broker.simulation.Event.Kind.SET_LINK;
 import static io.tidemark.broker.simulation.Event.Kind.START;
 import static io.tidemark.broker.simulation.Event.Kind.STOP;
+import static io.tidemark.broker.simulation.Event.Kind.TIDEMARK_DOWN;
 import static io.tidemark.broker.simulation.Event.Kind.TIDEMARK_UP;
 import static io.tidemark.broker.simulation.Event.Kind.USE_EMPTY_STORE;
+import static io.tidemark.broker.simulation.Event.Kind.WIPE_TIDEMARK;
 import static io.tidemark.broker.simulation.Event.Target.MASTER;
 import static io.tidemark.broker.simulation.Event.Target.SLAVE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -166,6 +169,88 @@ class RealFailuresTest {
         play(PAUSE.on(SLAVE), PRODUCE.with(5), CONSUME.with(20), PASS.with(30), RESUME.on(SLAVE));
         play(PRODUCE.with(5), CONSUME.with(20), SEND, CRASHES, ELECTION);
         assertResumesQuietlyAt(90);
+    }
+
+    @Test
+    void aStopFollowsAFailedStartBeforeTheBrokerHasAttached() {
+        consumeOn(Setup.PLAIN);
+        play(PRODUCE_DELAYED.with(3), WAIT, CRASHES, FAIL_TO_START.with(1), STARTS, STOP.on(MASTER), STARTS);
+        assertResumesQuietlyAt(80);
+    }
+
+    @Test
+    void aSlaveCommitsOnATailThatItsMasterHasLostAndRewritten() {
+        consumeOn(PLAIN_SLAVE);
+        play(
+                PRODUCE.with(3),
+                SEND,
+                POWER_CUT.on(MASTER),
+                CUT_OFF.on(MASTER),
+                SET_LINK.with(2),
+                STARTS,
+                PRODUCE.with(5),
+                WAIT);
+        play(STOP.on(MASTER), CONSUME.with(0), WAIT, TIDEMARK_UP.with(0), STARTS);
+        assertResumesAt(100);
+    }
+
+    @Test
+    void aLateCopyBringsAnEditedTable() {
+        consumeOn(CONTROLLER);
+        play(
+                STOP.on(MASTER),
+                EDIT_FILE.with(50),
+                STARTS,
+                PAUSE.on(MASTER),
+                ELECTION,
+                RESUME.on(MASTER),
+                REJOIN.on(MASTER),
+                SEND);
+        assertResumesAt(50);
+    }
+
+    @Test
+    void aStrictMasterDeliversFromItsStandbyStateWithoutTidemark() {
+        consumeOn(new Setup(
+                Setup.Replication.CONTROLLER, 1, false, true, false, false, Setup.Nodes.CURRENT, true, Setup.Bug.NONE));
+        play(PRODUCE_DELAYED.with(3), WAIT, TIDEMARK_DOWN.with(0), ELECTION, WAIT);
+        assertThat(simulation.world.masterHost.store.queue(SimulatedDelayLevels.COPIES, 0, Long.MAX_VALUE))
+                .hasSize(3);
+    }
+
+    @Test
+    void anActingMasterRestartsBeforeItHasMergedAReset() {
+        consumeOn(Setup.PLAIN.with(Setup.Replication.ACTING));
+        play(RESET_IN_TIDEMARK.with(40), SEND, CRASHES, PASS.with(10), ELECTION, WAIT);
+        assertResumesAt(50);
+    }
+
+    @Test
+    void aSlaveWithoutCopiesIsPromotedByHandAfterTidemarkWasWiped() {
+        consumeOn(PLAIN_SLAVE.withoutCopies());
+        play(WIPE_TIDEMARK.on(MASTER), WAIT, CONSUME.with(10), WAIT, CRASHES, WAIT, ELECTION);
+        assertResumesQuietlyAt(90);
+    }
+
+    @Test
+    void aSlaveReportsThatItHasServedOldOffsetsWithoutTidemark() {
+        consumeOn(PLAIN_SLAVE);
+        play(
+                TIDEMARK_DOWN.with(0),
+                CRASHES,
+                CRASH.on(SLAVE),
+                START.on(SLAVE),
+                CONSUME.with(100),
+                TIDEMARK_UP.with(0),
+                WAIT);
+        assertThat(simulation.world.tidemark.notice()).isEqualTo("late-load");
+    }
+
+    @Test
+    void aDeadPredecessorWithAnotherLogIsNoNameClash() {
+        simulation = new Simulation(PLAIN_SLAVE, null);
+        play(SET_LINK.with(2), PRODUCE.with(3), WAIT, TIDEMARK_DOWN.with(0), ELECTION, WAIT, TIDEMARK_UP.with(0), WAIT);
+        assertThat(simulation.world.tidemark.notice()).isEmpty();
     }
 
     @ParameterizedTest

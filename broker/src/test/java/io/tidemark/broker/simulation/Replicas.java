@@ -150,7 +150,7 @@ final class Replicas {
         copy.twin.entrySet().removeIf(twin -> world.oracle.resets.deletes(twin.getKey(), twin.getValue()));
         world.oracle.stock.copying(copy, to.tables);
         to.tables.putAll(copy);
-        to.tables.era = to.plugin == null ? Tables.FOREIGN : to.tables.era;
+        to.tables.ancestry.era = to.plugin == null ? Ancestry.FOREIGN : to.tables.ancestry.era;
         to.save();
         to.justSaved = true;
     }

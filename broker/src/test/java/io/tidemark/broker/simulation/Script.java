@@ -9,12 +9,12 @@ import java.util.SplittableRandom;
 
 /** The setup and the events of one simulation. */
 record Script(Setup setup, List<Event> events) {
-    private static final int EVENTS = 80;
+    private static final int EVENTS = 64;
 
     /** Longer than every timer of RocketMQ's replication and of the plug-in's protocol. */
     private static final int LONG_PASS_SLICES = 900;
 
-    private static final int LONG_PASS_ODDS = 100;
+    private static final int LONG_PASS_ODDS = 300;
 
     /** Draws a script. Each seed uses only some kinds of event, so that rare combinations of them occur together. */
     static Script of(long seed, Setup.Bug bug) {

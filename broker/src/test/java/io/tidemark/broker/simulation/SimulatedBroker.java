@@ -37,6 +37,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
 
     final SimulatedDelayLevels delays;
     final boolean observes;
+    final boolean startedEmpty;
     final Set<Position> pendingResets = new HashSet<>();
     long startMillis;
     boolean paused;
@@ -75,6 +76,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.host = host;
         this.store = host.store;
         this.tables = store.load();
+        this.startedEmpty = tables.own.isEmpty();
         this.startMillis = world.millis;
         this.observes = host.jar == Host.Jar.OBSERVING;
         this.delays = new SimulatedDelayLevels(world, store);
@@ -88,7 +90,7 @@ final class SimulatedBroker implements Broker, BrokerOffsets {
         this.plugin = host.jar != Host.Jar.CURRENT && !observes
                 ? null
                 : new Replicator(this, this::connect, ATTACH_TIMEOUT_MILLIS, mode, environment, environment);
-        tables.era = plugin == null || store.replaced ? Tables.FOREIGN : tables.era;
+        tables.ancestry.era = plugin == null || store.replaced ? Ancestry.FOREIGN : tables.ancestry.era;
         store.recordFollowsLastStart = hasReleasedJar && !ranWithoutPlugin;
         store.record = hasReleasedJar ? ReleasedPlugin.RECORD : store.record;
     }

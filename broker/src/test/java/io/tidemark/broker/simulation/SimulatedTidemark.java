@@ -45,6 +45,13 @@ final class SimulatedTidemark {
     private static final String BROKER = "broker-a";
     private static final int TIMEOUT_MILLIS = 3_000;
 
+    /** All rows that can exist. Reading them is much faster than a scan of the table. */
+    private static final List<String> ROW_KEYS = Position.ALL.stream()
+            .map(position -> RowKey.of(BROKER, position.row()))
+            .distinct()
+            .sorted()
+            .toList();
+
     enum State {
         UP,
         DOWN,
@@ -321,7 +328,7 @@ final class SimulatedTidemark {
 
         private List<Row> readAll() {
             List<Row> rows = new ArrayList<>();
-            table.freeze().forEachRowOfBrokerAfter(BROKER, "", (key, offsets) -> rows.addAll(read(key)));
+            ROW_KEYS.forEach(key -> rows.addAll(read(key)));
             return rows;
         }
 

@@ -130,8 +130,11 @@ final class Simulation {
                 }
             }
             case LOSE_FILE -> {
+                // Without its empty table, the delay file of a failed start looks like an operator's.
+                host.store.replaced |= host.store.file != null && host.store.file.own.isEmpty();
                 host.store.file = null;
                 host.store.backup = event.amount() % 2 == 1 ? null : host.store.backup;
+                host.store.replaced |= host.store.backup != null && host.store.backup.savedByCopy;
             }
             case PUT_BACK_DELAY_FILE -> putBackDelayFile(host);
             case LOSE_DELAY_FILE -> {

@@ -8,11 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A broker's offset table together with that of its stock twin. Both are saved, copied and lost at the same moments. */
 final class Tables {
-    /** The era of a table that began empty, and that no master has published. */
-    static final int BLANK = 0;
-
-    /** The era of a table that was changed behind the plug-in's back. */
-    static final int FOREIGN = -1;
 
     final Map<String, Map<Integer, Long>> own = new ConcurrentHashMap<>();
 
@@ -22,23 +17,17 @@ final class Tables {
     /** By position, the log's last message when the offset in {@link #own} was written. */
     final Map<Position, Message> dependencies = new HashMap<>();
 
-    /** Tables of one era differ only by events that the plug-in could see. See {@link Protection}. */
-    int era = BLANK;
+    Ancestry ancestry = new Ancestry();
 
-    /** The logical time at which a master last merged this table, or -1 if it has served as master without ever being merged. */
-    int mergedAt;
-
-    /** The logical time at which a master last merged this table, or a slave without copies followed one with it. */
-    int relatedAt;
+    /** Whether this is a slave's file from before the plug-in saw the copy in it. */
+    boolean savedByCopy;
 
     Tables copy() {
         Tables copy = new Tables();
         own.forEach((row, offsets) -> copy.own.put(row, new ConcurrentHashMap<>(offsets)));
         copy.twin.putAll(twin);
         copy.dependencies.putAll(dependencies);
-        copy.era = era;
-        copy.relatedAt = relatedAt;
-        copy.mergedAt = mergedAt;
+        copy.ancestry = ancestry.copy();
         return copy;
     }
 
@@ -55,9 +44,7 @@ final class Tables {
                 dependencies.put(position, message);
             }
         });
-        era = other.era;
-        relatedAt = other.relatedAt;
-        mergedAt = other.mergedAt;
+        ancestry = other.ancestry.copy();
     }
 
     Move twin(Position position) {

@@ -68,6 +68,13 @@ final class TidemarkResets {
         return resets.stream().filter(reset -> reset.position.equals(position)).toList();
     }
 
+    long highestOffset(Position position) {
+        return of(position).stream()
+                .mapToLong(reset -> reset.move.offsetOrZero())
+                .max()
+                .orElse(0);
+    }
+
     boolean isEmpty() {
         return resets.isEmpty();
     }

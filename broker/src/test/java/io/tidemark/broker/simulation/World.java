@@ -180,20 +180,24 @@ final class World {
     }
 
     void pass(long durationMillis) {
-        List<SimulatedBroker> brokers = brokers();
         for (long left = durationMillis; left > 0; left -= SLICE_MILLIS) {
-            millis += SLICE_MILLIS;
-            replicas.run();
-            for (SimulatedBroker broker : brokers) {
-                oracle.protection.mayRun(broker);
-                if (!broker.paused) {
-                    broker.run();
-                }
-                throwIfFailed();
-                oracle.protection.hasRun(broker);
-                oracle.notices.check(broker);
-            }
+            passSlice();
             replicas.chooseActingMaster();
+        }
+    }
+
+    /** Runs all brokers for one slice, in which none changes its role. */
+    void passSlice() {
+        millis += SLICE_MILLIS;
+        replicas.run();
+        for (SimulatedBroker broker : brokers()) {
+            oracle.protection.mayRun(broker);
+            if (!broker.paused) {
+                broker.run();
+            }
+            throwIfFailed();
+            oracle.protection.hasRun(broker);
+            oracle.notices.check(broker);
         }
     }
 }
