@@ -105,7 +105,7 @@ final class Protection {
         if (!inStep
                 || !isInContact(broker)
                 || file == null
-                || (world.setup.copies() && file.ancestry.mergedAt < 0)
+                || ((world.setup.copies() || !broker.isSlave()) && file.ancestry.mergedAt < 0)
                 || file.ancestry.era != era
                 || file.ancestry.relatedAt < declinedAt) {
             return false;
@@ -587,6 +587,7 @@ final class Protection {
 
     private void mergeAgain(Duty duty, Exemption delay, int withinMillis) {
         duty.merged = false;
+        duty.inStepMillis = -1;
         duty.mayHaveWritten = false;
         duty.delay = delay;
         duty.claimMillis = Math.max(duty.claimMillis, world.millis + withinMillis);

@@ -40,6 +40,8 @@ class SimulationTest {
     private static Set<Violation.Kind> symptoms(Setup.Bug bug) {
         return switch (bug) {
             case RESET_DROPPED, RESET_MISPLACED -> Set.of(Violation.Kind.RESET_NOT_FOLLOWED);
+            // The broker reports its short log before any consumer starts.
+            case PUBLISHED_BEFORE_FLUSHED -> Set.of(Violation.Kind.FALSE_NOTICE);
             case NOTICE_LOST -> Set.of(Violation.Kind.MISSING_NOTICE);
             default -> Set.of(Violation.Kind.SKIPS, Violation.Kind.REPEATS, Violation.Kind.UNPROTECTED);
         };

@@ -23,9 +23,6 @@ final class TidemarkResets {
 
         boolean inDoubt;
 
-        /** Whether the position has moved at a broker since. */
-        boolean overtaken;
-
         /** Whether a consumer has started at the offset, or the group has moved on. */
         boolean answered;
 
@@ -102,6 +99,8 @@ final class TidemarkResets {
                     ? 0
                     : Math.min(reset.lowest, broker.store.queue(reset.position).size());
             reset.inDoubt |= !broker.isSlave() && (unproven || world.oracle.protection.handicap(broker) != null);
+            // As on stock, a deleted row can come back with a failover.
+            reset.inDoubt |= reset.move.offset() == null && !broker.isSlave() && !reset.master.equals(broker.host);
         }
     }
 
@@ -162,8 +161,7 @@ final class TidemarkResets {
             if (reset.answered) {
                 continue;
             }
-            // As on stock, a delete does not outlast a later commit or a failover.
-            reset.inDoubt |= reset.move.offset() == null && (reset.overtaken || !reset.master.equals(broker.host));
+
             if (!reset.inDoubt && hasArrived(reset, broker)) {
                 throw start.violation(Violation.Kind.RESET_NOT_FOLLOWED, "misses " + reset);
             }
@@ -200,7 +198,8 @@ final class TidemarkResets {
                 reset.answered = true;
                 broker.tables.twin.put(position, broker.tables.twin(position).after(List.of(reset.move.id())));
             }
-            reset.overtaken = true;
+            // As on stock, a delete does not outlast a later commit.
+            reset.inDoubt |= reset.move.offset() == null;
         }
     }
 
