@@ -105,7 +105,8 @@ final class Protection {
         if (!inStep
                 || !isInContact(broker)
                 || file == null
-                || ((world.setup.copies() || !broker.isSlave()) && file.ancestry.mergedAt < 0)
+                || ((world.setup.copies() || !broker.isSlave())
+                        && (file.ancestry.mergedAt < 0 || file.ancestry.adopted))
                 || file.ancestry.era != era
                 || file.ancestry.relatedAt < declinedAt) {
             return false;
@@ -449,7 +450,12 @@ final class Protection {
 
     /** Returns how long a master may take to publish a move. */
     private int sendMillis(SimulatedBroker master) {
-        int readable = world.setup.transientPool() ? 2 * SimulatedBroker.TRANSIENT_MILLIS : 0;
+        // The batch in flight, each change of an admin tool, and the move's own batch wait for the log in turn.
+        int waits = 2;
+        for (Duty.Unsent unsent : master.duty.unsent) {
+            waits += unsent.move().rewinds() ? 1 : 0;
+        }
+        int readable = world.setup.transientPool() ? waits * SimulatedBroker.TRANSIENT_MILLIS : 0;
         return SEND_MILLIS + readable + (world.replicas.mayDelay(master) ? SLAVE_WAIT_MILLIS : 0);
     }
 

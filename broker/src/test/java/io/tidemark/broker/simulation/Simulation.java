@@ -123,6 +123,9 @@ final class Simulation {
             case PUT_BACK_FILE -> putBackFile(host);
             case EDIT_FILE -> editFile(host.store, Position.GROUPS.get(event.group()), event.amount());
             case FAIL_TO_START -> {
+                // If the table was empty already, only the delay file changes, as if an operator had replaced it.
+                host.store.replaced |=
+                        event.amount() % 2 == 1 && host.store.file != null && host.store.file.own.isEmpty();
                 host.store.backup = host.store.file == null ? host.store.backup : host.store.file;
                 host.store.file = new Tables();
                 if (event.amount() % 2 == 1) {
