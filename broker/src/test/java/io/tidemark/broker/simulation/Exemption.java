@@ -12,7 +12,7 @@ enum Exemption {
     LOST_RETRY_WITHOUT_OFFSET(1),
     /**
      * RocketMQ has saved or copied an offset, and then lost or deleted its messages. What such an offset skips depends on when
-     * the timer fired, on stock too. Ends with a commit.
+     * the timer fired, on stock too. Ends with a commit on a master.
      */
     OFFSET_OUTLIVED_LOG(1),
     /** The position was moved back or deleted after the twin's offset, and only the twin has lost that. Ends with a commit. */

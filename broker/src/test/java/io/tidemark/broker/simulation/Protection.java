@@ -104,6 +104,7 @@ final class Protection {
         Tables file = broker.store.file;
         if (!inStep
                 || !isInContact(broker)
+                || broker.tables.ancestry.era != era
                 || file == null
                 || ((world.setup.copies() || !broker.isSlave())
                         && (file.ancestry.mergedAt < 0 || file.ancestry.adopted))

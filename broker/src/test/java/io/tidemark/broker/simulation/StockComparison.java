@@ -163,7 +163,10 @@ final class StockComparison {
         return start.offset() != null
                 && strays.stream()
                         .anyMatch(stray -> stray.position.equals(start.position())
-                                && stray.id > start.twinMove().id()
+                                && (stray.id > start.twinMove().id()
+                                        || world.oracle
+                                                .movesAfter(stray.position, stray.id)
+                                                .allMatch(move -> move.kind() == Move.Kind.COMMIT_ON_SLAVE))
                                 && stray.offset >= start.own()
                                 && start.broker().store.has(stray.logEnd));
     }
