@@ -58,10 +58,15 @@ final class MasterCopies {
 
     /** Must be called before a client's commit changes the table. */
     synchronized void beforeCommit(String row) {
+        expectCommit(row);
+        context.mark.setChangedOnSlave();
+    }
+
+    /** Reports a consumer's query. Its pulls may then commit, which the plug-in does not see. */
+    synchronized void expectCommit(String row) {
         if (!rows.containsKey(row)) {
             committedRows.add(row);
         }
-        context.mark.setChangedOnSlave();
     }
 
     /** Checks for a new copy. */

@@ -93,6 +93,7 @@ final class SlaveTerm implements Term {
         if (context.mark.isReplaced()) {
             copies.check();
         }
+        copies.expectCommit(row);
         return queries.add(row, queueId, done, status.cause.isEmpty());
     }
 

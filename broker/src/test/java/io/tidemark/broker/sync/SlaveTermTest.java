@@ -113,4 +113,17 @@ class SlaveTermTest extends TermFixture {
         assertThat(result.text).contains("its master is alive");
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(100);
     }
+
+    @Test
+    void aRowThatAPullCreatesOnTheSlaveIsNoCopy() {
+        master.broker.commit(ROW, 0, 900);
+        master.run(1);
+        slave.run(5);
+        ((SlaveTerm) slave.term).lookUp(OTHER, 0, () -> {});
+        slave.broker.commit(OTHER, 0, 7);
+        slave.run(1);
+        lookUp();
+
+        assertThat(slave.query()).isEqualTo(900);
+    }
 }
