@@ -132,10 +132,14 @@ abstract class TermFixture {
         }
     }
 
-    private Context contextOf(FakeBroker broker) {
+    Context contextOf(FakeBroker broker) {
         Context context = new Context(broker, tidemark::connect, 2_000, broker.mode, environment, log);
         context.vouchForLoadedTable(broker.role);
         return context;
+    }
+
+    void pass(long pauseMillis) {
+        millis += pauseMillis;
     }
 
     Running start(FakeBroker broker) {
