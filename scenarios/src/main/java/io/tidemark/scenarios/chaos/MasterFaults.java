@@ -70,6 +70,7 @@ record MasterFaults(Site site, Clients clients, Broker master) {
         }
         Signals.send("CONT", master.process().process());
         clients.query(successor);
+        clients.consume(successor);
         return Set.of();
     }
 
@@ -78,8 +79,9 @@ record MasterFaults(Site site, Clients clients, Broker master) {
         clients.leave(master);
         if (site.elects()) {
             links.forEach(Link::cut);
-            failOver();
+            Broker successor = failOver();
             links.forEach(Link::reset);
+            clients.consume(successor);
         } else {
             links.addAll(site.network().toTidemark(master));
             links.forEach(Link::cut);
@@ -114,9 +116,11 @@ record MasterFaults(Site site, Clients clients, Broker master) {
     }
 
     private Broker handOver(Broker from, Broker to) throws IOException, InterruptedException {
+        site.awaitEligible(from);
         clients.leave(from);
         Broker elected = site.elect(from, to);
         clients.query(elected);
+        clients.consume(elected);
         return elected;
     }
 

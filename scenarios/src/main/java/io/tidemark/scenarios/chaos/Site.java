@@ -108,9 +108,13 @@ final class Site {
         return replicas.awaitElected(candidates);
     }
 
+    /** Waits until each member can be elected. A deposed master finds its successor only when it next registers. */
+    void awaitEligible(Broker master) {
+        master.process().await("the controller has all members in sync", elections::allAreEligible);
+    }
+
     /** Moves the master role, and returns the new master. */
     Broker elect(Broker master, Broker successor) throws IOException {
-        awaitEligible(master);
         elections.request(master, successor);
         return awaitElected(others(master));
     }
@@ -185,10 +189,6 @@ final class Site {
             }
         }
         return Optional.of(master);
-    }
-
-    private void awaitEligible(Broker master) {
-        master.process().await("the controller has all members in sync", elections::allAreEligible);
     }
 
     private Map<Integer, Long> ends(Broker broker) throws IOException {
