@@ -64,8 +64,6 @@ final class Promotions {
         pair.awaitOffsetCopy();
         trial.advance(pair.master(), LATE);
         pair.replication().cut();
-        // The slave cannot prove the commit of the group that reads this message.
-        trial.allow("short-log");
         trial.checkpointUnrelated(pair.master());
         long end = pair.master().admin().logEnd();
         Broker promoted = pair.failOver();
