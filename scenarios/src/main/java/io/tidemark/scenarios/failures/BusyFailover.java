@@ -49,7 +49,7 @@ record BusyFailover(String name, String description, Distribution release, Durat
                 new BusyFailover(
                         "deposed-master",
                         "a live master loses its controller and is deposed",
-                        V5_3,
+                        V5_5,
                         TENTH_OF_STOCK,
                         BusyFailover::deposed),
                 new BusyFailover(
@@ -97,6 +97,7 @@ record BusyFailover(String name, String description, Distribution release, Durat
         return trial.finish(pair.failOver());
     }
 
+    /** Runs 5.5.0, because an older slave can happen to copy its master's offsets just before the election. */
     private static Received deposed(Trial trial, ElectedPair pair, Flow flow) throws Exception {
         // The old master accepts and serves messages that the new one never gets.
         trial.allow("short-log");
