@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -70,4 +71,8 @@ class ArchitectureTest {
             }
         }
     }
+
+    @ArchTest
+    static final ArchRule theAlgorithmsPackagesHaveNoCycles =
+            slices().matching("io.tidemark.broker.sync.(*)").should().beFreeOfCycles();
 }

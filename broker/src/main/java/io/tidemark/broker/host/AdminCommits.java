@@ -2,7 +2,7 @@ package io.tidemark.broker.host;
 
 import static java.util.Collections.singleton;
 
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.AdminCommand.Kind;
 import java.util.Map;

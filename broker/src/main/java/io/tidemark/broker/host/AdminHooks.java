@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Collections.emptyMap;
 import static java.util.Collections.singletonMap;
 
-import io.tidemark.broker.sync.AdminChanges;
-import io.tidemark.broker.sync.BrokerOffsets;
 import io.tidemark.broker.sync.Replicator;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
 import io.tidemark.broker.wire.AdminCommand.Kind;
 import java.util.Collections;

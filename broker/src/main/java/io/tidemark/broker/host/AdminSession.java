@@ -3,7 +3,7 @@ package io.tidemark.broker.host;
 import io.netty.channel.Channel;
 import io.netty.util.Attribute;
 import io.netty.util.AttributeKey;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

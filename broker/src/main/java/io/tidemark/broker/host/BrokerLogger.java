@@ -1,6 +1,6 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.PluginLog;
+import io.tidemark.broker.sync.port.PluginLog;
 import java.util.regex.Pattern;
 import org.apache.rocketmq.broker.BrokerController;
 

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
-import io.tidemark.broker.sync.PluginLog;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.table.RowNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.tidemark.broker.host;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.tidemark.broker.sync.DelayedRequest;
-import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Replicator;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.table.RowNames;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;

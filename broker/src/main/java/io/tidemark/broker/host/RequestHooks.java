@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.tidemark.broker.lag.LagTracker;
-import io.tidemark.broker.sync.BrokerOffsets;
-import io.tidemark.broker.sync.CommitListener;
 import io.tidemark.broker.sync.DelayedRequest;
-import io.tidemark.broker.sync.PluginLog;
 import io.tidemark.broker.sync.Replicator;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.RowNames;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

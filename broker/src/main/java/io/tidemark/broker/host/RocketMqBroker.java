@@ -1,11 +1,11 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.Broker;
-import io.tidemark.broker.sync.BrokerOffsets;
-import io.tidemark.broker.sync.DelayLevels;
-import io.tidemark.broker.sync.Mode;
-import io.tidemark.broker.sync.Role;
-import io.tidemark.broker.sync.StoreFiles;
+import io.tidemark.broker.sync.port.Broker;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.port.StoreFiles;
 import java.io.IOException;
 import java.nio.file.Paths;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.DelayLevels;
+import io.tidemark.broker.sync.port.DelayLevels;
 import java.lang.reflect.Constructor;
 import java.nio.file.Path;
 import java.nio.file.Paths;

@@ -2,8 +2,8 @@ package io.tidemark.broker.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.broker.sync.SavedFile;
-import io.tidemark.broker.sync.StoreFiles;
+import io.tidemark.broker.sync.port.SavedFile;
+import io.tidemark.broker.sync.port.StoreFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.MessageLog;
+import io.tidemark.broker.sync.port.MessageLog;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.table.RowNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.host;
 
-import io.tidemark.broker.sync.BrokerOffsets;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.table.RowNames;
 import java.nio.file.Path;
 import java.nio.file.Paths;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.lag;
 
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

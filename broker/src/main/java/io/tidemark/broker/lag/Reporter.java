@@ -1,6 +1,6 @@
 package io.tidemark.broker.lag;
 
-import io.tidemark.broker.sync.PluginLog;
+import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.QueueReport;
 import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Tidemark;

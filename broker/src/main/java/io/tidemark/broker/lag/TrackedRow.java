@@ -1,6 +1,6 @@
 package io.tidemark.broker.lag;
 
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayList;

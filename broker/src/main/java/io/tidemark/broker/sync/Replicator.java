@@ -1,5 +1,24 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.StoreRecord;
+import io.tidemark.broker.sync.master.MasterTerm;
+import io.tidemark.broker.sync.port.Broker;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.PluginLog;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.report.Status;
+import io.tidemark.broker.sync.slave.SlaveTerm;
+import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.ResetsInFlight;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.sync.term.Term;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.port.PluginLog;
 import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.Tidemark;
 import java.security.SecureRandom;
 import java.util.concurrent.TimeUnit;

@@ -2,7 +2,7 @@ package io.tidemark.broker.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.broker.sync.Role;
+import io.tidemark.broker.sync.port.Role;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;

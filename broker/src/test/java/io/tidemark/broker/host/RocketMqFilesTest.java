@@ -1,6 +1,6 @@
 package io.tidemark.broker.host;
 
-import static io.tidemark.broker.sync.SavedFile.MISSING;
+import static io.tidemark.broker.sync.port.SavedFile.MISSING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.AdminChanges;
-import io.tidemark.broker.sync.CommitListener;
-import io.tidemark.broker.sync.DelayLevels;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.CommitListener;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.DelayLevels;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.table.RowNames;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.Environment;
-import io.tidemark.broker.sync.RowNames;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;

@@ -1,7 +1,7 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.MessageLog;
-import io.tidemark.broker.sync.Role;
+import io.tidemark.broker.sync.port.MessageLog;
+import io.tidemark.broker.sync.port.Role;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;

@@ -1,14 +1,14 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.Broker;
-import io.tidemark.broker.sync.BrokerOffsets;
-import io.tidemark.broker.sync.DelayLevels;
-import io.tidemark.broker.sync.MessageLog;
-import io.tidemark.broker.sync.Mode;
 import io.tidemark.broker.sync.Replicator;
-import io.tidemark.broker.sync.Role;
-import io.tidemark.broker.sync.RowNames;
-import io.tidemark.broker.sync.StoreFiles;
+import io.tidemark.broker.sync.port.Broker;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.port.MessageLog;
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.port.StoreFiles;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.Tidemark;
 import java.util.HashSet;
 import java.util.Map;

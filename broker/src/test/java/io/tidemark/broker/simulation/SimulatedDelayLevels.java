@@ -1,6 +1,6 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.DelayLevels;
+import io.tidemark.broker.sync.port.DelayLevels;
 import java.util.List;
 import java.util.Map;
 

@@ -1,7 +1,7 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.Environment;
-import io.tidemark.broker.sync.PluginLog;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;

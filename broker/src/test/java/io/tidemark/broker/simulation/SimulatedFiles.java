@@ -1,7 +1,7 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.SavedFile;
-import io.tidemark.broker.sync.StoreFiles;
+import io.tidemark.broker.sync.port.SavedFile;
+import io.tidemark.broker.sync.port.StoreFiles;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;

@@ -1,6 +1,6 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.MessageLog;
+import io.tidemark.broker.sync.port.MessageLog;
 import java.util.function.LongSupplier;
 
 /** The plug-in's view of a store's log. A log position counts messages. */

@@ -1,6 +1,6 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.sync.Role;
+import io.tidemark.broker.sync.port.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,8 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.master.ClaimAcquirer;
+import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.Write;

@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.table.CommitListener;
+
 /** The result of a synchronous commit: "", "durable", or the reason why it is not. */
 final class CommitResult implements CommitListener {
     volatile String text = "";

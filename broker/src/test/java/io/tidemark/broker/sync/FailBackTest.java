@@ -2,6 +2,8 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.Role;
 import org.junit.jupiter.api.Test;
 
 /** A broker becomes master again with its old table, as it does before its first copy, and always in RocketMQ 5.5.0. */

@@ -1,5 +1,14 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.lineage.TableMark;
+import io.tidemark.broker.sync.port.Broker;
+import io.tidemark.broker.sync.port.BrokerOffsets;
+import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.port.MessageLog;
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.port.SavedFile;
+import io.tidemark.broker.sync.port.StoreFiles;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,5 +1,7 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.port.SavedFile;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.FeedPage;
 import io.tidemark.broker.wire.QueueReport;

@@ -2,6 +2,15 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.master.Merge;
+import io.tidemark.broker.sync.master.Origin;
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.table.StoredOffsets;
+import io.tidemark.broker.sync.table.TableCopy;
+import io.tidemark.broker.sync.term.ServedOffsets;
 import java.io.IOException;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,13 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.master.Origin;
+import io.tidemark.broker.sync.master.Preload;
+import io.tidemark.broker.sync.term.ServedOffsets;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,7 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.sync.report.Status;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.port.PluginLog;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

@@ -3,6 +3,8 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,5 +1,14 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.lineage.Checkpoint;
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import java.util.List;

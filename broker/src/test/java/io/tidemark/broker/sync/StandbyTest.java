@@ -2,6 +2,11 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.master.MasterTerm;
+import io.tidemark.broker.sync.port.Mode;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.slave.SlaveTerm;
+import io.tidemark.broker.sync.term.Standby;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,14 @@ package io.tidemark.broker.sync;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.broker.sync.master.MasterTerm;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.report.Status;
+import io.tidemark.broker.sync.slave.SlaveTerm;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.sync.term.Term;
 import io.tidemark.broker.wire.Tidemark;
 import java.time.Duration;
 import java.util.ArrayList;

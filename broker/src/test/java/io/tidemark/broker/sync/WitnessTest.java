@@ -2,6 +2,12 @@ package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.decision.Witness;
+import io.tidemark.broker.sync.lineage.Checkpoint;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import java.util.List;

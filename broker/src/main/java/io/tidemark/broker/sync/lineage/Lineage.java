@@ -1,0 +1,193 @@
+package io.tidemark.broker.sync.lineage;
+
+import java.util.AbstractMap;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringTokenizer;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a master stores with its offsets in Tidemark: the log that they refer to, and the tables that they descend from.
+ * Tidemark keeps it as text, whose syntax is in docs/internals/broker-plugin.md. Immutable.
+ */
+public final class Lineage {
+    /** Proves nothing. Stands for text that this plug-in cannot read. */
+    public static final Lineage EMPTY = new Lineage(
+            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), DelayOffsets.NONE, Stamps.NONE);
+
+    private static final int LENGTH_MAX = 1_024;
+    private static final int VERSIONS_MAX = 6;
+    private static final int CLUSTER_LENGTH_MAX = 127;
+    private static final int RADIX = Character.MAX_RADIX;
+    private static final String NUMBER = "-?[0-9a-z]{1,12}";
+    private static final String PAIRS = "((?:" + NUMBER + ":" + NUMBER + ",){0,16})";
+    private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
+            + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:"
+            + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: .*)?");
+
+    /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
+    public final String cluster;
+    /** The {@linkplain StoreRecord#id id} of the master's store. */
+    public final long store;
+    /** See {@link StoreRecord#saves}. */
+    final long saves;
+    /** See {@link TableState#seen}. */
+    public final long seen;
+    /** Whether the offsets also depend on POP records that only the master's store has. */
+    public final boolean localPopRecords;
+    /** The prefix of the log that the offsets depend on, and then shorter ones. Empty if the log is unknown. */
+    public final List<Checkpoint> checkpoints;
+    /** The version of the offsets, and then the last version of each earlier branch that they include. */
+    public final List<Version> versions;
+
+    /** The delayed messages whose copies the first checkpoint covers. The text has the lowest levels, as many as fit. */
+    public final DelayOffsets delays;
+
+    /** The text has them only if they fit after the delay offsets. */
+    public final Stamps stamps;
+
+    public Lineage(
+            String cluster,
+            long store,
+            long saves,
+            long seen,
+            boolean localPopRecords,
+            List<Checkpoint> checkpoints,
+            List<Version> versions,
+            DelayOffsets delays,
+            Stamps stamps) {
+        this.stamps = stamps;
+        this.delays = delays;
+        this.cluster = cluster;
+        this.store = store;
+        this.saves = saves;
+        this.seen = seen;
+        this.localPopRecords = localPopRecords;
+        this.checkpoints = checkpoints;
+        this.versions = versions.subList(0, Math.min(versions.size(), VERSIONS_MAX));
+    }
+
+    public Lineage withCheckpoints(List<Checkpoint> others) {
+        return new Lineage(cluster, store, saves, seen, localPopRecords, others, versions, delays, stamps);
+    }
+
+    public Lineage withVersions(List<Version> others) {
+        return new Lineage(cluster, store, saves, seen, localPopRecords, checkpoints, others, delays, stamps);
+    }
+
+    /** Returns a cluster's name in printable ASCII without blanks. */
+    public static String clusterName(String name) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < name.length() && text.length() < CLUSTER_LENGTH_MAX; i++) {
+            char c = name.charAt(i);
+            text.append(c > ' ' && c <= '~' ? String.valueOf(c) : "%" + Integer.toHexString(c));
+        }
+        return text.toString();
+    }
+
+    public static Lineage parse(String text) {
+        Matcher fields = TEXT.matcher(text);
+        if (!fields.matches()) {
+            return EMPTY;
+        }
+        Map<Integer, Long> delays = new HashMap<>();
+        if (fields.group(8) != null) {
+            pairs(fields.group(8), AbstractMap.SimpleEntry::new)
+                    .forEach(level -> delays.put(level.getKey().intValue(), level.getValue()));
+        }
+        return new Lineage(
+                // The plug-in of 0.3.0 kept the blanks after the value in broker.conf.
+                fields.group(1).endsWith("%20") ? fields.group(1).replaceFirst("(%20)+$", "") : fields.group(1),
+                Long.parseLong(fields.group(2), RADIX),
+                Long.parseLong(fields.group(3), RADIX),
+                Long.parseLong(fields.group(4), RADIX),
+                fields.group(5).equals("1"),
+                pairs(fields.group(6), Checkpoint::new),
+                pairs(fields.group(7), Version::new),
+                new DelayOffsets(delays),
+                fields.group(9) == null ? Stamps.NONE : parseStamps(fields.group(9)));
+    }
+
+    private static Stamps parseStamps(String text) {
+        long[] stamps = new long[Stamps.BUCKETS];
+        pairs(text, AbstractMap.SimpleEntry::new)
+                .forEach(run -> Arrays.fill(stamps, run.getKey().intValue(), stamps.length, run.getValue()));
+        return new Stamps(bucket -> stamps[bucket]);
+    }
+
+    private static <T> List<T> pairs(String text, BiFunction<Long, Long, T> pair) {
+        List<T> pairs = new ArrayList<>();
+        for (StringTokenizer numbers = new StringTokenizer(text, ":,"); numbers.hasMoreTokens(); ) {
+            pairs.add(pair.apply(Long.valueOf(numbers.nextToken(), RADIX), Long.valueOf(numbers.nextToken(), RADIX)));
+        }
+        return pairs;
+    }
+
+    public String format() {
+        StringBuilder text = new StringBuilder(256).append("1 cluster=").append(cluster);
+        appendPair(text.append(" store="), store, saves);
+        text.append(" seen=").append(Long.toString(seen, RADIX));
+        text.append(" pop=").append(localPopRecords ? 1 : 0).append(" log=");
+        checkpoints.forEach(
+                prefix -> appendPair(text, prefix.position, prefix.digest).append(','));
+        text.append(" table=");
+        versions.forEach(
+                version -> appendPair(text, version.branch, version.mark).append(','));
+        String separator = " delay=";
+        for (Map.Entry<Integer, Long> level : delays.byLevel.entrySet()) {
+            StringBuilder item = appendPair(new StringBuilder(separator), level.getKey(), level.getValue())
+                    .append(',');
+            if (text.length() + item.length() > LENGTH_MAX) {
+                break;
+            }
+            text.append(item);
+            separator = "";
+        }
+        int withoutStamps = text.length();
+        appendStamps(text);
+        return text.substring(0, text.length() > LENGTH_MAX ? withoutStamps : text.length());
+    }
+
+    /** Appends each bucket whose stamp differs from the previous bucket's. */
+    private void appendStamps(StringBuilder text) {
+        String separator = " stamps=";
+        long previous = Stamps.UNKNOWN;
+        for (int bucket = 0; bucket < Stamps.BUCKETS; previous = stamps.of(bucket++)) {
+            if (stamps.of(bucket) != previous) {
+                appendPair(text.append(separator), bucket, stamps.of(bucket)).append(',');
+                separator = "";
+            }
+        }
+    }
+
+    private static StringBuilder appendPair(StringBuilder text, long first, long second) {
+        return text.append(Long.toString(first, RADIX)).append(':').append(Long.toString(second, RADIX));
+    }
+
+    /** Returns the index in {@link #versions} of a branch, or -1. */
+    public int indexOf(long branch) {
+        for (int i = 0; i < versions.size(); i++) {
+            if (versions.get(i).branch == branch) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
+    /** Returns the version of the offsets. */
+    public Version latest() {
+        return versions.isEmpty() ? Version.NONE : versions.get(0);
+    }
+
+    /** Returns the last mark of a branch that the offsets include, or 0. */
+    public long markOn(long branch) {
+        int at = indexOf(branch);
+        return at < 0 ? 0 : versions.get(at).mark;
+    }
+}

@@ -1,0 +1,84 @@
+package io.tidemark.broker.sync.lineage;
+
+/** What a broker's table says about itself in its {@link TableMark}, at one moment. Immutable. */
+public final class TableState {
+    public static final long LOST = 1;
+    public static final long DETACHED = 2;
+    public static final long CHANGED_ON_SLAVE = 4;
+    static final long STOPPED = 8;
+    static final long WAS_REPLACED = 16;
+
+    /** The {@link #lastReset} of a reset or edit that no master has made, so that no lineage includes it. */
+    static final Version UNMASTERED = new Version(Version.UNKNOWN_BRANCH, Long.MAX_VALUE);
+
+    public final Version version;
+
+    /** Whether the table has been merged with Tidemark's copy before. */
+    public final boolean merged;
+
+    /** The {@linkplain StoreRecord#id store} that vouches for the table. */
+    public final long store;
+
+    /** The revision up to which the table has the changes that were made in Tidemark. */
+    public final long seen;
+
+    final long flags;
+    public final Stamps stamps;
+
+    /** The earliest version that is known to include all of the table's resets and deletes. */
+    public final Version lastReset;
+
+    public TableState(
+            Version version, boolean merged, long store, long seen, long flags, Stamps stamps, Version lastReset) {
+        this.version = version;
+        this.merged = merged;
+        this.store = store;
+        this.seen = seen;
+        this.flags = flags;
+        this.stamps = stamps;
+        this.lastReset = lastReset;
+    }
+
+    /** Returns the state of this table once a version is known to include all of it. */
+    public TableState preceding(Version later) {
+        return new TableState(new Version(later.branch, later.mark - 1), true, store, seen, 0, stamps, later);
+    }
+
+    public TableState with(long otherStore, long otherSeen, Stamps otherStamps) {
+        return new TableState(version, merged, otherStore, otherSeen, flags, otherStamps, lastReset);
+    }
+
+    /** Returns the state of this table without a claim to any branch. */
+    public TableState unversioned() {
+        return new TableState(Version.NONE, merged, store, seen, 0, stamps, UNMASTERED);
+    }
+
+    /** Whether the table began without any offsets, and has not been filled from Tidemark since. */
+    public boolean isLost() {
+        return (flags & LOST) != 0;
+    }
+
+    /** Whether the table's branch was started without a merge, so that Tidemark cannot have it. */
+    public boolean isDetached() {
+        return (flags & DETACHED) != 0;
+    }
+
+    /** Whether consumers have committed since the mark, on a broker that was no master. */
+    public boolean isChangedOnSlave() {
+        return (flags & CHANGED_ON_SLAVE) != 0;
+    }
+
+    /** Whether the plug-in that wrote the row has stopped, so that the broker may be running without it. */
+    public boolean isStopped() {
+        return (flags & STOPPED) != 0;
+    }
+
+    /** Whether the table was untrusted when a detached branch began, and has not been merged since. */
+    public boolean wasReplaced() {
+        return (flags & WAS_REPLACED) != 0;
+    }
+
+    public boolean hasUnmasteredReset() {
+        return lastReset.mark == UNMASTERED.mark;
+    }
+}

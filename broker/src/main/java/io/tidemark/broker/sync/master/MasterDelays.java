@@ -1,0 +1,90 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.term.Context;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The delay offsets of one {@link MasterTerm}: those that it takes from Tidemark, and those that it publishes. */
+final class MasterDelays {
+    /** How long to wait for the broker to start delivering, which it does at about the time that it becomes master. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final Context context;
+    private final Role role;
+    private final long startedNanos;
+    private volatile DelayOffsets taken = DelayOffsets.NONE;
+
+    /** Whether the next merge is the first since the broker began to deliver. */
+    private boolean isFirst;
+
+    /** The broker's offsets when it last delivered in this term. */
+    private DelayOffsets own = DelayOffsets.NONE;
+
+    /** Waits for the offsets that the broker has loaded, and gets null if the broker does not deliver. */
+    private @Nullable Consumer<@Nullable DelayOffsets> onLoaded;
+
+    MasterDelays(Context context, Role role) {
+        this.context = context;
+        this.role = role;
+        this.isFirst = context.delivery.begun() == null;
+        this.startedNanos = context.nanos();
+    }
+
+    /** Takes what the evidence of an earlier state proves. */
+    void preload(Evidence evidence) {
+        taken = taken.max(evidence.delaysToTake());
+    }
+
+    /** Takes what the evidence proves. Reports later if it proves less than Tidemark has. */
+    void take(Evidence evidence) {
+        preload(evidence);
+        DelayOffsets begun = context.delivery.begun();
+        if (isFirst && begun != null && taken.leadOver(begun) > 0 && !role.isActing()) {
+            context.notices.raise(
+                    Notice.LATE_LOAD,
+                    "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + context.broker.address());
+        }
+        isFirst = false;
+        Notice objection = evidence.objection();
+        onLoaded = loaded -> {
+            long declined = loaded == null
+                    ? 0
+                    : evidence.lineage.delays.leadOver(toPublish().max(loaded));
+            if (declined > 0) {
+                context.notices.raise(
+                        objection, "repeatedDelayedMessages=" + declined + " address=" + context.broker.address());
+            }
+        };
+    }
+
+    /** Takes nothing, and reports the observation once it is complete. */
+    void observe(Observation observation) {
+        onLoaded = loaded -> context.notices.observed(observation.describe(loaded));
+    }
+
+    /** Makes the report that is due, if any. */
+    void report() {
+        DelayOffsets loaded = context.delivery.loaded();
+        if (onLoaded != null && (loaded != null || context.nanos() - startedNanos >= START_NANOS)) {
+            onLoaded.accept(loaded);
+            onLoaded = null;
+        }
+    }
+
+    /** Thread-safe. */
+    DelayOffsets taken() {
+        return taken;
+    }
+
+    /** An acting master delivers to other brokers, whose logs no checkpoint covers, so it only passes on what it took. */
+    DelayOffsets toPublish() {
+        DelayOffsets current = role.isActing() ? DelayOffsets.NONE : context.delivery.offsets();
+        own = own.max(current);
+        return own.max(taken);
+    }
+}

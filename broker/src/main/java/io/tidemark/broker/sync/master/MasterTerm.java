@@ -1,0 +1,553 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.port.Environment;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.publish.LineageWriter;
+import io.tidemark.broker.sync.publish.Publisher;
+import io.tidemark.broker.sync.report.Invariant;
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.report.Status;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.sync.table.StoredOffsets;
+import io.tidemark.broker.sync.table.TableCopy;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.ServedOffsets;
+import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.sync.term.Term;
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.RowPage;
+import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** The term of a master: claims the broker, merges Tidemark's offsets, then publishes, and repeats that after failures. */
+public final class MasterTerm implements Term {
+    private static final long IDLE_MILLIS = 10;
+
+    /** The pause while a batch waits for the log, and between two writes. */
+    private static final long BUSY_MILLIS = 2;
+
+    private static final long RETRY_MILLIS_MIN = 20;
+    private static final long RETRY_MILLIS_MAX = 500;
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How long requests may fail before the state is DETACHED. Longer than an election in Tidemark. */
+    private static final long DETACHED_NANOS = 3 * SECOND_NANOS;
+
+    private final Context context;
+    private final Role role;
+    private final Tidemark tidemark;
+    private final ClaimAcquirer claimant;
+    private final Status status;
+    private final long startedNanos;
+
+    private final ServedOffsets served;
+    private final MasterDelays delays;
+    private final TableSaves saves;
+
+    private enum Phase {
+        /** The queues do not list all messages yet. */
+        STARTING,
+        /** The broker needs the claim and a merge, which starts from {@link #origin}. */
+        MERGING,
+        /** The {@link #publisher} and the {@link #watcher} run. */
+        PUBLISHING,
+        /** A request has failed. The {@link #publisher} continues if the claim is still its own. */
+        RECONNECTING
+    }
+
+    /** What a master that drops its publisher knows about Tidemark's offsets. */
+    private enum Stored {
+        /** They include all that the publisher has sent. */
+        LATER,
+        /** They are later, but too many have changed to tell which. */
+        OVERFLOWED,
+        /** They may be older, as after a restore. */
+        UNKNOWN
+    }
+
+    /** The table's row when the term began. */
+    private final TableState first;
+
+    /** Whether the table is on a branch of this term. */
+    private volatile boolean branched;
+
+    /** Whether any offset was beyond its queue when the term began. */
+    private boolean lowered;
+
+    private Phase phase = Phase.STARTING;
+    private @Nullable Origin origin;
+    private @Nullable Publisher publisher;
+    private Environment.@Nullable Watch watcher;
+
+    /** The last sequence number that an earlier publisher of this term used. */
+    private long sequence;
+
+    /** Whether a merge has begun, and no write has told Tidemark yet that its resets have arrived. */
+    private boolean mergeUnconfirmed;
+
+    private long retryMillis = RETRY_MILLIS_MIN;
+    private long countedNanos;
+    private long prunedNanos;
+
+    /** The standby of the broker's time as a slave, until the first merge. */
+    private volatile @Nullable Standby standby;
+
+    /** Whether the table has the offsets of a claim's silent holder, and waits only for the claim. */
+    private volatile boolean awaitsOnlyClaim;
+
+    /** Whether a consumer has asked for an offset before the first merge. */
+    private volatile boolean servedEarly;
+
+    /**
+     * Must be called as soon as the broker has the role.
+     *
+     * @param cut the end of the log when the broker got its table
+     */
+    public MasterTerm(Context context, Role role, long cut, @Nullable Standby standby) {
+        this.standby = standby;
+        this.context = context;
+        this.role = role;
+        this.tidemark = context.connect();
+        this.claimant = new ClaimAcquirer(context, role);
+        this.status = new Status(Status.State.LOADING, role.epoch);
+        this.startedNanos = context.nanos();
+        this.countedNanos = startedNanos;
+        this.prunedNanos = startedNanos;
+        this.served = new ServedOffsets(context);
+        this.saves = new TableSaves(context);
+        this.delays = new MasterDelays(context, role);
+        Origin start = newOrigin(cut);
+        this.origin = start;
+        this.first = start.state;
+    }
+
+    private Origin newOrigin(long cut) {
+        Origin next = new Origin(context, cut);
+        next.table.onRewind(row -> {
+            branch();
+            context.mark.renew(row);
+        });
+        return next;
+    }
+
+    private Origin origin() {
+        return Invariant.MERGE_FIRST.require(origin);
+    }
+
+    private Publisher publisher() {
+        return Invariant.MERGE_FIRST.require(publisher);
+    }
+
+    @Override
+    public Status status() {
+        return status;
+    }
+
+    @Override
+    public ServedOffsets served() {
+        return served;
+    }
+
+    /** Moves the table to a branch of its own, so that Tidemark's offsets cannot seem to be later than the change. */
+    @Override
+    public void beforeChange(String row) {
+        branch();
+    }
+
+    private void branch() {
+        if (!branched) {
+            context.mark.branchDetached(first, context.newId(), context.store.id());
+            branched = true;
+        }
+    }
+
+    /** Thread-safe. */
+    public void advanceMark() {
+        branch();
+        context.mark.advance();
+    }
+
+    /** Thread-safe. */
+    public void renewStamps(IntPredicate buckets) {
+        branch();
+        context.mark.renewAndAdvance(buckets);
+    }
+
+    @Override
+    public @Nullable Standby standby() {
+        return standby;
+    }
+
+    /** Thread-safe. */
+    public boolean awaitsOnlyClaim() {
+        return awaitsOnlyClaim;
+    }
+
+    /** Reports that a consumer gets an offset. Thread-safe. */
+    public void serving() {
+        if (!servedEarly && status.writtenNanos == null && status.token == 0) {
+            servedEarly = true;
+        }
+    }
+
+    /** Thread-safe. */
+    public DelayOffsets takenDelays() {
+        return delays.taken();
+    }
+
+    @Override
+    public long step() {
+        try {
+            if (phase == Phase.STARTING && !start()) {
+                return IDLE_MILLIS;
+            }
+            if (context.nanos() - prunedNanos >= SECOND_NANOS) {
+                prunedNanos = context.nanos();
+                served.prune();
+                context.resetsInFlight.expire();
+            }
+            long pauseMillis = phase == Phase.PUBLISHING ? publish(publisher()) : connect();
+            delays.report();
+            context.notices.send(tidemark);
+            return pauseMillis;
+        } catch (IOException e) {
+            return fail(String.valueOf(e.getMessage()));
+        } catch (RuntimeException | Error e) {
+
+            // The step may have been left half done, so the next merge must not rely on it.
+            detach(Stored.UNKNOWN);
+            origin().isRetry = mergeUnconfirmed;
+            throw e;
+        }
+    }
+
+    /** Protects consumers from a short log, with or without Tidemark. Returns false if the queues are not ready. */
+    private boolean start() {
+        Origin start = origin();
+        if (!context.log.isDispatched(start.cut)) {
+            return false;
+        }
+        int beyond = served.lowerAll(start.table, start.cut);
+        lowered = beyond > 0;
+        phase = Phase.MERGING;
+        if (lowered && !context.observes) {
+            context.logger.warn(
+                    "positions=" + beyond + " are beyond the end of their queues; their consumers will"
+                            + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
+        }
+        Standby former = standby;
+        StoredState state = former == null ? null : former.state();
+        if (former != null && state != null) {
+            start.witness = former.witness;
+            preload(state, "standby");
+        }
+        return true;
+    }
+
+    /** Returns whether the broker has all that the state depends on. */
+    private boolean preload(StoredState state, String source) {
+        Evidence evidence = evidence(state.claim);
+        if (context.observes || !evidence.isComplete() || evidence.isOfOtherCluster()) {
+            return false;
+        }
+        branch();
+        delays.preload(evidence);
+        int taken = new Preload(context, origin(), served, evidence).run(state);
+        reportIfLate(taken);
+        context.logger.info(
+                "preloaded source=" + source + " revision=" + state.revision + " taken=" + taken + " " + evidence);
+        return true;
+    }
+
+    private void reportIfLate(int outdated) {
+        if (servedEarly && outdated > 0) {
+            context.notices.raise(Notice.LATE_LOAD, "positions=" + outdated + " address=" + context.broker.address());
+        }
+    }
+
+    private long publish(Publisher current) throws IOException {
+        RowPage page = Invariant.MERGE_FIRST.require(watcher).poll();
+        // A watch needs no claim, so a reset may be meant for a master that has replaced this one.
+        if (page != null && page.rows.stream().anyMatch(Rows::isReset) && !claimant.holds(tidemark.describeClaim())) {
+            closeWatcher();
+            return 0;
+        }
+        if (page != null && !apply(current, page)) {
+            return 0;
+        }
+        saves.ifDue();
+        boolean written = current.step();
+        status.backlog = current.batchSize();
+        if (written) {
+            status.writtenNanos = context.nanos();
+            status.skipped = current.skipped();
+            mergeUnconfirmed = false;
+
+            status.cause = "";
+            status.state = Status.State.ATTACHED;
+            retryMillis = RETRY_MILLIS_MIN;
+        }
+        if (current.hasBatch() && !written) {
+            countBacklog();
+        }
+        return !current.hasBatch() ? IDLE_MILLIS : written ? 0 : BUSY_MILLIS;
+    }
+
+    /** Applies a watch response. Returns false if all offsets must be loaded again instead. */
+    private boolean apply(Publisher current, RowPage page) {
+        // Revisions go back if Tidemark was restored from a backup.
+        if (page.revision < current.seen()) {
+            detach(Stored.UNKNOWN);
+            return false;
+        }
+        if (page.relist) {
+            current.distrustRecentWrites();
+            // Every offset in Tidemark counts as later, except over the changes that have not been sent.
+            detach(Stored.OVERFLOWED);
+            return false;
+        }
+        page.rows.forEach(row -> Rows.positions(row).keySet().forEach(queueId -> served.remove(row.key(), queueId)));
+        current.apply(page);
+        return true;
+    }
+
+    private long connect() throws IOException {
+        Claim claim = tidemark.describeClaim();
+        if (phase == Phase.RECONNECTING) {
+            Publisher current = publisher();
+            if (claimant.holds(claim) && current.isCurrent(claim)) {
+                current.reconnected(claim);
+                // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
+                if (apply(current, tidemark.watch(current.seen(), 0))) {
+                    watch(current.seen());
+                }
+                return 0;
+            }
+            // A higher token is a later master's. A lower one is from a backup.
+            detach(claim.token > status.token ? Stored.LATER : Stored.UNKNOWN);
+        }
+        Evidence evidence = evidence(claim);
+        if (evidence.isOfOtherCluster() && !claimant.holds(claim)) {
+            return leaveToOtherCluster(claim, evidence);
+        }
+        if (context.observes
+                && claim.token == 0
+                && evidence.log == Decision.Log.UNCLAIMED
+                && !tidemark.list("").rows.isEmpty()) {
+            context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + context.broker.address());
+            return stayOut("Tidemark has positions of this broker from another source");
+        }
+        claim = claimant.claim(tidemark, claim);
+        if (!claimant.holds(claim)) {
+            if (!awaitsOnlyClaim
+                    && status.state == Status.State.LOADING
+                    && claim.epoch == role.epoch
+                    && !context.observes
+                    && evidence.isComplete()
+                    && evidence.hasLineage()
+                    && claimant.seemsSilent(claim)) {
+                // Watching the holder takes most of the attach timeout, so the rows are read meanwhile.
+                StoredState state = StoredState.read(tidemark, claim);
+                awaitsOnlyClaim = state != null && state.claim.sequence == claim.sequence && preload(state, "tidemark");
+            }
+            return fence(claim, evidence);
+        }
+        // The previous holder may have written until the claim changed.
+        attach(claim, evidence(claim));
+        return 0;
+    }
+
+    private Evidence evidence(Claim claim) {
+        return context.evidence(claim, origin().state, origin().cut);
+    }
+
+    private void watch(long since) {
+        watcher = context.environment.watch(context.connect(), since);
+        phase = Phase.PUBLISHING;
+    }
+
+    private void attach(Claim claim, Evidence evidence) throws IOException {
+        Origin before = origin();
+        StoredOffsets stored =
+                new StoredOffsets(tidemark, claim, claim.mark == 0 && !before.isRetry ? 0 : before.state.seen);
+        // If the merge fails, the next one must start from what it has left.
+        origin = null;
+        if (!context.observes) {
+            delays.take(evidence);
+        } else if (status.writtenNanos == null) {
+            boolean late = context.nanos() - startedNanos >= context.attachTimeoutNanos;
+            delays.observe(new Observation(context, stored, evidence, before.table, late));
+        }
+        long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
+                ? stored.revision
+                : Math.min(Math.max(before.state.seen, evidence.lineage.seen), stored.revision);
+        Merge merge = new Merge(context, stored, evidence, before, served);
+        mergeUnconfirmed = true;
+        TableCopy copy;
+        try {
+            copy = merge.run();
+            context.touched.stop();
+            context.overruleAdmins(stored.unseen.values());
+        } catch (RuntimeException | Error e) {
+            // Otherwise every retry would apply the resets again.
+            context.mark.setSeen(seen);
+            throw e;
+        }
+        reportIfLate(merge.report.outdated);
+        servedEarly = false;
+        standby = null;
+        long branch = context.newId();
+        Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), seen, merge.stamps());
+        branched = true;
+        // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has the
+        // messages must not take that for progress.
+        List<Version> ancestors =
+                lowered ? Collections.emptyList() : evidence.ancestors(latest, merge.includesStored());
+        publisher = new Publisher(
+                context,
+                tidemark,
+                stored,
+                copy,
+                Math.max(sequence, claim.sequence),
+                new LineageWriter(context, claim, evidence, branch, ancestors),
+                delays::toPublish,
+                evidence.log == Decision.Log.OTHER && !context.hasOffsets());
+        watch(stored.revision);
+        status.token = claim.token;
+        status.cause = "";
+        status.state = Status.State.ATTACHED;
+        context.logger.info("attached " + role + " token=" + claim.token + " positions=" + copy.positions() + " "
+                + evidence + " loadMillis=" + TimeUnit.NANOSECONDS.toMillis(context.nanos() - startedNanos));
+        saves.afterMerge();
+    }
+
+    /** Drops the publisher, if any, and prepares the next merge. */
+    private void detach(Stored stored) {
+        closeWatcher();
+        if (origin != null) {
+            return;
+        }
+        Publisher current = publisher;
+        publisher = null;
+        phase = Phase.MERGING;
+        context.touched.restart();
+        advanceMark();
+        Origin next = newOrigin(context.log.end());
+        origin = next;
+        if (current != null) {
+            sequence = current.sequence();
+            next.unsent.putAll(current.stop());
+            // After an overflow, Tidemark acknowledges marks without storing them.
+            long mark = stored == Stored.OVERFLOWED ? Version.FIRST_MARK : current.durableMark();
+            if (stored != Stored.UNKNOWN && mark != 0) {
+                next.state = next.state.preceding(new Version(next.state.version.branch, mark));
+            }
+        }
+    }
+
+    private long leaveToOtherCluster(Claim claim, Evidence evidence) {
+        context.notices.raise(
+                Notice.NAME_CLASH,
+                "address=" + context.broker.address() + " cluster=" + context.broker.cluster() + " otherAddress="
+                        + claim.owner + " otherCluster=" + evidence.lineage.cluster);
+        // If the other broker's claim is forgotten, its positions must not be taken for an import.
+        context.mark.setMerged();
+        return stayOut("the broker name belongs to the cluster " + evidence.lineage.cluster);
+    }
+
+    private long stayOut(String cause) {
+        status.token = 0;
+        status.cause = cause;
+        status.state = Status.State.FENCED;
+        countBacklog();
+        return RETRY_MILLIS_MAX;
+    }
+
+    private long fence(Claim claim, Evidence evidence) {
+        status.token = 0;
+        status.cause = "the broker name is claimed by " + claim.owner + " with epoch=" + claim.epoch
+                + "; if that broker is not the master, stop it and run: tidemark brokers forget NAME --execute";
+        // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
+        if (status.state != Status.State.LOADING || context.nanos() - startedNanos >= 2 * DETACHED_NANOS) {
+            status.state = Status.State.FENCED;
+            if (evidence.log == Decision.Log.OTHER && !claimant.awaitsSilentHolder()) {
+                context.notices.raise(
+                        Notice.NAME_CLASH, "address=" + context.broker.address() + " otherAddress=" + claim.owner);
+                context.mark.setMerged();
+            }
+        }
+        countBacklog();
+        return status.state == Status.State.LOADING ? 10 * IDLE_MILLIS : RETRY_MILLIS_MAX;
+    }
+
+    private long fail(String cause) {
+        closeWatcher();
+        claimant.interrupted();
+        status.cause = cause;
+        Long written = status.writtenNanos;
+        if (context.nanos() - (written == null ? startedNanos : written) >= DETACHED_NANOS) {
+            status.state = Status.State.DETACHED;
+        }
+        countBacklog();
+        long pause = retryMillis;
+        retryMillis = Math.min(2 * retryMillis, RETRY_MILLIS_MAX);
+        return pause;
+    }
+
+    private void countBacklog() {
+        long now = context.nanos();
+        if (now - countedNanos >= SECOND_NANOS) {
+            countedNanos = now;
+            status.backlog = publisher != null
+                    ? publisher.countBacklog()
+                    : origin().table.countChanges() + origin().unsent.size();
+            if (status.backlog > 0) {
+                // Pulls commit offsets even while the broker serves none.
+                branch();
+            }
+        }
+    }
+
+    private void closeWatcher() {
+        if (watcher != null) {
+            watcher.close();
+            watcher = null;
+            phase = Phase.RECONNECTING;
+        }
+    }
+
+    @Override
+    public void abort() {
+        tidemark.close();
+    }
+
+    @Override
+    public void finish(boolean flush) {
+        try {
+            if (flush && phase == Phase.PUBLISHING) {
+                // A copy of the store from before the stop must not pass for the result of a crash.
+                context.store.recordSave(context.mark.read().version.mark);
+                publisher().flush();
+            }
+        } catch (IOException e) {
+            context.logger.warn("the last changes are only in the broker's own file: " + e.getMessage());
+        } finally {
+            closeWatcher();
+            tidemark.close();
+            if (publisher != null && !flush) {
+                publisher.stop();
+            }
+        }
+    }
+}

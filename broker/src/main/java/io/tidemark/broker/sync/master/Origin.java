@@ -1,0 +1,42 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.decision.Witness;
+import io.tidemark.broker.sync.lineage.TableState;
+import io.tidemark.broker.sync.table.TableCopy;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.wire.Row;
+import java.util.HashMap;
+import java.util.Map;
+
+/** What a master's next merge starts from: its table and its log when the term began, or when it lost its claim. Not thread-safe. */
+public final class Origin {
+    public final TableCopy table;
+
+    /** The end of the log. */
+    final long cut;
+
+    /** Whether the broker has been master without a claim, so that the log's tail may differ from that of its slaves. */
+    final boolean ranDetached;
+
+    /** The table's row. */
+    public TableState state;
+
+    /** The changes in {@link #table} that an earlier publisher of the term has not sent, by row name. */
+    final Map<String, Row> unsent = new HashMap<>();
+
+    /** Whether an earlier merge may have applied the waiting resets before an internal error. */
+    boolean isRetry;
+
+    /** What the broker has seen as a slave. */
+    public Witness witness = new Witness();
+
+    /** Whether the table has taken a state that its log proves. */
+    boolean hasTakenState;
+
+    public Origin(Context context, long cut) {
+        this.state = context.mark.restart();
+        this.cut = cut;
+        this.ranDetached = state.isDetached();
+        this.table = TableCopy.of(context.offsets);
+    }
+}

@@ -1,0 +1,65 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.decision.Comparison;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.ServedOffsets;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * Brings a new master's table up to a state that it has without the claim, such as its {@code Standby}. Consumers are then
+ * protected even if the {@link Merge} comes late, or finds offsets that the log cannot prove. Used once, by one thread.
+ */
+public final class Preload {
+    private final Context context;
+    private final Origin origin;
+    private final ServedOffsets served;
+    private final Evidence evidence;
+    private int taken;
+
+    public Preload(Context context, Origin origin, ServedOffsets served, Evidence evidence) {
+        this.context = context;
+        this.origin = origin;
+        this.served = served;
+        this.evidence = evidence;
+    }
+
+    /** Changes the table, which must be on its master's branch, and the origin with it. Returns the number of offsets taken. */
+    public int run(StoredState state) {
+        Comparison comparison = new Comparison(evidence, origin.witness);
+        state.compare(comparison, origin.table, this::take, this::delete);
+        if (evidence.isTrusted()) {
+            origin.state = comparison.relatedState(origin.state.store);
+            origin.hasTakenState = true;
+            context.mark.adopt(origin.state);
+        }
+        return taken;
+    }
+
+    private boolean take(String row, int queueId, long offset) {
+        boolean isMoved = context.touched.has(row, queueId)
+                || !Objects.equals(origin.table.get(row, queueId), context.ownOffset(row, queueId));
+        if (isMoved || evidence.provenOffset(row, queueId, offset, 0) == null) {
+            return false;
+        }
+        served.take(row, queueId, offset);
+        origin.table.set(row, queueId, offset);
+        taken++;
+        return true;
+    }
+
+    private boolean delete(String row) {
+        if (context.touched.hasAnyOf(row)
+                || !origin.table
+                        .row(row)
+                        .equals(Rows.valid(context.offsets.rows().get(row)))) {
+            return false;
+        }
+        context.offsets.remove(row);
+        origin.table.put(row, new TreeMap<>());
+        return true;
+    }
+}

@@ -1,0 +1,40 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.term.Context;
+import java.util.concurrent.TimeUnit;
+
+/** Saves a master's table outside the broker's own schedule, and records that in the {@code StoreRecord}. Not thread-safe. */
+final class TableSaves {
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Context context;
+    private long savedNanos;
+    private long savedMark;
+
+    TableSaves(Context context) {
+        this.context = context;
+    }
+
+    /** Saves the table. After a crash, Tidemark's offsets are taken only if they descend from the saved table. */
+    void afterMerge() {
+        save(context.offsets::persist);
+    }
+
+    /** Saves a table in RocksDB periodically, because the plug-in cannot see when the broker does. */
+    void ifDue() {
+        if (!context.broker.files().hasOffsetFile() && context.nanos() - savedNanos >= INTERVAL_NANOS) {
+            save(context.offsets::flush);
+        }
+    }
+
+    /** An observer leaves saving to the broker's timer, which has by now saved the mark of the previous call. */
+    private void save(Runnable write) {
+        savedNanos = context.nanos();
+        long previous = savedMark;
+        savedMark = context.mark.read().version.mark;
+        if (!context.observes) {
+            write.run();
+        }
+        context.store.recordSave(context.observes ? previous : savedMark);
+    }
+}

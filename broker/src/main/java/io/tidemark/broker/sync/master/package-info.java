@@ -1,0 +1,5 @@
+/** A master takes its standby state, claims the broker name, and merges Tidemark's offsets. Internal. */
+@NullMarked
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.NullMarked;

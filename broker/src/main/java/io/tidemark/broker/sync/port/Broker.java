@@ -1,0 +1,33 @@
+package io.tidemark.broker.sync.port;
+
+/** The broker that the plug-in runs in. */
+public interface Broker {
+    /** Returns the broker's current role. Does not block. */
+    Role role();
+
+    /** Returns the address that clients use, as host:port. */
+    String address();
+
+    /** Returns the {@code brokerClusterName}. */
+    String cluster();
+
+    BrokerOffsets offsets();
+
+    MessageLog log();
+
+    StoreFiles files();
+
+    DelayLevels delayLevels();
+
+    /**
+     * Returns where the log ended when the broker got its current role as master. Must be called once for each such role,
+     * as soon as {@link #role} returns it.
+     */
+    long takeCut();
+
+    /** Whether this broker can come to serve a log that another broker wrote. */
+    boolean isReplica();
+
+    /** Whether POP keeps its records of unacknowledged messages outside the log, or has done so since the start. */
+    boolean hasLocalPopRecords();
+}

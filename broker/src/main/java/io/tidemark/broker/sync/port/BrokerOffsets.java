@@ -1,0 +1,30 @@
+package io.tidemark.broker.sync.port;
+
+import java.util.Map;
+
+/** The broker's own offset table. Rows are named {@code topic@group}. Thread-safe. */
+public interface BrokerOffsets {
+    /** Returns the live table, which the broker's threads keep changing. The caller must not modify it. */
+    Map<String, ? extends Map<Integer, Long>> rows();
+
+    /** Sets an offset as a consumer's commit would. */
+    void commit(String row, int queueId, long offset);
+
+    /** Removes a row and its pending resets. */
+    void remove(String row);
+
+    /** Sets offsets, and makes the group's running consumers continue from them. */
+    void reset(String row, Map<Integer, Long> offsets);
+
+    /** Whether the position was {@linkplain #reset reset}, and no consumer has picked up the new offset yet. */
+    boolean isResetPending(String row, int queueId);
+
+    /** Forgets a reset that no consumer has picked up yet. */
+    void cancelReset(String row, int queueId);
+
+    /** Writes the table to the broker's disk now. */
+    void persist();
+
+    /** Writes the commits that have been made on this broker to its disk now. */
+    void flush();
+}

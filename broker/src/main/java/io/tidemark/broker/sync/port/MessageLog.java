@@ -1,0 +1,58 @@
+package io.tidemark.broker.sync.port;
+
+/** The broker's commit log and its queues. A <i>log position</i> is a byte offset in the commit log. */
+public interface MessageLog {
+    /** The result of {@link #digest} for bytes that the log lacks. */
+    long NONE = -1;
+
+    /** Returns the log position after the last readable message. */
+    long end();
+
+    /** Returns the log position after the last accepted message, which may still be in the memory of this process. */
+    long writtenEnd();
+
+    /** Whether a replica follows the log at the moment. */
+    boolean hasReplica();
+
+    /** Returns the log position up to which a replica has the log, or had it when it was last connected. */
+    long replicatedEnd();
+
+    /** Makes a log that replicates on a timer send its new messages now. Does not block. */
+    default void replicate() {}
+
+    /** Whether the log up to a position is on disk. May flush the log, so it can block on the disk. */
+    boolean isFlushed(long position);
+
+    /** Whether the queues list every message before a log position. */
+    boolean isDispatched(long position);
+
+    /** Returns a digest of the last bytes before a position above 0, or {@link #NONE} if the log lacks those bytes. */
+    long digest(long position);
+
+    /** Whether the broker has a topic, with or without messages. */
+    default boolean hasTopic(String topic) {
+        return true;
+    }
+
+    /** Returns the offset of a queue's oldest message. */
+    long start(String topic, int queueId);
+
+    /** Whether a queue had all messages before an offset when the log ended at {@code cut}. */
+    boolean contains(String topic, int queueId, long offset, long cut);
+
+    /**
+     * Returns the smaller of an offset and the end that its queue had when the log ended at {@code cut}.
+     *
+     * @param cut a log position; {@link Long#MAX_VALUE} for the queue's current end
+     */
+    long clamp(String topic, int queueId, long offset, long cut);
+
+    /**
+     * As {@link #clamp}, for an offset that a consumer may have committed on another broker. If this broker's queue has lost
+     * entries before that offset, the result is lower by their number.
+     */
+    long resumeAt(String topic, int queueId, long offset, long cut);
+
+    /** Whether the broker itself moves a consumer from this offset to 0, as before 4.9.4 if it is beyond the queue's end. */
+    boolean restartsQueue(String topic, int queueId, long offset);
+}

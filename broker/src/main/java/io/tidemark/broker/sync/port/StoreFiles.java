@@ -1,0 +1,24 @@
+package io.tidemark.broker.sync.port;
+
+import java.io.IOException;
+
+/** The files in the broker's store that show where its offsets came from. Not thread-safe. */
+public interface StoreFiles {
+    /** Whether the broker keeps its consumer offsets in a file. */
+    boolean hasOffsetFile();
+
+    /** Returns the file of consumer offsets. With RocksDB, the digest identifies the broker's latest start instead. */
+    SavedFile offsetFile();
+
+    /** Returns the file of the delay levels' offsets. */
+    SavedFile delayFile();
+
+    /** Returns the plug-in's record as it was before this start, or "" if there was none. */
+    String record();
+
+    /** Whether the record was written after the broker's previous start. Compares file times. */
+    boolean recordFollowsLastStart();
+
+    /** Replaces the record, and forces it to disk. */
+    void writeRecord(String text) throws IOException;
+}

@@ -1,0 +1,102 @@
+package io.tidemark.broker.sync.publish;
+
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.table.Commits;
+import io.tidemark.broker.sync.term.Context;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when the log is safe up to a position: when it is on this broker's disk, and a replica that keeps up has it too. Either
+ * broker can be the next master, and needs the {@code Checkpoint} to take the offsets. Not thread-safe.
+ */
+final class HoldBack {
+    /** How long to wait for a replica. A synchronous commit must still have time to become durable. */
+    private static final long REPLICA_WAIT_NANOS = Commits.TIMEOUT_NANOS * 4 / 5;
+
+    /** A stalled replica counts again once it gets a position this quickly. */
+    private static final long RECOVERED_NANOS = REPLICA_WAIT_NANOS / 2;
+
+    /** Several times the 5 s that a healthy slave can take for its first report. */
+    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private enum Replica {
+        /** There is no replica, or it has all that it was asked for. */
+        CURRENT,
+        /** Offsets wait for the replica. */
+        AWAITED,
+        /** The replica has taken too long, and offsets are sent without it. */
+        STALLED
+    }
+
+    private final Context context;
+    private long safePosition;
+
+    /** The highest position, up to {@link #safePosition}, that a replica is known to have had. */
+    private long replicatedPosition;
+
+    private Replica replica = Replica.CURRENT;
+
+    /** When the replica was last {@link Replica#CURRENT}. */
+    private long currentNanos;
+
+    /** A position that the replica lacks, and since when. Under traffic, it never has the newest one. */
+    private long probePosition;
+
+    private long probeNanos;
+
+    HoldBack(Context context) {
+        this.context = context;
+    }
+
+    /** Returns the highest position that was found to be safe. */
+    long safePosition() {
+        return safePosition;
+    }
+
+    long replicatedPosition() {
+        return replicatedPosition;
+    }
+
+    /** May flush the log, so it can block on the disk. */
+    boolean isSafe(long position) {
+        long replicated = context.log.replicatedEnd();
+        followReplica(position, replicated);
+        // The flush comes first, so that it runs while the replica receives.
+        if (position > safePosition && isLocallySafe(position) && replica != Replica.AWAITED) {
+            safePosition = position;
+        }
+        replicatedPosition = Math.max(replicatedPosition, Math.min(replicated, safePosition));
+        return position <= safePosition;
+    }
+
+    /** An observer may not flush the log. If a power cut takes its checkpoint, the next master keeps its own offsets. */
+    private boolean isLocallySafe(long position) {
+        return context.observes ? context.log.end() >= position : context.log.isFlushed(position);
+    }
+
+    private void followReplica(long position, long replicated) {
+        if (replicated >= position || !context.log.hasReplica()) {
+            replica = Replica.CURRENT;
+            return;
+        }
+        long now = context.nanos();
+        boolean hasProbe = replicated >= probePosition;
+        boolean keepsUp = replica == Replica.CURRENT || (hasProbe && now - probeNanos <= RECOVERED_NANOS);
+        if (keepsUp || hasProbe) {
+            probePosition = position;
+            probeNanos = now;
+        }
+        if (keepsUp) {
+            replica = Replica.AWAITED;
+            currentNanos = now;
+            if (!context.observes) {
+                context.log.replicate();
+            }
+        } else if (now - currentNanos >= REPLICA_WAIT_NANOS) {
+            replica = Replica.STALLED;
+        }
+        if (now - currentNanos >= NOTICE_NANOS) {
+            context.notices.raise(Notice.STALLED_SLAVE, "behindBytes=" + (context.log.writtenEnd() - replicated));
+        }
+    }
+}

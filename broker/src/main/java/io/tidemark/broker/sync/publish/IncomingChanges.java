@@ -1,0 +1,139 @@
+package io.tidemark.broker.sync.publish;
+
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.sync.table.TableCopy;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.RowPage;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Applies the changes that were made in Tidemark to an attached master's table and to its copy. Not thread-safe. */
+final class IncomingChanges {
+    private final Context context;
+    private final TableCopy copy;
+    private final HeldPositions held;
+
+    /**
+     * Rows that were replaced since the last two watch responses. Tidemark drops such a write if it crosses a change to
+     * one of the row's positions, and that change arrives in one of the next two responses.
+     */
+    private Set<String> replaced = new HashSet<>();
+
+    private Set<String> replacedEarlier = new HashSet<>();
+
+    IncomingChanges(Context context, TableCopy copy, HeldPositions held) {
+        this.context = context;
+        this.copy = copy;
+        this.held = held;
+    }
+
+    /** Reports that a write is about to replace a row. */
+    void replacing(String name) {
+        replaced.add(name);
+    }
+
+    private boolean wasReplaced(String name) {
+        return replaced.contains(name) || replacedEarlier.contains(name);
+    }
+
+    /**
+     * Applies a watch response, and returns whether it had any change of a replicated row.
+     *
+     * @param batch the broker's changes that are about to be sent, by row name; loses those that Tidemark's supersede
+     */
+    boolean apply(RowPage changes, Map<String, Row> batch) {
+        boolean changed = false;
+        List<String> reset = new ArrayList<>();
+        try {
+            for (Row change : changes.rows) {
+                if (RowNames.isReplicated(change.key())) {
+                    changed = true;
+                    if (Rows.isReset(change)) {
+                        reset.add(change.key());
+                    }
+                    if (context.observes) {
+                        decline(change, batch);
+                    } else {
+                        apply(change, batch);
+                    }
+                }
+            }
+            context.overruleAdmins(changes.rows);
+        } finally {
+            // Even after an internal error, or every retry would move the consumers back again.
+            if (!reset.isEmpty()) {
+                context.mark.setSeen(changes.revision);
+                context.mark.renewAndAdvance(Stamps.bucketsOf(reset));
+            }
+        }
+        replacedEarlier = replaced;
+        replaced = new HashSet<>();
+        return changed;
+    }
+
+    /** Overwrites a change with the broker's own row, except for a client's commit in a row that the broker lacks. */
+    private void decline(Row change, Map<String, Row> batch) {
+        String name = change.key();
+        if (Rows.isReset(change)) {
+            context.notices.raise(Notice.DROPPED_CHANGES, "row=" + name);
+        } else if (!context.offsets.rows().containsKey(name) && !wasReplaced(name)) {
+            return;
+        }
+        batch.remove(name);
+        copy.update(name, Rows.positions(change));
+        copy.resendRow(name);
+    }
+
+    private void apply(Row change, Map<String, Row> batch) {
+        String name = change.key();
+        SortedMap<Integer, Long> stored = Rows.positions(change);
+        Row unsent = batch.remove(name);
+        if (change.replace()) {
+            copy.put(name, stored);
+            stored.replaceAll((queueId, offset) -> clamp(name, queueId, offset));
+            held.replace(name, stored);
+            return;
+        }
+        SortedMap<Integer, Long> ownChanges = Rows.positions(unsent);
+        Map<Integer, Long> live = context.offsets.rows().get(name);
+        Map<Integer, Long> resets = new TreeMap<>();
+        held.cancel(name, stored.keySet());
+        for (int i = 0; i < change.size(); i++) {
+            int queueId = change.queueId(i);
+            Long own = live == null ? null : live.get(queueId);
+            boolean movedHere = ownChanges.containsKey(queueId) || !Objects.equals(own, copy.get(name, queueId));
+            if (change.held(i)) {
+                resets.put(queueId, clamp(name, queueId, change.offset(i)));
+                ownChanges.remove(queueId);
+            } else if (!movedHere) {
+                if (own != null && change.offset(i) < own) {
+                    context.mark.renew(name);
+                }
+                context.offsets.commit(name, queueId, clamp(name, queueId, change.offset(i)));
+            }
+        }
+        copy.update(name, stored);
+        held.reset(name, resets);
+        if (!ownChanges.isEmpty()) {
+            batch.put(name, Rows.of(name, false, ownChanges));
+            copy.update(name, ownChanges);
+        }
+        if ((unsent != null && unsent.replace()) || wasReplaced(name)) {
+            copy.resendRow(name);
+        }
+    }
+
+    private long clamp(String name, int queueId, long offset) {
+        return context.log.clamp(RowNames.topic(name), queueId, offset, Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,133 @@
+package io.tidemark.broker.sync.publish;
+
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.lineage.Checkpoint;
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.wire.Claim;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+
+/** Produces the {@link Lineage} of each write under one claim. Not thread-safe. */
+public final class LineageWriter {
+    /** The older checkpoints are renewed every 1, 8, 64 ... marks, so the oldest reaches back one to ten hours. */
+    private static final int OLDER_CHECKPOINTS = 6;
+
+    private static final int AGE_FACTOR = 8;
+
+    private final Context context;
+    private final String cluster;
+    private final long branch;
+    private final List<Version> ancestors;
+    /** Newest first. */
+    private final List<Checkpoint> older = new ArrayList<>();
+
+    private Checkpoint latest = new Checkpoint(0, 0);
+    /** Where a slave that has fallen behind stopped, so that it can prove its whole log. */
+    private Checkpoint replicated = latest;
+
+    /** The versions that Tidemark's offsets are known to descend from. */
+    private List<Version> versions;
+    /** Whether all of Tidemark's offsets refer to this broker's log. */
+    private boolean ownsAll;
+
+    /** The stamps of the last write. */
+    private Stamps stamps;
+
+    private String durable;
+    private long durableMark;
+    private long marks;
+
+    /** @param ancestors the versions that the branch descends from, newest first */
+    public LineageWriter(Context context, Claim claim, Evidence evidence, long branch, List<Version> ancestors) {
+        this.context = context;
+        this.cluster = Lineage.clusterName(context.broker.cluster());
+        this.branch = branch;
+        this.ancestors = ancestors;
+        this.durable = claim.lineage;
+        this.ownsAll = evidence.log == Decision.Log.SAME;
+        this.stamps = evidence.lineage.stamps;
+        Decision action = context.observes ? Decision.KEEP : evidence.decision;
+        this.versions = action == Decision.LOAD ? evidence.lineage.versions : Collections.emptyList();
+        // A table of unknown history may have seen a topic's deletion.
+        List<Checkpoint> proven = action == Decision.KEEP ? Collections.emptyList() : evidence.lineage.checkpoints;
+        older.addAll(proven.subList(Math.max(0, proven.size() - OLDER_CHECKPOINTS), proven.size()));
+    }
+
+    /** Returns the text that Tidemark has, for a write that changes no offset. */
+    String durable() {
+        return durable;
+    }
+
+    /** @param mark the mark that the write completes, or 0 if more writes of its batch follow */
+    String next(HoldBack holdBack, long mark, DelayOffsets delays, Stamps ofBatch) {
+        stamps = mark == 0 ? stamps.sharedWith(ofBatch) : ofBatch;
+        latest = at(holdBack.safePosition(), latest);
+        replicated = at(
+                holdBack.replicatedPosition(), holdBack.replicatedPosition() == latest.position ? latest : replicated);
+        List<Checkpoint> checkpoints = new ArrayList<>();
+        if (ownsAll || mark != 0) {
+            checkpoints.add(replicated);
+            checkpoints.addAll(older);
+            checkpoints.removeIf(prefix ->
+                    prefix.position > latest.position || prefix.position < context.store.topicDeletedPosition());
+            checkpoints.add(latest);
+            checkpoints.sort(Comparator.comparingLong(prefix -> -prefix.position));
+            for (int i = checkpoints.size() - 1; i > 0; i--) {
+                long position = checkpoints.get(i).position;
+                if (position == 0 || position == checkpoints.get(i - 1).position) {
+                    checkpoints.remove(i);
+                }
+            }
+        }
+        return new Lineage(
+                        cluster,
+                        context.store.id(),
+                        context.store.saves(),
+                        context.mark.seen(),
+                        context.broker.hasLocalPopRecords(),
+                        checkpoints,
+                        mark == 0 ? versions : versionsAt(mark),
+                        delays,
+                        stamps)
+                .format();
+    }
+
+    private Checkpoint at(long position, Checkpoint known) {
+        return known.position == position ? known : Checkpoint.of(context.log, position);
+    }
+
+    private List<Version> versionsAt(long mark) {
+        List<Version> all = new ArrayList<>();
+        all.add(new Version(branch, mark));
+        all.addAll(ancestors);
+        return all;
+    }
+
+    /** Records that a write with this lineage and mark has become durable. */
+    void written(String text, long mark) {
+        durable = text;
+        if (mark == 0 || mark == durableMark) {
+            return;
+        }
+        durableMark = mark;
+        ownsAll = true;
+        versions = versionsAt(mark);
+        while (older.size() < OLDER_CHECKPOINTS) {
+            older.add(0, latest);
+        }
+        // Each checkpoint passes to the next slot, which is renewed AGE_FACTOR times less often.
+        int slots = 1;
+        for (long count = ++marks; count % AGE_FACTOR == 0 && slots < OLDER_CHECKPOINTS; count /= AGE_FACTOR) {
+            slots++;
+        }
+        older.remove(slots - 1);
+        older.add(0, latest);
+    }
+}

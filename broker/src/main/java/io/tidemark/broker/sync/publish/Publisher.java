@@ -1,0 +1,433 @@
+package io.tidemark.broker.sync.publish;
+
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.report.Invariant;
+import io.tidemark.broker.sync.table.AdminChanges;
+import io.tidemark.broker.sync.table.Commits;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.sync.table.StoredOffsets;
+import io.tidemark.broker.sync.table.TableCopy;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.SkippedPositions;
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Rejection;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.RowPage;
+import io.tidemark.broker.wire.Tidemark;
+import io.tidemark.broker.wire.Write;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps Tidemark and the broker's table equal under one claim: sends the broker's changes in order, with one write in
+ * flight, and applies the changes that were made in Tidemark. Not thread-safe.
+ *
+ * <p>Changes are sent in batches. A batch is held back until the log is safe up to where it ended when the batch was read.
+ * An offset can pass a message that is still unconsumed: only a later message of the log, such as a POP checkpoint or a
+ * retry, brings that message back. Likewise, a delay offset is right only for a log that has the delivered copies.
+ *
+ * <p>The changes of admin tools are written ahead of the batch, whose rows are then read again. Otherwise the batch would
+ * publish them without their author.
+ */
+public final class Publisher {
+    private static final long MILLIS = 1_000_000;
+
+    /** The shortest pause between scans, unless a synchronous commit waits. Each write costs the cluster a log entry. */
+    private static final long SCAN_NANOS_MIN = 25 * MILLIS;
+
+    /** The longest pause between two writes. */
+    public static final long HEARTBEAT_MILLIS = 1_500;
+
+    private static final long RETRY_SKIPPED_NANOS = 60_000 * MILLIS;
+
+    /** How old the lineage's checkpoint may get while no offset changes. It proves nothing once its file has expired. */
+    private static final long CHECKPOINT_NANOS = 60_000 * MILLIS;
+    /** How long a row counts as active after it changed. Longer than the 5 s between a consumer's periodic commits. */
+    private static final long ACTIVE_NANOS = 10_000 * MILLIS;
+
+    /**
+     * The pauses between scans, per position of the table and per active row. A comparison takes about 80 ns per position,
+     * so these keep each kind of scan at about 1 % of a CPU. Each new mark starts a full scan too.
+     */
+    private static final long FULL_SCAN_NANOS_PER_POSITION = 10_000;
+
+    /** With a longer pause, the marks alone start the full scans, once a second. A timer would scan just before each. */
+    private static final long FULL_SCAN_NANOS_MAX = 500 * MILLIS;
+
+    private static final long ACTIVE_SCAN_NANOS_PER_ROW = 50_000;
+
+    private final Context context;
+    private final Tidemark tidemark;
+    private final long token;
+    private final TableCopy copy;
+    private final HeldPositions held;
+    private final IncomingChanges incoming;
+    private final SkippedPositions skipped;
+    private final AdminWrites adminWrites;
+    private final HoldBack holdBack;
+    private final LineageWriter lineage;
+
+    /** Supplies the delay offsets to publish. */
+    private final Supplier<DelayOffsets> delays;
+
+    /** When each recently changed row last changed. */
+    private final Map<String, Long> activeRows = new HashMap<>();
+
+    private @Nullable Batch batch;
+    private long seen;
+    private long sequence;
+    private long durableSequence;
+    private long durableSeen;
+    /** The mark of the last batch that became durable; 0 before the first. */
+    private long durableMark;
+    /** Whether Tidemark's offsets are left alone, because they are another log's and this broker has none yet. */
+    private boolean dormant;
+    /** Whether the next batch depends on the current end of the log even if it has no changes. */
+    private boolean needsLogEnd = true;
+
+    private long logEndNanos;
+    private long scannedMark;
+    private Stamps scannedStamps = Stamps.NONE;
+    private DelayOffsets scannedDelays = DelayOffsets.NONE;
+    private long scannedNanos;
+    private long fullScanNanos;
+    private long activeScanNanos;
+    private long retriedNanos;
+    private long writtenNanos;
+
+    /** The changes of one scan that are not durable yet. */
+    private static final class Batch {
+        final Map<String, Row> rows;
+        final List<Commits.Waiter> waiters;
+        final DelayOffsets delays;
+        final long mark;
+        final Stamps stamps;
+        long logPosition;
+
+        /** The admin tool's changes that {@link #logPosition} covers. */
+        AdminChanges.@Nullable Next admin;
+
+        Batch(
+                Map<String, Row> rows,
+                List<Commits.Waiter> waiters,
+                DelayOffsets delays,
+                long mark,
+                Stamps stamps,
+                long logPosition) {
+            this.stamps = stamps;
+            this.delays = delays;
+            this.rows = rows;
+            this.waiters = waiters;
+            this.mark = mark;
+            this.logPosition = logPosition;
+        }
+    }
+
+    /**
+     * @param copy Tidemark's content at the revision {@code stored.revision}
+     * @param sequence at least every sequence number that was sent under this claim
+     * @param dormant whether to send no offsets until the broker's table has one
+     */
+    public Publisher(
+            Context context,
+            Tidemark tidemark,
+            StoredOffsets stored,
+            TableCopy copy,
+            long sequence,
+            LineageWriter lineage,
+            Supplier<DelayOffsets> delays,
+            boolean dormant) {
+        this.context = context;
+        this.tidemark = tidemark;
+        this.token = stored.claim.token;
+        this.copy = copy;
+        this.held = new HeldPositions(context.offsets, copy);
+        this.incoming = new IncomingChanges(context, copy, held);
+        this.skipped = new SkippedPositions(context.logger, context.notices);
+        this.adminWrites = new AdminWrites(context, copy, stored.claim);
+        copy.follow(context.resetsInFlight);
+        copy.onRewind(context.mark::renew);
+        this.seen = stored.revision;
+        this.sequence = sequence;
+        this.durableSequence = stored.claim.sequence;
+        this.holdBack = new HoldBack(context);
+        this.lineage = lineage;
+        this.delays = delays;
+        this.dormant = dormant;
+        this.retriedNanos = context.nanos();
+        this.writtenNanos = retriedNanos;
+    }
+
+    /** Whether Tidemark still has this publisher's claim and writes. It lacks writes if it was restored from a backup. */
+    public boolean isCurrent(Claim claim) {
+        return claim.token == token && claim.sequence >= durableSequence;
+    }
+
+    /** Continues after a failure, with a claim that {@link #isCurrent}. */
+    public void reconnected(Claim claim) {
+        adminWrites.reconnected(claim);
+    }
+
+    /** Returns the revision up to which Tidemark's changes have been applied. */
+    public long seen() {
+        return seen;
+    }
+
+    public long sequence() {
+        return sequence;
+    }
+
+    public long durableMark() {
+        return durableMark;
+    }
+
+    public int skipped() {
+        return skipped.count();
+    }
+
+    /** Returns the number of changed positions that are not durable yet. Scans the whole table. */
+    public int countBacklog() {
+        return copy.countChanges() + batchSize();
+    }
+
+    public int batchSize() {
+        return batch == null
+                ? 0
+                : batch.rows.values().stream()
+                        .mapToInt(row -> Math.max(1, row.size()))
+                        .sum();
+    }
+
+    /** Whether a batch has been read but not yet written. */
+    public boolean hasBatch() {
+        return batch != null;
+    }
+
+    /** Counts the recently changed rows as unsent. After an overflow, Tidemark accepts writes without applying them. */
+    public void distrustRecentWrites() {
+        for (String name : activeRows.keySet()) {
+            boolean deleted = !context.offsets.rows().containsKey(name);
+            copy.markUnsent(Rows.of(name, deleted, deleted ? new TreeMap<>() : copy.row(name)));
+        }
+    }
+
+    /** Ends publishing, and returns the changes that were not sent, by row name. */
+    public Map<String, Row> stop() {
+        held.cancelAll();
+        if (batch != null) {
+            batch.rows.values().forEach(copy::markUnsent);
+            batch.waiters.forEach(waiter -> waiter.fail("the broker is not attached to Tidemark"));
+            batch = null;
+        }
+        return copy.takeChanges();
+    }
+
+    /** Sends all remaining changes, unless the log does not become safe within a second. */
+    public void flush() throws IOException {
+        long deadlineNanos = context.nanos() + 1_000 * MILLIS;
+        needsLogEnd = true;
+        for (int scans = 0; !isDormant() && (batch != null || scans == 0) && context.nanos() - deadlineNanos < 0; ) {
+            if (batch == null) {
+                scannedMark = 0;
+                scans++;
+            }
+            if (!step()) {
+                context.environment.pause(1);
+            }
+        }
+    }
+
+    /** Scans if a scan is due, and sends at most one write. Returns whether a write became durable. */
+    public boolean step() throws IOException {
+        long now = context.nanos();
+        if (batch == null && !isDormant()) {
+            batch = scan(now);
+        }
+        if (context.mark.isReplaced()) {
+            // The batch may have another broker's offsets. A new term will merge them.
+            return false;
+        }
+        Batch current = batch;
+        AdminChanges.Next admin = context.adminChanges.next();
+        if (current != null && admin != null && !admin.equals(current.admin)) {
+            current.admin = admin;
+            current.logPosition = context.log.writtenEnd();
+        }
+        if (current != null && holdBack.isSafe(current.logPosition)) {
+            if (admin != null) {
+                return sendAhead(current, admin);
+            }
+            if (!context.adminChanges.mayAffect(current.rows.keySet())) {
+                send(current);
+                return true;
+            }
+        }
+        if (now - writtenNanos >= HEARTBEAT_MILLIS * MILLIS
+                && (dormant || admin == null || !adminWrites.isInDoubt(admin))) {
+            // A heartbeat confirms no change. A dormant broker thereby leaves them to the broker that has their log.
+            write(new Write(
+                    token,
+                    ++sequence,
+                    durableSeen,
+                    holdBack.safePosition(),
+                    0,
+                    skipped.count(),
+                    lineage.durable(),
+                    Collections.emptyList(),
+                    true));
+            return dormant;
+        }
+        return false;
+    }
+
+    private boolean isDormant() {
+        dormant = dormant && !context.hasOffsets() && !context.commits.isAwaited();
+        return dormant;
+    }
+
+    private @Nullable Batch scan(long now) {
+        if (context.mark.sendable() == scannedMark
+                && now - scannedNanos < SCAN_NANOS_MIN
+                && !context.commits.isAwaited()) {
+            return null;
+        }
+        scannedNanos = now;
+        // The order matters: the commits, the stamps and the mark of their resets, the table, and the end of the log.
+        Commits.Taken commits = context.commits.take();
+        Stamps stamps = context.mark.stamps();
+        long mark = context.mark.sendable();
+        Set<String> names = new HashSet<>(commits.positions.keySet());
+        for (String name : context.retained.takeSuperseded()) {
+            copy.markUnsent(Rows.deleted(name));
+            names.add(name);
+        }
+        if (now - retriedNanos >= RETRY_SKIPPED_NANOS) {
+            retriedNanos = now;
+            skipped.retry(copy);
+        }
+        long fullPause = FULL_SCAN_NANOS_PER_POSITION * copy.positions();
+        boolean full = mark != scannedMark || (fullPause <= FULL_SCAN_NANOS_MAX && now - fullScanNanos >= fullPause);
+        int active = activeRows.size() + copy.frozen().size();
+        if (full || !commits.waiters.isEmpty() || now - activeScanNanos >= ACTIVE_SCAN_NANOS_PER_ROW * active) {
+            activeScanNanos = now;
+            fullScanNanos = full ? now : fullScanNanos;
+            activeRows.values().removeIf(changedNanos -> now - changedNanos > ACTIVE_NANOS);
+            names.addAll(activeRows.keySet());
+            names.addAll(held.releasePickedUp());
+        }
+        Map<String, Row> changes = full ? copy.takeChanges() : copy.takeChanges(names);
+        // A stamp that was renewed during the scan may or may not cover what the scan has read.
+        stamps = stamps.sharedWith(context.mark.stamps());
+        DelayOffsets delivered = delays.get();
+        boolean moved = !changes.isEmpty() || !delivered.equals(scannedDelays) || !stamps.equals(scannedStamps);
+        if (!moved && commits.waiters.isEmpty() && mark == scannedMark && context.adminChanges.isEmpty()) {
+            return null;
+        }
+        scannedDelays = delivered;
+        scannedStamps = stamps;
+        scannedMark = mark;
+        changes.keySet().forEach(name -> activeRows.put(name, now));
+        long logPosition = holdBack.safePosition();
+        if (moved || needsLogEnd || logPosition == 0 || now - logEndNanos >= CHECKPOINT_NANOS) {
+            logPosition = context.log.writtenEnd();
+            needsLogEnd = false;
+            logEndNanos = now;
+        }
+        return new Batch(changes, commits.waiters, delivered, mark, stamps, logPosition);
+    }
+
+    /** Writes an admin tool's changes, and updates the batch. Returns whether a write became durable. */
+    private boolean sendAhead(Batch current, AdminChanges.Next admin) throws IOException {
+        List<String> names = admin.changes.stream().map(change -> change.row).collect(Collectors.toList());
+        long number = adminWrites.isInDoubt(admin) ? admin.sequence : sequence + 1;
+        sequence = Math.max(sequence, number);
+        for (String name : names) {
+            activeRows.put(name, context.nanos());
+            Row unsent = current.rows.remove(name);
+            if (unsent != null) {
+                copy.markUnsent(unsent);
+            }
+        }
+        try {
+            return adminWrites.write(admin, number, (rows, previous) -> {
+                rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
+                String text = lineage.next(holdBack, 0, current.delays, context.mark.stamps());
+                Write write = request(number, SkippedPositions.sendable(rows), 0, text);
+                skipped.record(rows, write(new Write(write, admin.command, SkippedPositions.sendable(previous))));
+            });
+        } finally {
+            current.rows.putAll(copy.takeChanges(names));
+            current.logPosition = context.log.writtenEnd();
+        }
+    }
+
+    private void send(Batch current) throws IOException {
+        Invariant.SAFE_LOG.check(current.logPosition <= holdBack.safePosition());
+        List<Row> rows = Rows.firstRequest(current.rows.values());
+        boolean last = rows.size() == current.rows.size();
+        rows.stream().filter(Row::replace).forEach(row -> incoming.replacing(row.key()));
+        long mark = last ? current.mark : 0;
+        skipped.record(
+                rows,
+                write(
+                        SkippedPositions.sendable(rows),
+                        mark,
+                        lineage.next(holdBack, mark, current.delays, current.stamps)));
+        rows.forEach(row -> current.rows.remove(row.key()));
+        if (!last) {
+            return;
+        }
+        batch = null;
+        if (durableMark == 0) {
+            context.mark.setLost(false);
+            context.store.trustDelays();
+        }
+        durableMark = current.mark;
+        skipped.respond(current.waiters);
+    }
+
+    /** Sends a write under a new sequence number, which fences any earlier write that is still in flight. */
+    private List<Rejection> write(List<Row> rows, long mark, String text) throws IOException {
+        return write(request(++sequence, rows, mark, text));
+    }
+
+    private Write request(long number, List<Row> rows, long mark, String text) {
+        boolean awaited = context.commits.isAwaited() || (batch != null && !batch.waiters.isEmpty());
+
+        return new Write(token, number, seen, holdBack.safePosition(), mark, skipped.count(), text, rows, !awaited);
+    }
+
+    private List<Rejection> write(Write write) throws IOException {
+        List<Rejection> rejections = tidemark.write(write);
+        lineage.written(write.lineage, write.mark);
+        durableSequence = write.sequence;
+        durableSeen = write.seen;
+        writtenNanos = context.nanos();
+        return rejections;
+    }
+
+    /** Applies a watch response, which must follow the revision {@link #seen}. */
+    public void apply(RowPage changes) {
+        needsLogEnd |= incoming.apply(changes, batch == null ? new HashMap<>() : batch.rows);
+        seen = changes.revision;
+        Batch outdated = batch;
+        if (outdated != null && changes.rows.stream().anyMatch(Rows::isReset)) {
+            // The write that confirms a reset must have the reset's mark and stamps.
+            outdated.rows.values().forEach(copy::markUnsent);
+            scannedMark = 0;
+            batch = scan(context.nanos());
+            Objects.requireNonNull(batch).waiters.addAll(outdated.waiters);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+package io.tidemark.broker.sync.report;
+
+import java.util.Locale;
+
+/** The events that an operator must learn of, each with its cause and remedy. docs/operating/alerts.md has the runbook. */
+public enum Notice {
+    OTHER_LOG("the broker keeps its own offsets, because Tidemark's refer to another message log. If the store is the"
+            + " wrong one or is not mounted, stop the broker and start it on the right store; if the old log is lost for"
+            + " good, nothing needs to be done"),
+    SHORT_LOG(
+            "the broker does not move forward to Tidemark's offsets, because its log lacks messages that they depend on."
+                    + " That is expected after restoring a store or promoting a lagging slave; otherwise stop the broker and start"
+                    + " it on the current store"),
+    REPLACED_FILE(
+            "the broker keeps its own offsets, because consumerOffset.json or delayOffset.json was put back, edited or"
+                    + " written without the plug-in, or copied from a master that did not write to Tidemark. If"
+                    + " groups were moved by mistake, restore them with: tidemark offsets reset --as-of"),
+    DIVERGED(
+            "the broker keeps its own offsets, because Tidemark's do not descend from them: another copy of the store has"
+                    + " run meanwhile, or Tidemark was restored from a backup. Check that this is the right store"),
+    POP_RECORDS(
+            "the broker keeps its own offsets, because Tidemark's depend on POP records that only the previous master"
+                    + " has. To use Tidemark's offsets after a failover, set popConsumerKVServiceEnable=false"),
+    NAME_CLASH(
+            "the broker does not use Tidemark, because a broker with another message log has the same brokerName. Give"
+                    + " each RocketMQ cluster its own broker names or its own Tidemark cluster; if the other broker is gone for"
+                    + " good, run: tidemark brokers forget NAME --execute"),
+    REWOUND("the broker moved many offsets back, because they had been reset. Check the resets with: tidemark offsets"
+            + " history"),
+    DROPPED_CHANGES(
+            "the broker did not apply changes made in Tidemark, because they were meant for another store, may be older than"
+                    + " its own offsets, or it has tidemarkMode=observe. Repeat them if they are still wanted"),
+    FOREIGN_OFFSETS(
+            "the broker does not use Tidemark, because tidemarkMode=observe would overwrite positions that come from an"
+                    + " import or the consumer plug-in. Set tidemarkMode=full, which keeps the positions that the broker lacks, or"
+                    + " remove them with: tidemark offsets delete"),
+    STALLED_SLAVE("a connected slave does not keep up, so offsets are sent once the log is on this broker's disk, and a"
+            + " failover to that slave will use older offsets. Check the slave and its network"),
+    LATE_LOAD(
+            "the broker served offsets or delivered delayed messages before it had loaded Tidemark's later offsets, so consumers may"
+                    + " have repeated messages. Check that the broker reaches a majority of tidemarkServers; for a very large table, raise"
+                    + " tidemarkAttachTimeoutMillis"),
+    SKIPPED_POSITIONS(
+            "Tidemark cannot store some of the broker's positions, so they are only as safe as in a stock broker. The"
+                    + " broker's log has each reason; rename the group or topic, or raise the limit that it names"),
+    NO_ROLE(
+            "requests have waited for tidemarkAttachTimeoutMillis, but the broker is neither master nor slave yet. It serves its"
+                    + " own offsets meanwhile, or none with tidemarkStrict=true. Check that it reaches its controller and its replicas"),
+    FAILED("the plug-in has an internal error, and the broker uses its own offsets meanwhile. The broker's log has the"
+            + " stack trace; restart the broker if the error persists");
+
+    final String text;
+
+    Notice(String text) {
+        this.text = text;
+    }
+
+    /** Returns the name in the log and in Tidemark, such as "other-log". */
+    String kind() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,66 @@
+package io.tidemark.broker.sync.report;
+
+import io.tidemark.broker.wire.FeedPage;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The plug-in's state, as shown in the broker's log and in {@code mqadmin brokerStatus}. Thread-safe. */
+public final class Status {
+    public enum State {
+        /** The broker is starting, or is a new master that has not merged Tidemark's offsets yet. */
+        LOADING,
+        ATTACHED,
+        /** Tidemark is unreachable or rejects the plug-in's requests. */
+        DETACHED,
+        /** Another broker holds the claim. */
+        FENCED,
+        SLAVE
+    }
+
+    private final long epoch;
+
+    public volatile State state;
+
+    /** The error or the other broker that keeps the plug-in from working; "" if there is none. */
+    public volatile String cause = "";
+
+    public volatile long token;
+
+    /** The number of changed positions that are not durable in Tidemark. */
+    public volatile int backlog;
+
+    public volatile int skipped;
+
+    /** A revision that a slave's standby state includes. */
+    public volatile long standbyRevision = FeedPage.NO_REVISION;
+
+    /** Why a slave cannot follow Tidemark; "" if it can. */
+    public volatile String standbyFailure = "";
+
+    /** When a write of offsets or of a mark last became durable; null before the first. */
+    public volatile @Nullable Long writtenNanos;
+
+    public Status(State state, long epoch) {
+        this.state = state;
+        this.epoch = epoch;
+    }
+
+    public Map<String, String> fields(State shown, long nowNanos) {
+        Long written = writtenNanos;
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("tidemarkState", shown.name());
+        fields.put("tidemarkEpoch", Long.toString(epoch));
+        fields.put("tidemarkToken", Long.toString(token));
+        fields.put("tidemarkBacklog", Integer.toString(backlog));
+        fields.put(
+                "tidemarkLastWriteAgeMillis",
+                Long.toString(written == null ? -1 : Math.max(0, TimeUnit.NANOSECONDS.toMillis(nowNanos - written))));
+        fields.put("tidemarkSkipped", Integer.toString(skipped));
+        if (state == State.SLAVE) {
+            fields.put("tidemarkStandbyRevision", Long.toString(standbyRevision));
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,115 @@
+package io.tidemark.broker.sync.slave;
+
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.table.StoredOffsets;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.FeedPage;
+import io.tidemark.broker.wire.RejectedException;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Feeds a slave's {@link Standby} from Tidemark. Belongs to the thread {@code tidemark-standby}, except for {@link #close}. */
+final class Follower {
+    private static final int WAIT_MILLIS = 500;
+
+    /** Shorter than the pause between a master's batches. Synchronous commits that come faster are read together. */
+    private static final long PAUSE_MILLIS = 15;
+
+    private static final long RETRY_MILLIS = 200;
+
+    /** The pause before all rows are read again, on nodes without a feed, or if they change faster than they can be listed. */
+    private static final long RELIST_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Context context;
+    private final Tidemark tidemark;
+    private final Standby standby;
+    private long revision = FeedPage.NO_REVISION;
+    private @Nullable Claim claim;
+    private long resumeNanos;
+
+    /** Why the last request failed; "" if it succeeded. */
+    private volatile String failure = "";
+
+    Follower(Context context, Standby standby) {
+        this.context = context;
+        this.tidemark = context.connect();
+        this.standby = standby;
+        this.resumeNanos = context.nanos();
+    }
+
+    String failure() {
+        return failure;
+    }
+
+    /** Waits for the next change. Returns how long to pause afterwards, in milliseconds. */
+    long step() {
+        if (context.nanos() - resumeNanos < 0) {
+            return RETRY_MILLIS;
+        }
+        try {
+            followOrList();
+            failure = "";
+            return PAUSE_MILLIS;
+        } catch (IOException e) {
+            failure = String.valueOf(e.getMessage());
+            return RETRY_MILLIS;
+        }
+    }
+
+    private void followOrList() throws IOException {
+        try {
+            follow();
+        } catch (RejectedException e) {
+            if (!e.errorKind().equals("UNSUPPORTED")) {
+                throw e;
+            }
+            pauseListing();
+            StoredState listed = StoredState.read(tidemark, tidemark.describeClaim());
+            if (listed != null) {
+                standby.receive(listed, true);
+            }
+        }
+    }
+
+    private void pauseListing() {
+        revision = FeedPage.NO_REVISION;
+        resumeNanos = context.nanos() + RELIST_NANOS;
+    }
+
+    private void follow() throws IOException {
+        FeedPage page = tidemark.follow(revision, WAIT_MILLIS);
+        boolean isWhole = page.relist;
+        Map<String, Row> rows = new HashMap<>();
+        if (isWhole) {
+            revision = FeedPage.NO_REVISION;
+            rows = StoredOffsets.list(tidemark);
+            // The changes since the listing began bring all of its pages to one revision.
+            page = tidemark.follow(page.revision, 0);
+        }
+        if (page.relist) {
+            pauseListing();
+            return;
+        }
+        StoredOffsets.collect(page.rows, rows);
+        if (isWhole
+                || !rows.isEmpty()
+                || claim == null
+                || claim.token != page.claim.token
+                || claim.sequence != page.claim.sequence) {
+            standby.receive(new StoredState(page.claim, page.revision, rows), isWhole);
+        }
+        claim = page.claim;
+        revision = page.revision;
+    }
+
+    void close() {
+        tidemark.close();
+    }
+}

@@ -1,0 +1,220 @@
+package io.tidemark.broker.sync.slave;
+
+import io.tidemark.broker.sync.decision.Comparison;
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.TableCopy;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Standby;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether a slave may trust the mark of the offsets that it copies from its master. A master without the plug-in
+ * changes its offsets under an old mark, or has none, and Tidemark's outdated offsets would then seem to be later. So a copy
+ * is trusted only if some master has written to Tidemark just before it, or at any time after it, or if its mark has kept running. Thread-safe.
+ */
+final class MasterCopies {
+    /** How long before a copy a write still counts. A master writes every second, and takes longer to restart. */
+    private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /** How long a copy may stay unconfirmed while Tidemark is reachable, before the slave logs that. */
+    private static final long WARN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** The pause between two comparisons with the standby state, per row. It keeps them at about 1 % of a CPU. */
+    private static final long RELATION_NANOS_PER_ROW = 200_000;
+
+    private static final long RELATION_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final Context context;
+    private final Standby standby;
+    /** The table's row objects. A copy replaces them, and a commit does not. */
+    private final Map<String, Object> rows = new HashMap<>();
+    /** The rows that clients have committed to on this slave, which may thereby be created. */
+    private final Set<String> committedRows = new HashSet<>();
+
+    private boolean hasOwnId;
+    /** Whether the table's row has changed since {@link #takeVouched}. */
+    private boolean vouched;
+
+    private @Nullable Long writtenNanos;
+    /** When the latest copy arrived, unless a write has confirmed it. */
+    private @Nullable Long unconfirmedNanos;
+
+    private boolean warned;
+
+    /** The highest lead, in milliseconds, of the claim holder's mark over this slave's monotonic clock. */
+    private OptionalLong markLead = OptionalLong.empty();
+
+    private long nextRelationNanos;
+    private boolean closed;
+
+    MasterCopies(Context context, Standby standby) {
+        this.standby = standby;
+        this.nextRelationNanos = context.nanos();
+        this.context = context;
+        rows.putAll(context.offsets.rows());
+    }
+
+    /** Must be called before a client's commit changes the table. */
+    synchronized void beforeCommit(String row) {
+        expectCommit(row);
+        context.mark.setChangedOnSlave();
+    }
+
+    /** Reports a consumer's query. Its pulls may then commit, which the plug-in does not see. */
+    synchronized void expectCommit(String row) {
+        if (!rows.containsKey(row)) {
+            committedRows.add(row);
+        }
+    }
+
+    /** Checks for a new copy. */
+    @SuppressWarnings("ReferenceEquality")
+    synchronized void check() {
+        if (closed) {
+            return;
+        }
+        context.mark.acceptRow();
+        List<String> untouched = new ArrayList<>();
+        boolean copied = false;
+        for (Map.Entry<String, ? extends Map<Integer, Long>> row :
+                context.offsets.rows().entrySet()) {
+            String name = row.getKey();
+            Object before = rows.put(name, row.getValue());
+            if (before != row.getValue()) {
+                copied |= before != null || (RowNames.isReplicated(name) && !committedRows.remove(name));
+            } else {
+                untouched.add(name);
+            }
+        }
+        if (!copied) {
+            return;
+        }
+        synchronized (standby) {
+            // A copy deletes no row, but it brings the stamps of the master's deletes.
+            untouched.stream()
+                    .filter(name -> !context.observes && standby.witness.wasDeleted(name))
+                    .forEach(context.offsets::remove);
+            standby.copied();
+        }
+        rows.keySet().retainAll(context.offsets.rows().keySet());
+        long now = context.nanos();
+        boolean confirmed = (writtenNanos != null && now - writtenNanos < RECENT_NANOS) || hasRunningMark();
+        if (confirmed) {
+            vouch();
+        } else {
+            context.store.disown();
+        }
+        unconfirmedNanos = confirmed ? null : now;
+    }
+
+    /** A mark counts milliseconds while the plug-in runs, and stops with it. That shows a live plug-in without Tidemark. */
+    private boolean hasRunningMark() {
+        return markLead.isPresent()
+                && Math.abs(lead(context.mark.version().mark) - markLead.getAsLong())
+                        < TimeUnit.NANOSECONDS.toMillis(RECENT_NANOS);
+    }
+
+    private long lead(long mark) {
+        return mark - TimeUnit.NANOSECONDS.toMillis(context.nanos());
+    }
+
+    /** Reports a new mark in Tidemark. */
+    synchronized void marked(long mark) {
+        markLead = OptionalLong.of(Math.max(markLead.orElse(Long.MIN_VALUE), lead(mark)));
+    }
+
+    /** Checks for a last copy, and leaves the table to the next term. */
+    synchronized void close() {
+        check();
+        closed = true;
+    }
+
+    /**
+     * Records in the table's row how the table relates to the standby state. A slave of RocketMQ 5.5.0 gets no copies once a consumer
+     * has pulled. Its branch would drop out of the lineage, and a restart would lose what it has witnessed.
+     */
+    synchronized void relate() {
+        synchronized (standby) {
+            StoredState state = standby.state();
+            if (closed || state == null || !standby.witness.sawMaster() || context.nanos() - nextRelationNanos < 0) {
+                return;
+            }
+            nextRelationNanos =
+                    context.nanos() + Math.max(RELATION_NANOS_MIN, RELATION_NANOS_PER_ROW * state.rows.size());
+            Evidence evidence = context.evidence(state.claim);
+            boolean isRelated = evidence.table == Decision.Table.OLDER
+                    && evidence.own.version.branch == state.lineage.latest().branch
+                    && state.lineage.stamps.sharedWith(evidence.own.stamps).equals(state.lineage.stamps);
+            if (isRelated || !evidence.isComplete()) {
+                return;
+            }
+            Comparison comparison = new Comparison(evidence, standby.witness);
+            state.compare(comparison, TableCopy.of(context.offsets), (row, queueId, offset) -> false, row -> false);
+            check();
+            if (standby.witness.sawMaster()
+                    && context.mark.replace(evidence.own, comparison.relatedState(evidence.own.store))
+                    && !evidence.isTrusted()) {
+                unconfirmedNanos = null;
+                vouch();
+            }
+        }
+    }
+
+    private void vouch() {
+        if (!hasOwnId) {
+            // A slave whose store began as a copy of its master's has the master's id.
+            context.store.disown();
+            hasOwnId = true;
+        }
+        context.mark.vouch(context.store.id());
+        context.store.trustDelays();
+        vouched = true;
+    }
+
+    /** Returns whether a copy has become trusted since the last call. */
+    synchronized boolean takeVouched() {
+        boolean result = vouched;
+        vouched = false;
+        return result;
+    }
+
+    /**
+     * Reports a new claim. Its holder has restarted, perhaps from a run without the plug-in, so its writes do not confirm a copy
+     * that still has a branch from before.
+     */
+    synchronized void claimed(Lineage before) {
+        markLead = OptionalLong.empty();
+        if (before.indexOf(context.mark.read().version.branch) >= 0) {
+            unconfirmedNanos = null;
+        }
+    }
+
+    /** Reports a poll of Tidemark, and whether a master has written since the previous poll, which began at this time. */
+    synchronized void polled(boolean written, long previousPollNanos) {
+        if (written) {
+            writtenNanos = previousPollNanos;
+        }
+        if (written && (unconfirmedNanos == null || previousPollNanos - unconfirmedNanos > -RECENT_NANOS)) {
+            if (unconfirmedNanos != null) {
+                vouch();
+            }
+            unconfirmedNanos = null;
+            warned = false;
+        } else if (!warned && unconfirmedNanos != null && previousPollNanos - unconfirmedNanos >= WARN_NANOS) {
+            warned = true;
+            context.logger.warn("this slave's master does not write to Tidemark, so a failover will use the slave's own"
+                    + " offsets; check that the master has the plug-in and is attached");
+        }
+    }
+}

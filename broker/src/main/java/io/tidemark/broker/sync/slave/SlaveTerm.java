@@ -1,0 +1,299 @@
+package io.tidemark.broker.sync.slave;
+
+import io.tidemark.broker.sync.decision.Decision;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.report.Status;
+import io.tidemark.broker.sync.table.Commits;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.ServedOffsets;
+import io.tidemark.broker.sync.term.SkippedPositions;
+import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.sync.term.Term;
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.FeedPage;
+import io.tidemark.broker.wire.Row;
+import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The term of a slave. It keeps a {@link Standby} for its promotion. Clients query and commit offsets on a slave while its master
+ * is down, and the slave passes those commits on. It never sends its table, which is an old copy of the master's.
+ */
+public final class SlaveTerm implements Term {
+    private static final long IDLE_MILLIS = 10;
+    private static final long RETRY_MILLIS = 500;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** How long the master must not have written before commits are passed on. A live master writes every second. */
+    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Context context;
+    private final Tidemark tidemark;
+    private final Status status = new Status(Status.State.SLAVE, 0);
+    private final Standby standby;
+    private final Follower follower;
+    private final SlaveQueries queries;
+
+    /** The commits that have not been passed on: row name to queue id to offset. */
+    private final Map<String, SortedMap<Integer, Long>> commits = new HashMap<>();
+
+    private final List<Commits.Waiter> waiters = new ArrayList<>();
+
+    private final SkippedPositions skipped;
+    private final ServedOffsets served;
+    private final MasterCopies copies;
+
+    private @Nullable Claim claim;
+
+    /** The end of this slave's log when it first saw the claim's token. */
+    private long logEndAtClaim;
+
+    private long polledNanos;
+    private long claimChangedNanos;
+    private long checkedNanos;
+
+    public SlaveTerm(Context context) {
+        this.context = context;
+        this.tidemark = context.connect();
+        this.skipped = new SkippedPositions(context.logger, context.notices);
+        this.served = new ServedOffsets(context);
+        this.standby = new Standby(context);
+        this.follower = new Follower(context, standby);
+        this.queries = new SlaveQueries(context, standby, served);
+        this.copies = new MasterCopies(context, standby);
+        this.checkedNanos = context.nanos();
+    }
+
+    @Override
+    public Status status() {
+        return status;
+    }
+
+    @Override
+    public ServedOffsets served() {
+        return served;
+    }
+
+    @Override
+    public void beforeChange(String row) {
+        copies.beforeCommit(row);
+    }
+
+    /** Checks whether the slave has copied its master's offsets. Thread-safe. */
+    public void checkForCopy() {
+        copies.check();
+    }
+
+    /**
+     * Schedules reading a position from Tidemark into {@link #served}. Returns false, and does not run {@code done}, if
+     * Tidemark is unreachable or too many lookups are waiting. Thread-safe.
+     */
+    public boolean lookUp(String row, int queueId, Runnable done) {
+        if (context.mark.isReplaced()) {
+            copies.check();
+        }
+        copies.expectCommit(row);
+        return queries.add(row, queueId, done, status.cause.isEmpty());
+    }
+
+    /** Reports a client's commit. Thread-safe. */
+    public void committed(String row, int queueId) {
+        synchronized (standby) {
+            standby.witness.forget(row, queueId);
+        }
+    }
+
+    @Override
+    public Standby standby() {
+        return standby;
+    }
+
+    /** Waits for Tidemark's next change, on the thread {@code tidemark-standby}. Returns the next pause in milliseconds. */
+    public long follow() {
+        long pauseMillis = follower.step();
+        StoredState state = standby.state();
+        status.standbyRevision = state == null ? FeedPage.NO_REVISION : state.revision;
+        status.standbyFailure = follower.failure();
+        copies.relate();
+        return pauseMillis;
+    }
+
+    @Override
+    public long step() {
+        takeCommits();
+        if (context.nanos() - checkedNanos >= POLL_NANOS) {
+            checkedNanos = context.nanos();
+            copies.check();
+            served.prune();
+        }
+        if (copies.takeVouched() && !context.observes && context.broker.files().hasOffsetFile()) {
+            // The slave saved the copy before it was trusted.
+            context.offsets.persist();
+        }
+        try {
+            queries.serve(
+                    tidemark,
+                    this::currentClaim,
+                    (row, queueId) -> commits.getOrDefault(row, Collections.emptySortedMap())
+                            .containsKey(queueId));
+            Claim current = pollClaim(false);
+            if (context.nanos() - claimChangedNanos >= SILENCE_NANOS) {
+                passCommits(current);
+            }
+            context.notices.send(tidemark);
+            status.cause = "";
+            return IDLE_MILLIS;
+        } catch (IOException e) {
+            status.cause = String.valueOf(e.getMessage());
+            queries.release();
+            failWaiters(status.cause);
+            return RETRY_MILLIS;
+        } finally {
+            status.backlog = commits.values().stream().mapToInt(Map::size).sum();
+        }
+    }
+
+    private void takeCommits() {
+        Commits.Taken taken = context.commits.take();
+        waiters.addAll(taken.waiters);
+        taken.positions.forEach((row, queueIds) -> {
+            for (int queueId : queueIds) {
+                Long offset = context.ownOffset(row, queueId);
+                if (offset != null && queueId >= 0) {
+                    commits.computeIfAbsent(row, name -> new TreeMap<>()).put(queueId, offset);
+                }
+            }
+        });
+    }
+
+    private Claim pollClaim(boolean now) throws IOException {
+        Claim before = claim;
+        long startNanos = context.nanos();
+        if (before != null && !now && status.cause.isEmpty() && startNanos - polledNanos < POLL_NANOS) {
+            return before;
+        }
+        Claim current = tidemark.describeClaim();
+        boolean written = before != null && (current.token != before.token || current.sequence != before.sequence);
+        if (before == null || current.token != before.token) {
+            logEndAtClaim = context.log.end();
+            copies.claimed(before == null ? Lineage.EMPTY : Lineage.parse(before.lineage));
+        }
+        if (before != null) {
+            copies.polled(written && current.mark > before.mark, polledNanos);
+        }
+        if (before != null && current.mark > before.mark) {
+            copies.marked(current.mark);
+        }
+        claim = current;
+        polledNanos = startNanos;
+        if (before == null || written) {
+            claimChangedNanos = context.nanos();
+        }
+        if (written) {
+
+            // Passing these on could undo a reset that the master has made since.
+            commits.clear();
+            failWaiters("this broker is a slave, and its master is alive; commit on the master");
+        }
+        if (written && current.token != Objects.requireNonNull(before).token) {
+            queries.masterReturned();
+        }
+        return current;
+    }
+
+    private Claim currentClaim() throws IOException {
+        Claim current = pollClaim(true);
+        copies.check();
+        return current;
+    }
+
+    private void passCommits(Claim current) throws IOException {
+
+        if (commits.isEmpty() && waiters.isEmpty()) {
+            return;
+        }
+        Evidence evidence = context.evidence(current);
+        commits.keySet().removeIf(row -> !queries.mayPassOn(row, evidence.lineage));
+        StoredState proven = standby.state();
+        if (evidence.log == Decision.Log.SHORT
+                && proven != null
+                && proven.lineage.latest().branch == evidence.lineage.latest().branch) {
+            // This slave lags behind the same master. Its offsets mean the same there, unless the topic was created
+            // again.
+            commits.keySet().removeIf(row -> !proven.lineage.stamps.agree(evidence.lineage.stamps, Stamps.bucket(row)));
+        } else if (evidence.log != Decision.Log.SAME || evidence.isOfOtherCluster()) {
+            commits.clear();
+            failWaiters("this broker is a slave, and Tidemark has no offsets that refer to its log");
+        }
+        if (context.log.end() == logEndAtClaim) {
+            // Nothing has come from the claim's holder, whose log may have other messages after its checkpoint.
+            commits.forEach((row, positions) -> positions.replaceAll((queueId, offset) ->
+                    context.log.clamp(RowNames.topic(row), queueId, offset, evidence.provenPosition)));
+        }
+        List<Row> rows = new ArrayList<>();
+        commits.forEach((row, positions) -> rows.add(Rows.of(row, false, positions)));
+        while (!rows.isEmpty()) {
+            List<Row> request = Rows.firstRequest(rows);
+            skipped.record(
+                    request, tidemark.advance(current.token, current.sequence, SkippedPositions.sendable(request)));
+            request.forEach(row -> commits.remove(row.key()));
+            rows.subList(0, request.size()).clear();
+            status.writtenNanos = context.nanos();
+            status.skipped = skipped.count();
+        }
+        // Tidemark ignores a smaller offset and a held position without a rejection, so the result is read back.
+        for (Commits.Waiter waiter : waiters) {
+            Long own = context.ownOffset(waiter.row, waiter.queueId);
+            if (skipped.has(waiter.row, waiter.queueId)) {
+                waiter.skip();
+            } else if (own != null && own.equals(storedRow(waiter.row).get(waiter.queueId))) {
+                waiter.succeed();
+            } else {
+                waiter.fail("this broker is a slave, and can only move a position forward that is not held");
+            }
+        }
+        waiters.clear();
+    }
+
+    private SortedMap<Integer, Long> storedRow(String row) throws IOException {
+        List<Row> rows = tidemark.row(row).rows;
+        return Rows.positions(rows.isEmpty() ? null : rows.get(0));
+    }
+
+    private void failWaiters(String reason) {
+        waiters.forEach(waiter -> waiter.fail(reason));
+        waiters.clear();
+    }
+
+    @Override
+    public void abort() {
+        // The next term reads the table's trust at once.
+        copies.close();
+        standby.close();
+        follower.close();
+        tidemark.close();
+    }
+
+    @Override
+    public void finish(boolean flush) {
+        tidemark.close();
+        follower.close();
+        queries.release();
+        failWaiters("the broker's role changed");
+    }
+}

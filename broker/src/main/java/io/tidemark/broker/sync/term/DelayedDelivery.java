@@ -1,0 +1,74 @@
+package io.tidemark.broker.sync.term;
+
+import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.port.DelayLevels;
+import io.tidemark.broker.sync.port.PluginLog;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the delivery of delayed messages wait while a new master loads, as {@code Gate} does for requests. A late offset is of
+ * no use, because the broker redelivers all that is due within moments. {@link #poll} and {@link #release} belong to the thread
+ * {@code tidemark-timer}.
+ */
+public final class DelayedDelivery {
+    private final DelayLevels levels;
+    private final boolean holds;
+    private final PluginLog logger;
+
+    /** Since when delivery has been held; null if it is not. */
+    private @Nullable Long heldNanos;
+
+    private volatile @Nullable DelayOffsets loaded;
+    private volatile @Nullable DelayOffsets begun;
+
+    DelayedDelivery(DelayLevels levels, boolean holds, PluginLog logger) {
+        this.levels = levels;
+        this.holds = holds;
+        this.logger = logger;
+    }
+
+    /** Returns the broker's current offsets, or none while it does not deliver. */
+    public DelayOffsets offsets() {
+        return new DelayOffsets(levels.offsets());
+    }
+
+    /** Returns the offsets that the broker loaded when it last started to deliver, or null before that. */
+    public @Nullable DelayOffsets loaded() {
+        return loaded;
+    }
+
+    /** Returns the offsets at which the delivery began, or null before that. */
+    public @Nullable DelayOffsets begun() {
+        return begun;
+    }
+
+    /** Holds a delivery that is about to begin. Returns for how long it has been held, or -1 if it is not. */
+    public long poll(long nowNanos) {
+        if (levels.pollStart()) {
+            loaded = offsets();
+            heldNanos = holds && levels.hold() ? (Long) nowNanos : null;
+            begun = heldNanos == null ? loaded : null;
+            if (holds && heldNanos == null) {
+                logger.warn(
+                        "the delivery of delayed messages began before the plug-in could hold it, so it resumes at the"
+                                + " broker's own offsets and may repeat messages. Check the broker for long pauses");
+            }
+        }
+        return heldNanos == null ? -1 : nowNanos - heldNanos;
+    }
+
+    /** Lets a held delivery begin, at these offsets where they are higher than the broker's. */
+    public void release(DelayOffsets proven) {
+        if (heldNanos != null) {
+            heldNanos = null;
+            begun = offsets().max(proven);
+            levels.release(proven.byLevel);
+        }
+    }
+
+    /** Reports that the broker has become a slave, which delivers nothing. */
+    public void stopped() {
+        loaded = null;
+        begun = null;
+    }
+}

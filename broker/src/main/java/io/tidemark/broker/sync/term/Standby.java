@@ -1,0 +1,172 @@
+package io.tidemark.broker.sync.term;
+
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.decision.Witness;
+import io.tidemark.broker.sync.lineage.Checkpoint;
+import io.tidemark.broker.sync.lineage.Stamps;
+import io.tidemark.broker.sync.lineage.Version;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.wire.Row;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest state of Tidemark's offsets that a slave's log proves. A change waits until the log has its checkpoint, so a slave
+ * that lags has an older state. Thread-safe; a caller that uses {@link #state} or {@link #witness} must hold this object's lock, or
+ * have {@linkplain #close closed} it.
+ */
+public final class Standby {
+    /** Beyond these limits, a change is combined with the one before. That bounds the memory, and costs a lagging slave precision. */
+    public static final int WAITING_MAX = 1_024;
+
+    private static final int WAITING_ROWS_MAX = 16_384;
+
+    public final Witness witness = new Witness();
+    private final Context context;
+
+    /** Oldest first. */
+    private final Deque<Change> waiting = new ArrayDeque<>();
+
+    private int waitingRows;
+    private @Nullable StoredState state;
+    private boolean closed;
+
+    /** The token of the newest change. */
+    private long token;
+
+    /** The value of {@link #token} at the slave's last copy; empty once a state is known to be later than that copy. */
+    private OptionalLong tokenAtCopy = OptionalLong.empty();
+
+    private static final class Change {
+        /** Has the changed rows, in which a row without positions was deleted. */
+        final StoredState to;
+
+        /** Whether there are no other rows. */
+        final boolean isWhole;
+
+        Change(StoredState to, boolean isWhole) {
+            this.to = to;
+            this.isWhole = isWhole;
+        }
+    }
+
+    public Standby(Context context) {
+        this.context = context;
+    }
+
+    /** @param isWhole whether {@code next} has all rows, and not only those that have changed */
+    public synchronized void receive(StoredState next, boolean isWhole) {
+        if (closed) {
+            return;
+        }
+        token = next.claim.token;
+        Change change = new Change(next, isWhole);
+        // The oldest change stays as it is, so that the log reaches it at some time.
+        if (waiting.size() >= WAITING_MAX || (waiting.size() > 1 && waitingRows >= WAITING_ROWS_MAX)) {
+            Change last = waiting.removeLast();
+            waitingRows -= last.to.rows.size();
+            if (!isWhole) {
+                last.to.rows.putAll(next.rows);
+                change = new Change(new StoredState(next.claim, next.revision, last.to.rows), last.isWhole);
+            }
+        }
+        waiting.add(change);
+        waitingRows += change.to.rows.size();
+        adoptProven();
+    }
+
+    /** Returns the newest state that the log has had the checkpoint of, or null. */
+    public synchronized @Nullable StoredState state() {
+        adoptProven();
+        return state;
+    }
+
+    /** Ends the changes, and hands the state and the witness to the next master. */
+    public synchronized void close() {
+        closed = true;
+    }
+
+    /** Reports that RocketMQ has copied a master's table into the slave's. */
+    public synchronized void copied() {
+        witness.clear();
+        tokenAtCopy = OptionalLong.of(token);
+    }
+
+    private void adoptProven() {
+        int proven = waiting.size();
+        for (Iterator<Change> newest = waiting.descendingIterator(); newest.hasNext() && !isProven(newest.next()); ) {
+            proven--;
+        }
+        for (; proven > 0; proven--) {
+            Change change = waiting.remove();
+            waitingRows -= change.to.rows.size();
+            adopt(change);
+        }
+    }
+
+    private boolean isProven(Change change) {
+        List<Checkpoint> checkpoints = change.to.lineage.checkpoints;
+        return !checkpoints.isEmpty()
+                && checkpoints.get(0).position > 0
+                && checkpoints.get(0).isIn(context.log, context.log.end());
+    }
+
+    private void adopt(Change change) {
+        StoredState before = state;
+        StoredState after = change.to;
+        Map<String, Row> rows = before == null ? new HashMap<>() : before.rows;
+        if (change.isWhole) {
+            rows.keySet().forEach(name -> after.rows.computeIfAbsent(name, Rows::deleted));
+        }
+        witness.follow(after.lineage);
+        if (before != null && isBySameMaster(before, after) && isLaterThanTable(before, after)) {
+            witness(before, after);
+        }
+        after.rows.forEach((name, row) -> {
+            // The old key would keep a second copy of the name alive.
+            rows.remove(name);
+            if (row.size() > 0) {
+                rows.put(row.key(), row);
+            }
+        });
+        state = after.withRows(rows);
+    }
+
+    /** A new master's first write can move offsets back that nobody has reset. */
+    private static boolean isBySameMaster(StoredState before, StoredState after) {
+        return before.claim.token == after.claim.token
+                && before.claim.sequence <= after.claim.sequence
+                && !after.lineage.versions.isEmpty()
+                && before.lineage.latest().branch == after.lineage.latest().branch;
+    }
+
+    /** Whether a change was made after the slave's table last changed. A copy can overtake the changes that it includes. */
+    private boolean isLaterThanTable(StoredState before, StoredState after) {
+        Version own = context.mark.version();
+        boolean passed = before.lineage.markOn(own.branch) > own.mark;
+        if (passed || (tokenAtCopy.isPresent() && tokenAtCopy.getAsLong() < after.claim.token)) {
+            tokenAtCopy = OptionalLong.empty();
+        }
+        return passed || (!tokenAtCopy.isPresent() && own.branch != after.lineage.latest().branch);
+    }
+
+    private void witness(StoredState before, StoredState after) {
+        if (after.claim.mark > before.claim.mark) {
+            witness.masterWrote();
+        }
+        after.rows.forEach((name, row) -> {
+            Row old = before.rows.get(name);
+            if (row.size() > 0) {
+                witness.changed(old, row, !before.lineage.stamps.agree(after.lineage.stamps, Stamps.bucket(name)));
+            } else if (old != null) {
+                witness.deleted(name, context.offsets.rows().containsKey(name));
+            }
+        });
+    }
+}
