@@ -4,6 +4,7 @@ import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.StoreRecord;
 import io.tidemark.broker.sync.master.MasterTerm;
+import io.tidemark.broker.sync.master.Prefetch;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.Environment;
 import io.tidemark.broker.sync.port.Mode;
@@ -62,6 +63,9 @@ public final class Replicator {
     private volatile boolean started;
 
     private volatile boolean stopped;
+
+    /** Accessed only by the thread that calls {@link #follow}. */
+    private boolean prefetched;
     /** Whether the last {@link #tick}, or the last {@link #step}, ended with an internal error. */
     private volatile boolean tickFailed;
 
@@ -445,10 +449,20 @@ public final class Replicator {
     public long follow() {
         Term current = term;
         try {
+            if (!started && !prefetched) {
+                prefetched = true;
+                offer(Prefetch.read(context));
+            }
             return current instanceof SlaveTerm ? ((SlaveTerm) current).follow() : 10 * POLL_MILLIS;
         } catch (RuntimeException | Error e) {
             failed(e);
             return RETRY_MILLIS;
+        }
+    }
+
+    private synchronized void offer(@Nullable Standby first) {
+        if (!started) {
+            standby = first;
         }
     }
 

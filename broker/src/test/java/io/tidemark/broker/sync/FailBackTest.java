@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.Role;
@@ -104,5 +105,16 @@ class FailBackTest extends TermFixture {
 
         assertThat(promote(copy, 2).query()).isEqualTo(50);
         assertThat(copy.isResetPending(OTHER, 0)).isTrue();
+    }
+
+    @Test
+    void aResetThatTheTableHasIsNotReportedAsDroppedAfterTheConsumerMovedOn() {
+        first.broker.safe = first.broker.end++;
+        tidemark.reset(ROW, 0, 10);
+        await().pollInSameThread().until(() -> first.run(1).broker.isResetPending(ROW, 0));
+        first.broker.commit(ROW, 0, 50);
+
+        assertThat(promote(first.broker.replica(), 2).query()).isEqualTo(50);
+        assertThat(tidemark.notices).isEmpty();
     }
 }

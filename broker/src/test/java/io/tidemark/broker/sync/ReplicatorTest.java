@@ -267,4 +267,24 @@ class ReplicatorTest {
 
         await().until(() -> tidemark.notices.contains("late-load"));
     }
+
+    @Test
+    void aBrokerAtANewAddressReadsItsOffsetsWhileItStarts() {
+        broker.commit(ROW, 0, 100);
+        start(60_000, false);
+        await().until(() -> tidemark.offset(ROW, 0) == 100);
+        stop();
+        tidemark.idleMillis = 5_000;
+        FakeBroker moved = new FakeBroker();
+        moved.address = "moved:10911";
+        Replicator replicator =
+                new Replicator(moved, tidemark::connect, 50, Mode.FULL, new SystemEnvironment(log), log);
+
+        replicator.follow();
+        tidemark.down = true;
+        replicator.tick();
+        replicator.step();
+
+        assertThat(moved.offset(ROW, 0)).isEqualTo(100);
+    }
 }

@@ -18,7 +18,7 @@ public final class ClaimAcquirer {
     /**
      * How long a holder must not have written to count as dead. A live holder writes at least its heartbeats.
      */
-    private static final long DEAD_MILLIS = Publisher.HEARTBEAT_MILLIS + 1_000;
+    static final long DEAD_MILLIS = Publisher.HEARTBEAT_MILLIS + 1_000;
 
     /**
      * How long a new master must itself see the holder silent. The holder's idle time alone is no proof, because it includes

@@ -93,8 +93,8 @@ public final class MasterTerm implements Term {
     /** The last sequence number that an earlier publisher of this term used. */
     private long sequence;
 
-    /** Whether a merge has begun, and no write has told Tidemark yet that its resets have arrived. */
-    private boolean mergeUnconfirmed;
+    /** Whether a merge has begun, so that the table may have the resets that wait in Tidemark. */
+    private boolean hasMerged;
 
     private long retryMillis = RETRY_MILLIS_MIN;
     private long countedNanos;
@@ -105,6 +105,9 @@ public final class MasterTerm implements Term {
 
     /** Whether the table has the offsets of a claim's silent holder, and waits only for the claim. */
     private volatile boolean awaitsOnlyClaim;
+
+    /** The claim of the standby state, if the table has taken that. */
+    private @Nullable Claim preloaded;
 
     /** Whether a consumer has asked for an offset before the first merge. */
     private volatile boolean servedEarly;
@@ -227,7 +230,7 @@ public final class MasterTerm implements Term {
 
             // The step may have been left half done, so the next merge must not rely on it.
             detach(Stored.UNKNOWN);
-            origin().isRetry = mergeUnconfirmed;
+            origin().isRetry = hasMerged;
             throw e;
         }
     }
@@ -250,7 +253,7 @@ public final class MasterTerm implements Term {
         StoredState state = former == null ? null : former.state();
         if (former != null && state != null) {
             start.witness = former.witness;
-            preload(state, "standby");
+            preloaded = preload(state, "standby") ? state.claim : null;
         }
         return true;
     }
@@ -292,7 +295,6 @@ public final class MasterTerm implements Term {
         if (written) {
             status.writtenNanos = context.nanos();
             status.skipped = current.skipped();
-            mergeUnconfirmed = false;
 
             status.cause = "";
             status.state = Status.State.ATTACHED;
@@ -350,22 +352,30 @@ public final class MasterTerm implements Term {
         }
         claim = claimant.claim(tidemark, claim);
         if (!claimant.holds(claim)) {
-            if (!awaitsOnlyClaim
-                    && status.state == Status.State.LOADING
-                    && claim.epoch == role.epoch
-                    && !context.observes
-                    && evidence.isComplete()
-                    && evidence.hasLineage()
-                    && claimant.seemsSilent(claim)) {
-                // Watching the holder takes most of the attach timeout, so the rows are read meanwhile.
-                StoredState state = StoredState.read(tidemark, claim);
-                awaitsOnlyClaim = state != null && state.claim.sequence == claim.sequence && preload(state, "tidemark");
-            }
+            loadWhileWaiting(claim, evidence);
             return fence(claim, evidence);
         }
         // The previous holder may have written until the claim changed.
         attach(claim, evidence(claim));
         return 0;
+    }
+
+    /** Watching a silent holder takes most of the attach timeout, so its offsets are taken meanwhile. */
+    private void loadWhileWaiting(Claim claim, Evidence evidence) throws IOException {
+        boolean isNext =
+                status.state == Status.State.LOADING && claim.epoch == role.epoch && claimant.seemsSilent(claim);
+        if (awaitsOnlyClaim || !isNext || context.observes || !evidence.isComplete() || !evidence.hasLineage()) {
+            return;
+        }
+        if (preloaded != null
+                && preloaded.token == claim.token
+                && preloaded.sequence == claim.sequence
+                && tidemark.watch(0, 0).rows.isEmpty()) {
+            awaitsOnlyClaim = true;
+            return;
+        }
+        StoredState state = StoredState.read(tidemark, claim);
+        awaitsOnlyClaim = state != null && state.claim.sequence == claim.sequence && preload(state, "tidemark");
     }
 
     private Evidence evidence(Claim claim) {
@@ -393,7 +403,7 @@ public final class MasterTerm implements Term {
                 ? stored.revision
                 : Math.min(Math.max(before.state.seen, evidence.lineage.seen), stored.revision);
         Merge merge = new Merge(context, stored, evidence, before, served);
-        mergeUnconfirmed = true;
+        hasMerged = true;
         TableCopy copy;
         try {
             copy = merge.run();

@@ -93,6 +93,11 @@ public final class Merge {
     }
 
     private boolean lacksReset(Row change) {
+        boolean ranOn = evidence.isUpToDate() && evidence.own.seen <= stored.revision && !origin.isRetry;
+        if (ranOn && evidence.resets(change.key()) != Decision.Resets.SAME) {
+            // Tidemark's last master has applied the change, and was cut off before it could confirm that.
+            return false;
+        }
         Map<Integer, Long> own = Rows.valid(context.offsets.rows().get(change.key()));
         Map<Integer, Long> targets = Rows.positions(change);
         targets.replaceAll((queueId, offset) -> waiting.target(change.key(), queueId, offset, false, null));
