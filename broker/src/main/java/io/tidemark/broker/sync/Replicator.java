@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,7 @@ public final class Replicator {
     private static final long POLL_MILLIS = 10;
     private static final long RETRY_MILLIS = 5_000;
     private static final long MARK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Context context;
@@ -80,6 +82,11 @@ public final class Replicator {
     private long roleNanos;
     private boolean serving;
     private long markedNanos;
+    private long tickedNanos;
+
+    /** Until when the attach timeout is postponed, because this process has paused. That happens once for each role. */
+    private OptionalLong graceNanos = OptionalLong.empty();
+
     private long reportedNanos;
     private Status.State reported = Status.State.LOADING;
 
@@ -119,6 +126,14 @@ public final class Replicator {
                 && !hasFailed()
                 && !context.observes) {
             return gate.delayFor(done -> ((SlaveTerm) current).lookUp(row, queueId, done), request, context.nanos());
+        }
+        if (current instanceof MasterTerm
+                && !context.observes
+                && !stopped
+                && !hasFailed()
+                && context.mark.isReplaced()) {
+            // The next tick closes the gate for a new merge, and its opening releases the query.
+            return gate.delayFor(done -> true, request, context.nanos());
         }
         return delay(request);
     }
@@ -300,6 +315,10 @@ public final class Replicator {
             changeRole(now);
         }
         long nanos = context.nanos();
+        if (nanos - tickedNanos >= PAUSE_NANOS && !graceNanos.isPresent()) {
+            graceNanos = OptionalLong.of(nanos + PAUSE_NANOS);
+        }
+        tickedNanos = nanos;
         Term current = term;
         if (current instanceof MasterTerm) {
             serve((MasterTerm) current, nanos);
@@ -308,9 +327,9 @@ public final class Replicator {
         }
         gate.update(gateMode(nanos), nanos);
         long heldNanos = context.delivery.poll(nanos);
-        if (current instanceof MasterTerm && (serving || heldNanos >= context.attachTimeoutNanos)) {
+        if (current instanceof MasterTerm && (serving || isOverdue(heldNanos, nanos))) {
             context.delivery.release(((MasterTerm) current).takenDelays());
-        } else if (heldNanos >= context.attachTimeoutNanos) {
+        } else if (isOverdue(heldNanos, nanos)) {
             context.delivery.release(DelayOffsets.NONE);
         }
         Status.State state = state();
@@ -321,10 +340,14 @@ public final class Replicator {
         }
     }
 
+    private boolean isOverdue(long waitedNanos, long nanos) {
+        return waitedNanos >= context.attachTimeoutNanos && nanos - graceNanos.orElse(nanos) >= 0;
+    }
+
     private void serve(MasterTerm master, long nanos) {
         if (!serving && master.status().state == Status.State.ATTACHED) {
             serving = true;
-        } else if (!serving && !strict && (stepFailed || nanos - roleNanos >= context.attachTimeoutNanos)) {
+        } else if (!serving && !strict && (stepFailed || isOverdue(nanos - roleNanos, nanos))) {
             serving = true;
             master.advanceMark();
             if (!master.awaitsOnlyClaim()) {
@@ -363,6 +386,8 @@ public final class Replicator {
             context.delivery.stopped();
         }
         roleNanos = context.nanos();
+        tickedNanos = roleNanos;
+        graceNanos = OptionalLong.empty();
         gate.restart();
         gate.update(gateMode(roleNanos), roleNanos);
         Term old = term;
@@ -403,10 +428,8 @@ public final class Replicator {
         if (context.mark.isReplaced()) {
             context.logger.info(
                     "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
-            if (context.mark.acceptRow() == context.store.id()
-                    && !context.mark.read().isStopped()) {
-                context.mark.vouch(context.store.id());
-            }
+            context.mark.inheritTrust(context.store.id());
+            context.mark.acceptRow();
             if (standby != null) {
                 standby.copied();
             }
@@ -509,7 +532,9 @@ public final class Replicator {
         if (!stopped) {
             stopped = true;
             gate.update(strict && !serving ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
-            if (term instanceof MasterTerm && serving) {
+            if (term instanceof MasterTerm && context.mark.isReplaced()) {
+                context.mark.inheritTrust(context.store.id());
+            } else if (term instanceof MasterTerm && serving) {
                 context.mark.advanceLocally();
             }
         }

@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs random scripts. {@link SeedRun#ofProperties} selects the seeds. */
 class SimulationTest {
@@ -45,6 +46,13 @@ class SimulationTest {
             case NOTICE_LOST -> Set.of(Violation.Kind.MISSING_NOTICE);
             default -> Set.of(Violation.Kind.SKIPS, Violation.Kind.REPEATS, Violation.Kind.UNPROTECTED);
         };
+    }
+
+    /** Each of these seeds plays a rare combination of faults that the first thousand lack. */
+    @ParameterizedTest
+    @ValueSource(longs = {13_493, 14_944, 15_243, 15_555, 25_966, 26_296})
+    void aRareSeedPasses(long seed) {
+        assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();
     }
 
     @Test

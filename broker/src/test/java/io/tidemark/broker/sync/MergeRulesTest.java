@@ -18,7 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Merges one position. The result lists its offset, and then: whether its reset is {@code pending}, its row needs a new {@code stamp},
+ * Merges one position. The result lists its offset, and then: whether its reset is {@code pending}, its row needs a new {@code stamp}
+ * or keeps its {@code own},
  * the table {@code forks} from Tidemark's, the position must be {@code sent}, and what the merge has counted.
  */
 class MergeRulesTest extends RulesFixture {
@@ -31,11 +32,11 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:19               | 200  | 100    | -             | 100 outdated rewound
             SAME      | 2:20               | 200  | 100    | -             | 200 sent
             SAME      | 1:10               | 200  | 100    | -             | 200 stamp forks sent declined
-            SAME      | 2:22               | 100  | 200    | -             | 100 stamp forks sent
-            SAME      | 2:22               | 200  | 100    | unseen        | 200 stamp forks sent
-            SAME      | 2:22               | 100  | 200    | unseen        | 100 stamp forks sent declined
+            SAME      | 2:22               | 100  | 200    | -             | 100 own forks sent
+            SAME      | 2:22               | 200  | 100    | unseen        | 200 own forks sent
+            SAME      | 2:22               | 100  | 200    | unseen        | 100 own forks sent declined
             SAME      | 2:22 replaced      | 100  | 200    | -             | 100 stamp forks sent declined
-            SAME      | 3:30               |      | 0      | -             | -1 stamp forks sent
+            SAME      | 3:30               |      | 0      | -             | -1 own forks sent
             SAME      | 2:19 same          | 100  | 950    | -             | 100 forks sent
             SAME      | 2:19 same          | 100  | 1500   | unseen        | 1000 sent outdated
             SAME      | 3:30 same detached | 100  | 950    | unseen        | 900 sent outdated
@@ -51,9 +52,9 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:19 same          | 100  |        | overflow      | -1 stamp
             SHORT     | 2:19 same          | 100  | 200    | -             | 100 forks sent declined
             SHORT     | 2:19 same          | 200  | 100    | -             | 200 sent
-            SHORT     | 2:19               | 200  | 100    | -             | 200 forks sent declined
+            SHORT     | 2:19               | 200  | 100    | -             | 200 own forks sent declined
             SHORT     | 2:19 same          | 1000 | 1500   | -             | 1000 forks sent
-            UNCLAIMED | 0:0 unmerged       | 100  | 200    | -             | 100 forks sent
+            UNCLAIMED | 0:0 unmerged       | 100  | 200    | -             | 100 own forks sent
             SAME      | 2:19               | 200  | 100    | held          | 100 pending rewound
             SAME      | 2:19 same          | 200  | 100    | held          | 100 pending rewound
             SAME      | 2:20 same          | 100  | 100    | held          | 100 pending
@@ -69,9 +70,9 @@ class MergeRulesTest extends RulesFixture {
             SAME      | 2:20 same          | 200  | 100    | held unseen   | 100 pending stamp rewound
             SAME      | 2:19               | 100  | 1500   | held          | 1000 pending stamp sent
             SAME      | 2:19               | 100  | 1500   | held unseen   | 1500 pending stamp
-            SHORT     | 2:19               | 100  | 700    | held          | 500 pending sent
-            SHORT     | 2:19               | 700  | 700    | held          | 700 pending
-            UNCLAIMED | 2:19               | 200  | 100    | held          | 200 sent dropped
+            SHORT     | 2:19               | 100  | 700    | held          | 500 pending own sent
+            SHORT     | 2:19               | 700  | 700    | held          | 700 pending own
+            UNCLAIMED | 2:19               | 200  | 100    | held          | 200 own sent dropped
             SAME      | 2:20 same          | 100  | 5000   | clone         | 2000 pending stamp sent
             SAME      | 2:19 replaced      | 100  | 100    | clone         | 100 stamp forks sent dropped
             """)
@@ -125,6 +126,7 @@ class MergeRulesTest extends RulesFixture {
         return broker.offset(ROW, 0)
                 + (broker.isResetPending(ROW, 0) ? " pending" : "")
                 + (merge.stamps().of(Stamps.bucket(ROW)) == Stamps.UNKNOWN ? " stamp" : "")
+                + (merge.stamps().of(Stamps.bucket(ROW)) == 8 ? " own" : "")
                 + (merge.includesStored() ? "" : " forks")
                 + (copy.countChanges() > 0 ? " sent" : "")
                 + " outdated".repeat(merge.report.outdated)

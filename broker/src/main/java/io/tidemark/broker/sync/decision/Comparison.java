@@ -17,6 +17,9 @@ public final class Comparison {
     /** The buckets in which the table keeps an offset that may lie on the other side of a reset. */
     private final BitSet contested = new BitSet();
 
+    /** The buckets in which the table may take an offset or a reset from Tidemark. */
+    private final BitSet mixed = new BitSet();
+
     /** Whether the table keeps an offset that Tidemark's state does not include. */
     private boolean leads;
 
@@ -60,6 +63,9 @@ public final class Comparison {
         Difference difference = Difference.of(mayBeUnsent ? Decision.KEEP : decision, onlyProgress, own, stored);
         Invariant.RECORDED_RESET.check(
                 difference != Difference.RESET || unstamped || evidence.resets(row) != Decision.Resets.SAME);
+        if (difference.isTaken()) {
+            mixed.set(Stamps.bucket(row));
+        }
         return difference;
     }
 
@@ -69,15 +75,24 @@ public final class Comparison {
         if (difference == Difference.DOUBT || difference == Difference.RESET) {
             contested.set(Stamps.bucket(row));
         }
+        if (difference == Difference.RESET) {
+            mixed.set(Stamps.bucket(row));
+        }
     }
 
-    /** Returns the stamps of the table as it replaces Tidemark's. A contested bucket must agree with neither of the two. */
+    /** Returns the stamps of the table as it replaces Tidemark's. A contested bucket must not agree with Tidemark's. */
     public Stamps mergedStamps() {
 
         if (evidence.log != Decision.Log.SAME) {
             return ownStamps;
         }
-        return new Stamps(bucket -> contested.get(bucket) ? Stamps.UNKNOWN : evidence.lineage.stamps.of(bucket));
+        return new Stamps(bucket -> contested.get(bucket) ? keptStamp(bucket) : evidence.lineage.stamps.of(bucket));
+    }
+
+    /** A bucket that is kept as a whole still agrees with the table's other copies. */
+    private long keptStamp(int bucket) {
+        boolean isUnchanged = evidence.decision == Decision.KEEP && evidence.isTrusted() && !mixed.get(bucket);
+        return isUnchanged && !ownStamps.agree(evidence.lineage.stamps, bucket) ? ownStamps.of(bucket) : Stamps.UNKNOWN;
     }
 
     /** Returns the table's row as the comparison has related it to Tidemark's state, for a table that a store vouches for. */

@@ -65,13 +65,18 @@ public final class TableMark {
         return replaced;
     }
 
-    /** Takes the current row for this broker's own, and returns the store that the previous one named. */
-    public synchronized long acceptRow() {
-        long previous = knownStore;
+    /** Lets a store vouch for a copied row if it did for the previous one, and the row's plug-in has not stopped. */
+    public synchronized void inheritTrust(long store) {
+        if (knownStore == store && !read().isStopped()) {
+            vouch(store);
+        }
+    }
+
+    /** Takes the current row for this broker's own. */
+    public synchronized void acceptRow() {
         knownBranch = get(BRANCH);
         knownStore = get(STORE);
         replaced = false;
-        return previous;
     }
 
     /** Rewrites the row unless its version, flags or resets have changed since it was read. Returns whether it did. */

@@ -290,6 +290,10 @@ public final class MasterTerm implements Term {
             return 0;
         }
         saves.ifDue();
+        if (lowered) {
+            // An offset from beyond its queue can come to depend on new messages without changing.
+            current.renewCheckpoint();
+        }
         boolean written = current.step();
         status.backlog = current.batchSize();
         if (written) {
@@ -415,6 +419,8 @@ public final class MasterTerm implements Term {
             throw e;
         }
         reportIfLate(merge.report.outdated);
+        // The merge may have replaced all such offsets before any consumer got one.
+        lowered &= servedEarly || !served.isEmpty();
         servedEarly = false;
         standby = null;
         long branch = context.newId();

@@ -209,6 +209,11 @@ public final class Publisher {
                         .sum();
     }
 
+    /** Makes the next batch depend on the end of the log even if no offset has changed. */
+    public void renewCheckpoint() {
+        needsLogEnd = true;
+    }
+
     /** Whether a batch has been read but not yet written. */
     public boolean hasBatch() {
         return batch != null;

@@ -1,10 +1,10 @@
 package io.tidemark.broker.sync.slave;
 
 import io.tidemark.broker.sync.decision.Comparison;
-import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.Lineage;
+import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.Context;
@@ -152,11 +152,11 @@ final class MasterCopies {
             }
             nextRelationNanos =
                     context.nanos() + Math.max(RELATION_NANOS_MIN, RELATION_NANOS_PER_ROW * state.rows.size());
+            if (isRelated(context.mark.read(), state.lineage)) {
+                return;
+            }
             Evidence evidence = context.evidence(state.claim);
-            boolean isRelated = evidence.table == Decision.Table.OLDER
-                    && evidence.own.version.branch == state.lineage.latest().branch
-                    && state.lineage.stamps.sharedWith(evidence.own.stamps).equals(state.lineage.stamps);
-            if (isRelated || !evidence.isComplete()) {
+            if (!evidence.isComplete()) {
                 return;
             }
             Comparison comparison = new Comparison(evidence, standby.witness);
@@ -169,6 +169,15 @@ final class MasterCopies {
                 vouch();
             }
         }
+    }
+
+    private boolean isRelated(TableState own, Lineage lineage) {
+        return own.store == context.store.id()
+                && lineage.store != own.store
+                && !own.isChangedOnSlave()
+                && own.version.branch == lineage.latest().branch
+                && own.version.mark < lineage.latest().mark
+                && lineage.stamps.sharedWith(own.stamps).equals(lineage.stamps);
     }
 
     private void vouch() {

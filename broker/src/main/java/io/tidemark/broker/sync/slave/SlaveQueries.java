@@ -190,6 +190,10 @@ final class SlaveQueries {
         unconfirmed(query);
         query.offset = servedOffset(query);
         unchecked.offer(query);
+        if (standby.state() == null) {
+            // By the time that Tidemark responds, a new master may have overwritten the offsets to compare with.
+            context.notices.raise(Notice.LATE_LOAD, "row=" + query.row + " slave=" + context.broker.address());
+        }
     }
 
     private void unconfirmed(Query query) {
@@ -205,6 +209,7 @@ final class SlaveQueries {
     /** Reports a new master, from which consumers start again. */
     void masterReturned() {
         unconfirmedRows.clear();
+
         unchecked.clear();
     }
 

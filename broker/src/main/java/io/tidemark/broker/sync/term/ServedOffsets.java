@@ -89,6 +89,10 @@ public final class ServedOffsets {
         empty = false;
     }
 
+    public boolean isEmpty() {
+        return empty;
+    }
+
     /** Returns the offset to serve for a position, or null for the one in the table. */
     public @Nullable Long get(String row, int queueId) {
         if (empty) {
