@@ -173,6 +173,7 @@ final class Replicas {
                 copyOffsets(broker, waiting.to);
                 world.oracle.stock.findStrays(waiting.to);
                 world.oracle.protection.copiedLate(waiting.to);
+                world.oracle.protection.gaveLateCopy(broker);
             }
         }
     }

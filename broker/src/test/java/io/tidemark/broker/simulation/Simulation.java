@@ -135,6 +135,8 @@ final class Simulation {
             case LOSE_FILE -> {
                 // Without its empty table, the delay file of a failed start looks like an operator's.
                 host.store.replaced |= host.store.file != null && host.store.file.own.isEmpty();
+                // The delay file of a run without the plug-in remains.
+                host.store.replaced |= host.store.file != null && host.store.file.ancestry.era == Ancestry.FOREIGN;
                 host.store.file = null;
                 host.store.backup = event.amount() % 2 == 1 ? null : host.store.backup;
                 host.store.replaced |= host.store.backup != null && host.store.backup.savedByCopy;
