@@ -64,7 +64,7 @@ public final class Merge {
         this.held = new HeldPositions(context.offsets, copy);
     }
 
-    /** Changes the broker's table, and returns a copy of it in which all that Tidemark must still get is marked as unsent. */
+    /** Changes the broker's table, and returns a copy of it whose next comparison reports all that Tidemark must still get. */
     public TableCopy run() {
         Set<String> names = new HashSet<>(context.offsets.rows().keySet());
         names.removeIf(name -> !RowNames.isReplicated(name));
@@ -79,7 +79,7 @@ public final class Merge {
         }
         report.raise(context, evidence, copy.positions(), origin.hasTakenState);
         // These differences are no resets, so the publisher must not take them for any.
-        copy.takeChanges().values().forEach(copy::markUnsent);
+        copy.takeChanges(stored.rows.keySet()).values().forEach(copy::markUnsent);
         return copy;
     }
 
@@ -138,7 +138,7 @@ public final class Merge {
     }
 
     private void mergeAbsentRow(String name) {
-        if (origin.table.row(name).isEmpty() || !RowNames.isStorable(name)) {
+        if (evidence.log != Decision.Log.SAME || origin.table.row(name).isEmpty() || !RowNames.isStorable(name)) {
             return;
         }
         Difference difference = comparison.compareAbsent(name, stored.overflowed);
