@@ -237,8 +237,8 @@ final class Protection {
 
     private boolean differsByTopicDeletion(SimulatedBroker broker) {
         Set<Integer> own = broker.tables.twin(TOPIC_QUEUE).resets();
-        Set<Integer> published = stored.getOrDefault(TOPIC_QUEUE, Move.NONE).resets();
-        return topicDeletions.stream().anyMatch(id -> published.contains(id) && !own.contains(id));
+
+        return topicDeletions.stream().anyMatch(id -> storedResets.contains(id) && !own.contains(id));
     }
 
     /** Whether Tidemark must know that it has all of the table with which a broker began its role. */
