@@ -119,6 +119,9 @@ final class Protection {
                 || file.ancestry.relatedAt < declinedAt) {
             return false;
         }
+        if (world.setup.copies() && Position.ALL.stream().anyMatch(position -> doubt(broker, position) != null)) {
+            return false;
+        }
         return (broker.isSlave() && !world.setup.copies())
                 || stored.entrySet().stream()
                         .allMatch(move -> file.twin(move.getKey())
