@@ -316,7 +316,8 @@ public final class Replicator {
         }
         long nanos = context.nanos();
         if (nanos - tickedNanos >= PAUSE_NANOS && !graceNanos.isPresent()) {
-            graceNanos = OptionalLong.of(nanos + PAUSE_NANOS);
+            graceNanos = OptionalLong.of(
+                    nanos + Math.min(PAUSE_NANOS, context.attachTimeoutNanos - (tickedNanos - roleNanos)));
         }
         tickedNanos = nanos;
         Term current = term;

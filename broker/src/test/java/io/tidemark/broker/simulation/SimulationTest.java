@@ -50,7 +50,11 @@ class SimulationTest {
 
     /** Each of these seeds plays a rare combination of faults that the first thousand lack. */
     @ParameterizedTest
-    @ValueSource(longs = {13_422, 13_493, 14_944, 15_243, 15_555, 17_917, 22_144, 25_966, 26_296})
+    @ValueSource(
+            longs = {
+                13_422, 13_493, 14_944, 15_243, 15_555, 17_917, 22_144, 25_966, 26_296, 28_329, 34_202, 40_811, 40_957,
+                42_773
+            })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();
     }

@@ -109,7 +109,8 @@ class FailBackTest extends TermFixture {
 
     @Test
     void aResetThatTheTableHasIsNotReportedAsDroppedAfterTheConsumerMovedOn() {
-        first.broker.safe = first.broker.end++;
+        first.broker.safe = first.broker.end;
+        first.broker.append();
         tidemark.reset(ROW, 0, 10);
         await().pollInSameThread().until(() -> first.run(1).broker.isResetPending(ROW, 0));
         first.broker.commit(ROW, 0, 50);

@@ -65,6 +65,10 @@ final class FakeBroker implements Broker, BrokerOffsets, MessageLog, StoreFiles,
         return copy;
     }
 
+    synchronized void append() {
+        end++;
+    }
+
     long offset(String row, int queueId) {
         return table.getOrDefault(row, Map.of()).getOrDefault(queueId, -1L);
     }

@@ -264,7 +264,7 @@ class PublishingTest extends TermFixture {
     void aDistantSlaveCountsAgainAfterOnePause() {
         broker.hasReplica = true;
         for (int step = 0; step < 400; step++) {
-            broker.end++;
+            broker.append();
             boolean paused = step < 120;
             broker.replicatedEnd = paused ? 1_000 : broker.end - 10;
             broker.commit(ROW, 0, broker.end);
@@ -278,7 +278,7 @@ class PublishingTest extends TermFixture {
     void aResetIsConfirmedOnlyTogetherWithItsStamp() {
         FakeBroker saved = broker.saved();
         broker.safe = broker.end;
-        broker.end++;
+        broker.append();
         broker.commit(OTHER, 0, 7);
         master.stepAfter(100);
         tidemark.reset(ROW, 0, 10);

@@ -74,7 +74,7 @@ class StandbyTest extends TermFixture {
     @CsvSource({"1000, 500", "1010, 600", "1020, 700"})
     void aLaggingSlaveHasTheNewestStateThatItsLogProves(long logEnd, long offset) {
         for (int step = 0; step < 3; step++) {
-            master.broker.end = 1_000 + 10 * step;
+            master.broker.end = 1_000 + 10L * step;
             publish(ROW, 500 + 100 * step);
         }
         slave.broker.end = logEnd;
@@ -87,7 +87,7 @@ class StandbyTest extends TermFixture {
     @Test
     void aMissingMessageThatRepeatsNothingRaisesNoNotice() {
         publish(ROW, 500);
-        master.broker.end++;
+        master.broker.append();
         runBoth(35);
 
         assertThat(slave.promote(2).query()).isEqualTo(500);
@@ -97,7 +97,7 @@ class StandbyTest extends TermFixture {
     @Test
     void changesBeyondTheBufferAreCombined() {
         for (int change = 1; change <= Standby.WAITING_MAX + 10; change++) {
-            master.broker.end++;
+            master.broker.append();
             master.broker.commit(ROW, 0, 100 + change);
             master.stepAfter(30);
             ((SlaveTerm) slave.term).follow();

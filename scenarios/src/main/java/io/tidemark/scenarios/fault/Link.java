@@ -55,7 +55,7 @@ public final class Link implements AutoCloseable {
     /** Starts to listen on a free port. */
     public Link(int targetPort) throws IOException {
         this.targetPort = targetPort;
-        this.listener = new ServerSocket(new FreePorts().next(HOST), 0, InetAddress.getByName(HOST));
+        this.listener = new ServerSocket(new FreePorts().next(HOST), 0, InetAddress.getLoopbackAddress());
         daemon(this::accept).start();
     }
 
@@ -151,7 +151,7 @@ public final class Link implements AutoCloseable {
 
         void connect() throws IOException, InterruptedException {
             awaitHealed();
-            server.connect(new InetSocketAddress(HOST, targetPort));
+            server.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort));
             relay(client, server);
             relay(server, client);
         }

@@ -50,7 +50,11 @@ public final class Comparison {
         return compare(row, 0, 0L, null, unstamped);
     }
 
-    /** @param unstamped whether others than a master may have changed Tidemark's position, which renews no stamp */
+    /**
+     * Compares one position.
+     *
+     * @param unstamped whether others than a master may have changed Tidemark's position, which renews no stamp
+     */
     public Difference compare(String row, int queueId, @Nullable Long own, @Nullable Long stored, boolean unstamped) {
         Decision decision = unstamped && evidence.decision == Decision.LOAD
                 ? Decision.LOAD

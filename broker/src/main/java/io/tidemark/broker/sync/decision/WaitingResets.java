@@ -54,7 +54,11 @@ public final class WaitingResets {
         return evidence.claim.mark == 0 || isRetry;
     }
 
-    /** @param isUnseen whether no master has received the reset, so that it may be later than the broker's promotion */
+    /**
+     * Returns a reset's offset, lowered to what the log has.
+     *
+     * @param isUnseen whether no master has received the reset, so that it may be later than the broker's promotion
+     */
     public long target(String row, int queueId, long offset, boolean isUnseen, @Nullable Long own) {
         boolean unproven = evidence.log == Decision.Log.SHORT && !Objects.equals(own, offset);
         long bound = unproven ? evidence.provenPosition : isUnseen || overflowed ? Long.MAX_VALUE : cut;

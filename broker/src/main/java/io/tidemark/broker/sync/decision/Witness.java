@@ -51,7 +51,11 @@ public final class Witness {
         return sawMaster;
     }
 
-    /** @param restamped whether the row's stamp changed with it */
+    /**
+     * Records a master's change of a row.
+     *
+     * @param restamped whether the row's stamp changed with it
+     */
     public void changed(@Nullable Row before, Row after, boolean restamped) {
         for (int i = 0; i < after.size(); i++) {
             Long old = Rows.offset(before, after.queueId(i));
@@ -62,7 +66,11 @@ public final class Witness {
         }
     }
 
-    /** @param isOwn whether the slave's table has the row */
+    /**
+     * Records the delete of a row.
+     *
+     * @param isOwn whether the slave's table has the row
+     */
     public void deleted(String row, boolean isOwn) {
         rows.remove(row);
         if (isOwn) {

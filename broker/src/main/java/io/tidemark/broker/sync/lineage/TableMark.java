@@ -279,6 +279,13 @@ public final class TableMark {
         set(SEEN, revision);
     }
 
+    /** Records that the table has a running plug-in again. */
+    public synchronized void setStarted() {
+        if (read().isStopped()) {
+            set(FLAGS, get(FLAGS) & ~TableState.STOPPED);
+        }
+    }
+
     public synchronized void setLost(boolean lost) {
         set(FLAGS, lost ? get(FLAGS) | TableState.LOST : get(FLAGS) & ~TableState.LOST);
     }

@@ -37,7 +37,11 @@ public final class Notices {
         this.nanoClock = nanoClock;
     }
 
-    /** @param details facts as {@code key=value} */
+    /**
+     * Raises a notice, unless that kind was raised recently.
+     *
+     * @param details facts as {@code key=value}
+     */
     public void raise(Notice notice, String details) {
         String text = notice.text + " (" + details + ")";
         synchronized (this) {

@@ -83,6 +83,9 @@ public final class Context {
 
     /** Trusts a loaded table that names no store, if it is empty or a plug-in without lineages has saved it. */
     public void vouchForLoadedTable(Role role) {
+        if (!mark.isReplaced()) {
+            mark.setStarted();
+        }
         TableState loaded = mark.read();
         boolean isSlave = role.equals(Role.SLAVE);
         // A slave without the plug-in can have copied its master's mark before any offset.
@@ -114,6 +117,8 @@ public final class Context {
     }
 
     /**
+     * Compares an earlier table and log with a claim's lineage.
+     *
      * @param own the table's row when the broker got its role
      * @param cut the end of the log at that time
      */

@@ -60,7 +60,11 @@ public final class Standby {
         this.context = context;
     }
 
-    /** @param isWhole whether {@code next} has all rows, and not only those that have changed */
+    /**
+     * Receives Tidemark's next change.
+     *
+     * @param isWhole whether {@code next} has all rows, and not only those that have changed
+     */
     public synchronized void receive(StoredState next, boolean isWhole) {
         if (closed) {
             return;
