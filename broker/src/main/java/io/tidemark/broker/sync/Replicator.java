@@ -26,7 +26,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -36,20 +35,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates one broker's offsets. It follows the broker's role and runs a {@link Term} for each role. It has no thread:
- * {@link ReplicatorThreads} calls {@link #tick} from one thread, and {@link #step} and {@link #finish} from another, {@link #follow}
- * from a third and {@link #recordSave} from a fourth. The other
- * methods are for the broker's threads, and do not wait for Tidemark.
+ * {@link ReplicatorThreads} calls {@link #tick}, {@link #step} with {@link #finish}, {@link #follow} and {@link #recordSave} from one
+ * thread each. The other methods are for the broker's threads, and do not wait for Tidemark.
  *
- * <p>If either thread fails, the broker serves and acknowledges offsets as a stock broker does, unless it is strict.
+ * <p>If a tick or a step fails, the broker serves and acknowledges offsets as a stock broker does, unless it is strict.
  */
 public final class Replicator {
     private static final long POLL_MILLIS = 10;
     private static final long RETRY_MILLIS = 5_000;
     private static final long MARK_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
     private static final long REPORT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Context context;
+    private final AttachWait attachWait;
     private final Gate gate;
     private final boolean strict;
     private final Status starting = new Status(Status.State.LOADING, 0);
@@ -79,13 +78,7 @@ public final class Replicator {
     /** The standby that the next master starts from. It outlasts the moments between two roles. */
     private @Nullable Standby standby;
 
-    private long roleNanos;
-    private boolean serving;
     private long markedNanos;
-    private long tickedNanos;
-
-    /** Until when the attach timeout is postponed, because this process has paused. That happens once for each role. */
-    private OptionalLong graceNanos = OptionalLong.empty();
 
     private long reportedNanos;
     private Status.State reported = Status.State.LOADING;
@@ -100,12 +93,9 @@ public final class Replicator {
             PluginLog logger) {
         this.context = new Context(broker, connections, attachTimeoutMillis, mode, environment, logger);
         this.strict = mode == Mode.STRICT;
-        this.gate = new Gate(
-                context.attachTimeoutNanos,
-                context.observes ? Gate.Mode.OPEN : strict ? Gate.Mode.CLOSED : Gate.Mode.DELAY);
+        this.attachWait = new AttachWait(context, strict);
+        this.gate = attachWait.gate;
         this.reportedNanos = context.nanos();
-        this.roleNanos = reportedNanos;
-        this.serving = context.observes;
     }
 
     /**
@@ -315,23 +305,11 @@ public final class Replicator {
             changeRole(now);
         }
         long nanos = context.nanos();
-        if (nanos - tickedNanos >= PAUSE_NANOS && !graceNanos.isPresent()) {
-            graceNanos = OptionalLong.of(
-                    nanos + Math.min(PAUSE_NANOS, context.attachTimeoutNanos - (tickedNanos - roleNanos)));
-        }
-        tickedNanos = nanos;
         Term current = term;
-        if (current instanceof MasterTerm) {
-            serve((MasterTerm) current, nanos);
-        } else if (current == null && gate.hasDelayedFor(context.attachTimeoutNanos, nanos)) {
-            serveWithoutRole();
-        }
-        gate.update(gateMode(nanos), nanos);
-        long heldNanos = context.delivery.poll(nanos);
-        if (current instanceof MasterTerm && (serving || isOverdue(heldNanos, nanos))) {
-            context.delivery.release(((MasterTerm) current).takenDelays());
-        } else if (isOverdue(heldNanos, nanos)) {
-            context.delivery.release(DelayOffsets.NONE);
+        attachWait.check(current, stepFailed, nanos);
+        if (current instanceof MasterTerm && attachWait.isOver() && nanos - markedNanos >= MARK_NANOS) {
+            markedNanos = nanos;
+            ((MasterTerm) current).advanceMark();
         }
         Status.State state = state();
         if (state != reported || nanos - reportedNanos >= REPORT_NANOS) {
@@ -341,56 +319,8 @@ public final class Replicator {
         }
     }
 
-    private boolean isOverdue(long waitedNanos, long nanos) {
-        return waitedNanos >= context.attachTimeoutNanos && nanos - graceNanos.orElse(nanos) >= 0;
-    }
-
-    private void serve(MasterTerm master, long nanos) {
-        if (!serving && master.status().state == Status.State.ATTACHED) {
-            serving = true;
-        } else if (!serving && !strict && (stepFailed || isOverdue(nanos - roleNanos, nanos))) {
-            serving = true;
-            master.advanceMark();
-            if (!master.awaitsOnlyClaim()) {
-                context.logger.warn(
-                        "offsets were not loaded from Tidemark within tidemarkAttachTimeoutMillis; serving the broker's"
-                                + " own offsets meanwhile. " + master.status().cause);
-            }
-        }
-        if (serving && nanos - markedNanos >= MARK_NANOS) {
-            markedNanos = nanos;
-            master.advanceMark();
-        }
-    }
-
-    /** Bounds the wait of a broker that accepts requests although the plug-in cannot tell its role. */
-    private void serveWithoutRole() {
-        if (!serving && !strict) {
-            serving = true;
-            context.mark.setChangedOnSlave();
-        }
-        context.notices.raise(Notice.NO_ROLE, "address=" + context.broker.address());
-    }
-
-    private Gate.Mode gateMode(long nanos) {
-        if (serving) {
-            return Gate.Mode.OPEN;
-        }
-        boolean waitsLongerThanRequests =
-                context.attachTimeoutNanos > Gate.DELAY_NANOS_MAX && nanos - roleNanos < context.attachTimeoutNanos;
-        return strict || waitsLongerThanRequests ? Gate.Mode.CLOSED : Gate.Mode.DELAY;
-    }
-
     private void changeRole(Role now) {
-        serving = now.equals(Role.SLAVE) || context.observes;
-        if (now.equals(Role.SLAVE)) {
-            context.delivery.stopped();
-        }
-        roleNanos = context.nanos();
-        tickedNanos = roleNanos;
-        graceNanos = OptionalLong.empty();
-        gate.restart();
-        gate.update(gateMode(roleNanos), roleNanos);
+        attachWait.restart(now);
         Term old = term;
         term = null;
         if (old != null) {
@@ -532,10 +462,10 @@ public final class Replicator {
     public synchronized void stop() {
         if (!stopped) {
             stopped = true;
-            gate.update(strict && !serving ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
+            gate.update(strict && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
             if (term instanceof MasterTerm && context.mark.isReplaced()) {
                 context.mark.inheritTrust(context.store.id());
-            } else if (term instanceof MasterTerm && serving) {
+            } else if (term instanceof MasterTerm && attachWait.isOver()) {
                 context.mark.advanceLocally();
             }
         }

@@ -2,7 +2,6 @@ package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
-import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
@@ -54,6 +53,7 @@ public final class MasterTerm implements Term {
     private final ServedOffsets served;
     private final MasterDelays delays;
     private final TableSaves saves;
+    private final HeadStart headStart;
 
     private enum Phase {
         /** The queues do not list all messages yet. */
@@ -100,25 +100,13 @@ public final class MasterTerm implements Term {
     private long countedNanos;
     private long prunedNanos;
 
-    /** The standby of the broker's time as a slave, until the first merge. */
-    private volatile @Nullable Standby standby;
-
-    /** Whether the table has the offsets of a claim's silent holder, and waits only for the claim. */
-    private volatile boolean awaitsOnlyClaim;
-
-    /** The claim of the standby state, if the table has taken that. */
-    private @Nullable Claim preloaded;
-
-    /** Whether a consumer has asked for an offset before the first merge. */
-    private volatile boolean servedEarly;
-
     /**
      * Must be called as soon as the broker has the role.
      *
      * @param cut the end of the log when the broker got its table
      */
     public MasterTerm(Context context, Role role, long cut, @Nullable Standby standby) {
-        this.standby = standby;
+
         this.context = context;
         this.role = role;
         this.tidemark = context.connect();
@@ -130,6 +118,7 @@ public final class MasterTerm implements Term {
         this.served = new ServedOffsets(context);
         this.saves = new TableSaves(context);
         this.delays = new MasterDelays(context, role);
+        this.headStart = new HeadStart(context, served, delays, this::branch, standby);
         Origin start = newOrigin(cut);
         this.origin = start;
         this.first = start.state;
@@ -189,19 +178,17 @@ public final class MasterTerm implements Term {
 
     @Override
     public @Nullable Standby standby() {
-        return standby;
+        return headStart.standby();
     }
 
     /** Thread-safe. */
     public boolean awaitsOnlyClaim() {
-        return awaitsOnlyClaim;
+        return headStart.isComplete();
     }
 
     /** Reports that a consumer gets an offset. Thread-safe. */
     public void serving() {
-        if (!servedEarly && status.writtenNanos == null && status.token == 0) {
-            servedEarly = true;
-        }
+        headStart.serving();
     }
 
     /** Thread-safe. */
@@ -227,7 +214,6 @@ public final class MasterTerm implements Term {
         } catch (IOException e) {
             return fail(String.valueOf(e.getMessage()));
         } catch (RuntimeException | Error e) {
-
             // The step may have been left half done, so the next merge must not rely on it.
             detach(Stored.UNKNOWN);
             origin().isRetry = hasMerged;
@@ -249,34 +235,8 @@ public final class MasterTerm implements Term {
                     "positions=" + beyond + " are beyond the end of their queues; their consumers will"
                             + " resume at that end. If the store is the wrong one, stop the broker and start it on the right one");
         }
-        Standby former = standby;
-        StoredState state = former == null ? null : former.state();
-        if (former != null && state != null) {
-            start.witness = former.witness;
-            preloaded = preload(state, "standby") ? state.claim : null;
-        }
+        headStart.takeStandby(start);
         return true;
-    }
-
-    /** Returns whether the broker has all that the state depends on. */
-    private boolean preload(StoredState state, String source) {
-        Evidence evidence = evidence(state.claim);
-        if (context.observes || !evidence.isComplete() || evidence.isOfOtherCluster()) {
-            return false;
-        }
-        branch();
-        delays.preload(evidence);
-        int taken = new Preload(context, origin(), served, evidence).run(state);
-        reportIfLate(taken);
-        context.logger.info(
-                "preloaded source=" + source + " revision=" + state.revision + " taken=" + taken + " " + evidence);
-        return true;
-    }
-
-    private void reportIfLate(int outdated) {
-        if (servedEarly && outdated > 0) {
-            context.notices.raise(Notice.LATE_LOAD, "positions=" + outdated + " address=" + context.broker.address());
-        }
     }
 
     private long publish(Publisher current) throws IOException {
@@ -356,30 +316,14 @@ public final class MasterTerm implements Term {
         }
         claim = claimant.claim(tidemark, claim);
         if (!claimant.holds(claim)) {
-            loadWhileWaiting(claim, evidence);
+            if (status.state == Status.State.LOADING && claim.epoch == role.epoch && claimant.seemsSilent(claim)) {
+                headStart.takeFromSilentHolder(origin(), tidemark, evidence);
+            }
             return fence(claim, evidence);
         }
         // The previous holder may have written until the claim changed.
         attach(claim, evidence(claim));
         return 0;
-    }
-
-    /** Watching a silent holder takes most of the attach timeout, so its offsets are taken meanwhile. */
-    private void loadWhileWaiting(Claim claim, Evidence evidence) throws IOException {
-        boolean isNext =
-                status.state == Status.State.LOADING && claim.epoch == role.epoch && claimant.seemsSilent(claim);
-        if (awaitsOnlyClaim || !isNext || context.observes || !evidence.isComplete() || !evidence.hasLineage()) {
-            return;
-        }
-        if (preloaded != null
-                && preloaded.token == claim.token
-                && preloaded.sequence == claim.sequence
-                && tidemark.watch(0, 0).rows.isEmpty()) {
-            awaitsOnlyClaim = true;
-            return;
-        }
-        StoredState state = StoredState.read(tidemark, claim);
-        awaitsOnlyClaim = state != null && state.claim.sequence == claim.sequence && preload(state, "tidemark");
     }
 
     private Evidence evidence(Claim claim) {
@@ -418,11 +362,10 @@ public final class MasterTerm implements Term {
             context.mark.setSeen(seen);
             throw e;
         }
-        reportIfLate(merge.report.outdated);
+        headStart.merged(merge.report.outdated);
         // The merge may have replaced all such offsets before any consumer got one.
-        lowered &= servedEarly || !served.isEmpty();
-        servedEarly = false;
-        standby = null;
+        lowered &= headStart.hasServedEarly() || !served.isEmpty();
+
         long branch = context.newId();
         Version latest = context.mark.branchMerged(branch, claim.mark, context.store.id(), seen, merge.stamps());
         branched = true;

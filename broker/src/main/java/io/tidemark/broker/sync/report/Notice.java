@@ -16,8 +16,9 @@ public enum Notice {
                     + " written without the plug-in, or copied from a master that did not write to Tidemark. If"
                     + " groups were moved by mistake, restore them with: tidemark offsets reset --as-of"),
     DIVERGED(
-            "the broker keeps its own offsets, because Tidemark's do not descend from them: another copy of the store has"
-                    + " run meanwhile, or Tidemark was restored from a backup. Check that this is the right store"),
+            "the broker keeps its own offsets for some rows, because nothing shows whether they or Tidemark's were reset last: the"
+                    + " broker was cut off, another copy of its store has run, or Tidemark was restored. Check that this is the right store,"
+                    + " and check recent resets with: tidemark offsets history"),
     POP_RECORDS(
             "the broker keeps its own offsets, because Tidemark's depend on POP records that only the previous master"
                     + " has. To use Tidemark's offsets after a failover, set popConsumerKVServiceEnable=false"),

@@ -1,0 +1,128 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.report.Notice;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.ServedOffsets;
+import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.Tidemark;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a new master takes before its first merge, each time with a {@link Preload}: its standby state, and the offsets of a silent
+ * master whose claim it waits for. Reports if consumers were served before that. Belongs to the thread {@code tidemark-sync}, except
+ * for the accessors of the volatile fields.
+ */
+final class HeadStart {
+    private final Context context;
+    private final ServedOffsets served;
+    private final MasterDelays delays;
+
+    /** Moves the table to its master's branch. */
+    private final Runnable beforeChange;
+
+    private volatile @Nullable Standby standby;
+
+    /** Whether the table has the offsets of the claim's silent holder. */
+    private volatile boolean complete;
+
+    /** Whether a consumer has asked for an offset before the first merge. */
+    private volatile boolean servedEarly;
+
+    private volatile boolean merged;
+
+    /** The claim of the state that the table has taken. */
+    private @Nullable Claim taken;
+
+    HeadStart(
+            Context context,
+            ServedOffsets served,
+            MasterDelays delays,
+            Runnable beforeChange,
+            @Nullable Standby standby) {
+        this.context = context;
+        this.served = served;
+        this.delays = delays;
+        this.beforeChange = beforeChange;
+        this.standby = standby;
+    }
+
+    /** Returns the standby until the first merge. */
+    @Nullable
+    Standby standby() {
+        return standby;
+    }
+
+    boolean isComplete() {
+        return complete;
+    }
+
+    boolean hasServedEarly() {
+        return servedEarly;
+    }
+
+    /** Reports that a consumer gets an offset. */
+    void serving() {
+        if (!merged) {
+            servedEarly = true;
+        }
+    }
+
+    void takeStandby(Origin origin) {
+        Standby former = standby;
+        StoredState state = former == null ? null : former.state();
+        if (former != null && state != null) {
+            origin.witness = former.witness;
+            take(origin, state, "standby");
+        }
+    }
+
+    /** Watching a silent holder takes most of the attach timeout, so its offsets are taken meanwhile. */
+    void takeFromSilentHolder(Origin origin, Tidemark tidemark, Evidence evidence) throws IOException {
+        if (complete || context.observes || !evidence.isComplete() || !evidence.hasLineage()) {
+            return;
+        }
+        Claim claim = evidence.claim;
+        if (taken != null
+                && taken.token == claim.token
+                && taken.sequence == claim.sequence
+                && tidemark.watch(0, 0).rows.isEmpty()) {
+            complete = true;
+            return;
+        }
+        StoredState state = StoredState.read(tidemark, claim);
+        complete = state != null && state.claim.sequence == claim.sequence && take(origin, state, "tidemark");
+    }
+
+    /** Returns whether the broker has all that the state depends on. */
+    private boolean take(Origin origin, StoredState state, String source) {
+        Evidence evidence = context.evidence(state.claim, origin.state, origin.cut);
+        if (context.observes || !evidence.isComplete() || evidence.isOfOtherCluster()) {
+            return false;
+        }
+        beforeChange.run();
+        delays.preload(evidence);
+        int positions = new Preload(context, origin, served, evidence).run(state);
+        taken = state.claim;
+        reportIfLate(positions);
+        context.logger.info(
+                "preloaded source=" + source + " revision=" + state.revision + " taken=" + positions + " " + evidence);
+        return true;
+    }
+
+    /** Reports a merge that has found later offsets for this many positions. */
+    void merged(int outdated) {
+        reportIfLate(outdated);
+        merged = true;
+        standby = null;
+    }
+
+    private void reportIfLate(int outdated) {
+        if (servedEarly && !merged && outdated > 0) {
+            context.notices.raise(Notice.LATE_LOAD, "positions=" + outdated + " address=" + context.broker.address());
+        }
+    }
+}
