@@ -134,11 +134,15 @@ final class Replicas {
         sendLog(master, slave);
         // Offsets travel on another connection than messages, so they can overtake them.
         long age = world.millis - Math.max(slave.startMillis, master.startMillis);
-        boolean copies = world.setup.copies() && age % COPY_MILLIS == FIRST_COPY_MILLIS;
-        if (copies) {
+        if (age % COPY_MILLIS != FIRST_COPY_MILLIS) {
+            return;
+        }
+        // RocketMQ 5.5.0 fails to copy only the consumer offsets.
+        slave.justSaved |= slave.delays.table.own() != master.delays.table.own();
+        slave.delays.table = master.delays.table;
+        slave.delays.save();
+        if (world.setup.copies()) {
             copyOffsets(master, slave);
-            slave.delays.table = master.delays.table;
-            slave.delays.save();
             world.oracle.protection.replicated(slave, true);
         }
     }
