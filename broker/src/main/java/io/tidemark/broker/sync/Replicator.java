@@ -1,6 +1,8 @@
 package io.tidemark.broker.sync;
 
+import io.tidemark.broker.sync.decision.StoredState;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
+import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.StoreRecord;
 import io.tidemark.broker.sync.master.MasterTerm;
@@ -77,6 +79,9 @@ public final class Replicator {
 
     /** The standby that the next master starts from. It outlasts the moments between two roles. */
     private @Nullable Standby standby;
+
+    /** The lineage of the last standby state. */
+    private Lineage followed = Lineage.EMPTY;
 
     private long markedNanos;
 
@@ -327,6 +332,9 @@ public final class Replicator {
             old.abort();
             ended.add(old);
             standby = old.standby();
+            StoredState state =
+                    old instanceof SlaveTerm ? ((SlaveTerm) old).standby().state() : null;
+            followed = state == null ? followed : state.lineage;
             context.touched.restart();
             context.resetsInFlight.clear();
             context.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
@@ -359,7 +367,7 @@ public final class Replicator {
         if (context.mark.isReplaced()) {
             context.logger.info(
                     "RocketMQ has copied another broker's offsets into this broker; comparing them with Tidemark's");
-            context.mark.inheritTrust(context.store.id());
+            context.mark.inheritTrust(context.store.id(), followed);
             context.mark.acceptRow();
             if (standby != null) {
                 standby.copied();
@@ -464,7 +472,7 @@ public final class Replicator {
             stopped = true;
             gate.update(strict && !attachWait.isOver() ? Gate.Mode.CLOSED : Gate.Mode.OPEN, context.nanos());
             if (term instanceof MasterTerm && context.mark.isReplaced()) {
-                context.mark.inheritTrust(context.store.id());
+                context.mark.inheritTrust(context.store.id(), followed);
             } else if (term instanceof MasterTerm && attachWait.isOver()) {
                 context.mark.advanceLocally();
             }

@@ -249,7 +249,7 @@ final class Clients {
         if (!world.setup.restartsQueues() || (broker.plugin != null && !broker.observes)) {
             rows.forEach(broker.tables.own::remove);
         }
-        world.oracle.protection.deletedTopic(broker);
+
         world.oracle.stock.findStrays(broker);
         if (broker.plugin != null) {
             broker.plugin.deletedTopic(Position.TOPIC);

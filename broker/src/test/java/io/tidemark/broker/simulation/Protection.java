@@ -1,6 +1,5 @@
 package io.tidemark.broker.simulation;
 
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,9 +32,6 @@ final class Protection {
     /** A lineage has six branches, and each master adds up to two. */
     private static final int MASTERS_IN_LINEAGE = 2;
 
-    private static final Position TOPIC_QUEUE =
-            Position.ofGroup(Position.FROM_FIRST).get(0);
-
     private record Holder(String address, boolean acting) {
         static Holder of(SimulatedBroker broker) {
             return new Holder(broker.address(), !broker.isMaster());
@@ -58,9 +54,6 @@ final class Protection {
 
     /** The ids of the commits with which a consumer has moved beyond all earlier offsets. */
     final Set<Integer> advances = new HashSet<>();
-
-    /** The ids of the resets of {@link #TOPIC_QUEUE} that deleted its topic. */
-    private final Set<Integer> topicDeletions = new HashSet<>();
 
     private int era = 1;
     private int masters;
@@ -222,9 +215,7 @@ final class Protection {
                             || (ancestry.mergedAt < 0 && own.offset() != null && stored.containsKey(queue)))) {
                 return Exemption.FORKED_TABLE;
             }
-            if (witnessed == null && !precedes(broker) && differsByTopicDeletion(broker)) {
-                return Exemption.CONCURRENT_RESET;
-            }
+
             if (witnessed == null && !storedResets.containsAll(own.resets())) {
                 return Exemption.UNSENT_RESET;
             }
@@ -236,12 +227,6 @@ final class Protection {
             }
         }
         return null;
-    }
-
-    private boolean differsByTopicDeletion(SimulatedBroker broker) {
-        Set<Integer> own = broker.tables.twin(TOPIC_QUEUE).resets();
-
-        return topicDeletions.stream().anyMatch(id -> storedResets.contains(id) && !own.contains(id));
     }
 
     /** Whether Tidemark must know that it has all of the table with which a broker began its role. */
@@ -625,12 +610,6 @@ final class Protection {
         if (broker.duty.merged && !broker.observes && !broker.store.has(checkpoint)) {
             checkpoints.compute(broker.store, (store, lost) -> store.last());
         }
-    }
-
-    /** Records a topic's deletion, which counts as a reset of every row. */
-    void deletedTopic(SimulatedBroker broker) {
-        int id = Collections.max(broker.tables.twin(TOPIC_QUEUE).resets());
-        topicDeletions.add(id);
     }
 
     /** Records that a master has got resets from its predecessor's late copy. The predecessor has still not sent them. */

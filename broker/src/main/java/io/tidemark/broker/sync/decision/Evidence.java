@@ -116,7 +116,13 @@ public final class Evidence {
     }
 
     public Decision.Resets resets(String row) {
-        return own.stamps.agree(lineage.stamps, Stamps.bucket(row)) ? Decision.Resets.SAME : otherResets;
+        int bucket = Stamps.bucket(row);
+        if (own.stamps.agree(lineage.stamps, bucket)) {
+            return Decision.Resets.SAME;
+        }
+        return own.wasResetWhileDetached(bucket) && order != Decision.Table.OLDER
+                ? Decision.Resets.UNKNOWN
+                : otherResets;
     }
 
     public Decision decide(String row) {

@@ -65,9 +65,17 @@ public final class TableMark {
         return replaced;
     }
 
-    /** Lets a store vouch for a copied row if it did for the previous one, and the row's plug-in has not stopped. */
-    public synchronized void inheritTrust(long store) {
-        if (knownStore == store && !read().isStopped()) {
+    /**
+     * Lets a store vouch for a copied row if it did for the previous one, unless the row's broker may run without the plug-in: it has
+     * stopped, or has gone back to a mark that it had passed.
+     *
+     * @param followed the last lineage that this broker saw as a slave
+     */
+    public synchronized void inheritTrust(long store, Lineage followed) {
+        TableState copied = read();
+        boolean wentBack =
+                copied.store == followed.store && copied.version.mark < followed.markOn(copied.version.branch);
+        if (knownStore == store && !copied.isStopped() && !wentBack) {
             vouch(store);
         }
     }
@@ -149,13 +157,20 @@ public final class TableMark {
     /** Records a reset or delete in some buckets. The table must be on its master's branch. */
     public synchronized void renew(IntPredicate buckets) {
         long stamp = Stamps.draw(environment.random());
+        long flags = get(FLAGS);
         for (int bucket = 0; bucket < Stamps.BUCKETS; bucket++) {
             if (buckets.test(bucket)) {
                 set(FIRST_STAMP + bucket, stamp);
                 renewed.set(bucket);
+                flags |= TableState.resetFlag(bucket);
             }
         }
-        setLastReset(new Version(get(BRANCH), get(MARK) + LAST_STEP + 1));
+        if ((flags & TableState.DETACHED) != 0) {
+            // No lineage has this branch yet, so the other buckets keep the version that includes their resets.
+            set(FLAGS, flags);
+        } else {
+            setLastReset(new Version(get(BRANCH), get(MARK) + LAST_STEP + 1));
+        }
     }
 
     /** Records that a comparison has found a row moved back, unless a copy of another broker's table did that. */
@@ -203,6 +218,7 @@ public final class TableMark {
             boolean trusted = origin.store == store;
             long flags = TableState.DETACHED | (trusted && origin.isLost() ? TableState.LOST : 0);
             flags |= !trusted || origin.wasReplaced() ? TableState.WAS_REPLACED : 0;
+            flags |= before.flags & TableState.RESET_FLAGS;
             startBranch(branch, 0, store, flags, trusted ? before.stamps : Stamps.NONE);
             if (trusted && !before.hasUnmasteredReset()) {
                 setLastReset(before.lastReset);

@@ -8,6 +8,9 @@ public final class TableState {
     static final long STOPPED = 8;
     static final long WAS_REPLACED = 16;
 
+    /** One flag for each bucket that was reset on a detached branch, which {@link #lastReset} does not cover. */
+    static final long RESET_FLAGS = 0xffff_ffffL << Short.SIZE;
+
     /** The {@link #lastReset} of a reset or edit that no master has made, so that no lineage includes it. */
     static final Version UNMASTERED = new Version(Version.UNKNOWN_BRANCH, Long.MAX_VALUE);
 
@@ -80,5 +83,13 @@ public final class TableState {
 
     public boolean hasUnmasteredReset() {
         return lastReset.mark == UNMASTERED.mark;
+    }
+
+    static long resetFlag(int bucket) {
+        return Long.lowestOneBit(RESET_FLAGS) << bucket;
+    }
+
+    public boolean wasResetWhileDetached(int bucket) {
+        return (flags & resetFlag(bucket)) != 0;
     }
 }
