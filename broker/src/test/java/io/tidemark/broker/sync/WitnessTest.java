@@ -110,11 +110,13 @@ class WitnessTest extends RulesFixture {
                 .mapToObj(group -> row("t@g" + group, 1, false))
                 .toArray(Row[]::new);
         standby.receive(state(1, 2, 21, 7, 1_001, many), true);
-        receiveUpTo(1_002, 1_004);
+        standby.receive(state(1, 2, 22, 7, 1_002, row(OTHER, 5, false)), false);
+        receiveUpTo(1_003, 1_004);
         assertThat(offsetAt(1_001)).isNull();
         assertThat(Objects.requireNonNull(standby.state()).rows).hasSize(many.length);
         assertThat(offsetAt(1_003)).isNull();
         assertThat(offsetAt(1_004)).isEqualTo(1_004);
+        assertThat(Objects.requireNonNull(standby.state()).rows).containsKey(OTHER);
 
         receiveUpTo(1_005, 1_007);
 

@@ -86,6 +86,9 @@ public final class StoredState {
      */
     public void compare(Comparison comparison, TableCopy table, Taker taker, Predicate<String> deleter) {
         for (Row row : rows.values()) {
+            if (table.hasAll(row)) {
+                continue;
+            }
             for (int i = 0; i < row.size(); i++) {
                 Difference difference = comparison.compare(
                         row.key(), row.queueId(i), table.get(row.key(), row.queueId(i)), row.offset(i), row.held(i));

@@ -246,6 +246,20 @@ public final class TableCopy {
         return known == null || at < 0 ? null : known.offsets[at];
     }
 
+    /** Whether the copy's row has exactly these offsets. */
+    public boolean hasAll(Row row) {
+        Entry known = rows.get(row.key());
+        if (known == null || known.queueIds.length != row.size()) {
+            return false;
+        }
+        for (int i = 0; i < row.size(); i++) {
+            if (known.queueIds[i] != row.queueId(i) || known.offsets[i] != row.offset(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns a row of the copy, which is empty if the copy lacks the row. */
     public SortedMap<Integer, Long> row(String name) {
         Entry known = rows.get(name);
