@@ -71,7 +71,7 @@ class PublishingTest extends TermFixture {
         master.run(6);
         assertThat(tidemark.offset(ROW, 0)).isEqualTo(200);
         assertThat(tidemark.notices).as("a joining slave may take this long").isEmpty();
-        master.run(26);
+        master.run(7);
         assertThat(tidemark.notices).containsExactly("stalled-slave");
 
         broker.replicatedEnd = broker.end;

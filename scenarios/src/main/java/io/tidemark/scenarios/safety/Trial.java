@@ -29,7 +29,7 @@ public final class Trial {
     /** An offset that the group has later. It leaves a backlog, which a wrong offset would skip. */
     public static final long LATE = 80;
 
-    /** The slowest notice, {@code stalled-slave}, comes after 30 s. */
+    /** The slowest notice, {@code stalled-slave}, comes after 12 s. */
     private static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(45);
 
     /** An attached broker writes to Tidemark every second. */

@@ -16,8 +16,11 @@ final class HoldBack {
     /** A stalled replica counts again once it gets a position this quickly. */
     private static final long RECOVERED_NANOS = REPLICA_WAIT_NANOS / 2;
 
-    /** Several times the 5 s that a healthy slave can take for its first report. */
-    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /**
+     * Over twice the 5 s between a healthy slave's reports. RocketMQ disconnects a slave 20 s after its last report, so a much longer wait
+     * would never report a frozen one.
+     */
+    private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(12);
 
     private enum Replica {
         /** There is no replica, or it has all that it was asked for. */
