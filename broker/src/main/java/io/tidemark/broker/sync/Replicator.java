@@ -1,6 +1,8 @@
 package io.tidemark.broker.sync;
 
 import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.forecast.Rehearsal;
+import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
@@ -22,6 +24,7 @@ import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.sync.term.Term;
+import io.tidemark.broker.wire.Forecast;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.Collection;
@@ -86,6 +89,7 @@ public final class Replicator {
     private long markedNanos;
 
     private long reportedNanos;
+    private boolean reportedCause;
     private Status.State reported = Status.State.LOADING;
 
     /** Must be called after the broker has loaded its offsets, and before it starts. */
@@ -255,12 +259,46 @@ public final class Replicator {
         context.logger.error("internal error", cause);
     }
 
-    /** Returns the plug-in's state as names and values. Both consist of letters, digits and '-' only. */
+    /** Returns the plug-in's state as names and values. */
     public Map<String, String> statusFields() {
+        Map<String, String> fields = loggedFields();
+        fields.put("tidemarkCause", cause().isEmpty() ? "none" : cause());
+        return fields;
+    }
+
+    private Map<String, String> loggedFields() {
         Map<String, String> fields = status().fields(state(), context.nanos());
         fields.put("tidemarkMode", context.observes ? "observe" : "full");
         fields.put("tidemarkNotice", context.notices.latest());
         return fields;
+    }
+
+    private String cause() {
+        return hasFailed() ? "internal error" : status().cause.isEmpty() ? status().standbyFailure : status().cause;
+    }
+
+    /** Predicts this broker's next promotion or restart. Compares the whole table, so it is not for the broker's threads. */
+    public Forecast forecast() {
+        Term current;
+        Role itsRole;
+        synchronized (this) {
+            current = term;
+            itsRole = role;
+        }
+        Rehearsal rehearsal = new Rehearsal(context.log, status().skippedGroups);
+        if (hasFailed()) {
+            rehearsal.add(Risk.FAILED);
+        } else if (context.observes) {
+            rehearsal.add(Risk.OBSERVING);
+        } else if (context.store.isFailing()) {
+            rehearsal.add(Risk.UNRECORDED_SAVES);
+        }
+        if (current == null || stopped) {
+            rehearsal.add(Risk.STARTING);
+        } else {
+            current.rehearse(rehearsal);
+        }
+        return rehearsal.forecast(itsRole, token());
     }
 
     /** Returns the token of the claim that this broker holds as master, or 0. */
@@ -317,7 +355,11 @@ public final class Replicator {
             ((MasterTerm) current).advanceMark();
         }
         Status.State state = state();
-        if (state != reported || nanos - reportedNanos >= REPORT_NANOS) {
+        // A slave has the same state with and without Tidemark.
+        boolean contactChanged = state == Status.State.SLAVE
+                && cause().isEmpty() == reportedCause
+                && nanos - reportedNanos >= MARK_NANOS;
+        if (state != reported || contactChanged || nanos - reportedNanos >= REPORT_NANOS) {
             reported = state;
             reportedNanos = nanos;
             report();
@@ -377,11 +419,11 @@ public final class Replicator {
 
     private void report() {
         StringBuilder line = new StringBuilder();
-        statusFields()
+        loggedFields()
                 .forEach((name, value) ->
                         line.append(name).append('=').append(value).append(' '));
-        String cause =
-                hasFailed() ? "internal error" : status().cause.isEmpty() ? status().standbyFailure : status().cause;
+        String cause = cause();
+        reportedCause = !cause.isEmpty();
         if (cause.isEmpty()) {
             context.logger.info(line.toString().trim());
         } else {
@@ -450,8 +492,8 @@ public final class Replicator {
         return recordsSaves()
                 && context.store.update(() -> {
                     Term current = term;
-                    if (current instanceof SlaveTerm) {
-                        ((SlaveTerm) current).checkForCopy();
+                    if (current != null) {
+                        current.saved();
                     }
                 });
     }

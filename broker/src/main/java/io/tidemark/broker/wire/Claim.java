@@ -63,4 +63,20 @@ public final class Claim {
         this.acting = acting;
         this.lineage = lineage;
     }
+
+    public Claim withLineage(String other) {
+        return new Claim(
+                token,
+                epoch,
+                session,
+                sequence,
+                idleMillis,
+                mark,
+                markEpoch,
+                logPosition,
+                skipped,
+                owner,
+                acting,
+                other);
+    }
 }

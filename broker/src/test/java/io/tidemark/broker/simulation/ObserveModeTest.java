@@ -56,7 +56,8 @@ class ObserveModeTest {
 
         assertThat(brokersOffset()).isEqualTo(20);
         assertThat(tidemark.offset(QUEUE)).isEqualTo(80);
-        assertThat(tidemark.observation).contains("saved 127 repeated messages (consumed=120 delayed=7 ");
+        assertThat(tidemark.observation)
+                .contains("saved 127 repeated messages (event=restart ", " outcome=observed consumed=120 delayed=7 ");
         assertThat(tidemark.notice()).isEmpty();
     }
 

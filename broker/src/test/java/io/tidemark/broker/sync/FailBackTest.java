@@ -33,7 +33,7 @@ class FailBackTest extends TermFixture {
 
         assertThat(promote(first.broker, 3).query()).isEqualTo(320);
         assertThat(first.broker.offset(OTHER, 0)).isEqualTo(300);
-        assertThat(tidemark.notices).containsExactly("observed");
+        assertThat(tidemark.notices).isEmpty();
     }
 
     @Test

@@ -379,7 +379,9 @@ final class FakeTidemark {
         @Override
         public void note(String kind, String text, boolean informational) throws IOException {
             requireUp();
-            notices.add(kind);
+            if (!informational) {
+                notices.add(kind);
+            }
         }
 
         @Override

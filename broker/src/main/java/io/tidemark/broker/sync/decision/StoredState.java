@@ -58,24 +58,9 @@ public final class StoredState {
                 && first.stamps.equals(last.stamps);
         // The rows are only known to include the earlier mark.
         return onlyProgress
-                ? new StoredState(withLineage(after, last.withVersions(first.versions)), after.token, rows)
+                ? new StoredState(
+                        after.withLineage(last.withVersions(first.versions).format()), after.token, rows)
                 : null;
-    }
-
-    private static Claim withLineage(Claim claim, Lineage lineage) {
-        return new Claim(
-                claim.token,
-                claim.epoch,
-                claim.session,
-                claim.sequence,
-                claim.idleMillis,
-                claim.mark,
-                claim.markEpoch,
-                claim.logPosition,
-                claim.skipped,
-                claim.owner,
-                claim.acting,
-                lineage.format());
     }
 
     /**

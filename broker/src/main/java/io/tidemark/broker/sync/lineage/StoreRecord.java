@@ -60,7 +60,7 @@ public final class StoreRecord {
     /** The record on disk; "" before this process has written it. */
     private String written = "";
 
-    private boolean failing;
+    private volatile boolean failing;
 
     /** The digests of the last two saves of a file. */
     private static final class Saves {
@@ -135,6 +135,11 @@ public final class StoreRecord {
     /** Whether the files have changed since this broker last saved them with the plug-in. */
     public boolean isEdited() {
         return edited;
+    }
+
+    /** Whether the last attempt to write the record has failed. */
+    public boolean isFailing() {
+        return failing;
     }
 
     public Source source() {

@@ -34,6 +34,8 @@ final class HeadStart {
 
     private volatile boolean merged;
 
+    private boolean late;
+
     /** The claim of the state that the table has taken. */
     private @Nullable Claim taken;
 
@@ -62,6 +64,11 @@ final class HeadStart {
 
     boolean hasServedEarly() {
         return servedEarly;
+    }
+
+    /** Whether a consumer was served before later offsets were found. */
+    boolean wasLate() {
+        return late;
     }
 
     /** Reports that a consumer gets an offset. */
@@ -122,6 +129,7 @@ final class HeadStart {
 
     private void reportIfLate(int outdated) {
         if (servedEarly && !merged && outdated > 0) {
+            late = true;
             context.notices.raise(Notice.LATE_LOAD, "positions=" + outdated + " address=" + context.broker.address());
         }
     }

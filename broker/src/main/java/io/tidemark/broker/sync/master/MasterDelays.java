@@ -5,8 +5,11 @@ import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.port.Role;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.term.Context;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The delay offsets of one {@link MasterTerm}: those that it takes from Tidemark, and those that it publishes. */
@@ -25,8 +28,10 @@ final class MasterDelays {
     /** The broker's offsets when it last delivered in this term. */
     private DelayOffsets own = DelayOffsets.NONE;
 
-    /** Waits for the offsets that the broker has loaded, and gets null if the broker does not deliver. */
-    private @Nullable Consumer<@Nullable DelayOffsets> onLoaded;
+    /** Each waits for the offsets that the broker has loaded, and gets null if the broker does not deliver. */
+    private final List<Consumer<@Nullable DelayOffsets>> onLoaded = new ArrayList<>();
+
+    private boolean late;
 
     MasterDelays(Context context, Role role) {
         this.context = context;
@@ -45,13 +50,14 @@ final class MasterDelays {
         preload(evidence);
         DelayOffsets begun = context.delivery.begun();
         if (isFirst && begun != null && taken.leadOver(begun) > 0 && !role.isActing()) {
+            late = true;
             context.notices.raise(
                     Notice.LATE_LOAD,
                     "repeatedDelayedMessages=" + taken.leadOver(begun) + " address=" + context.broker.address());
         }
         isFirst = false;
         Notice objection = evidence.objection();
-        onLoaded = loaded -> {
+        onLoaded.add(loaded -> {
             long declined = loaded == null
                     ? 0
                     : evidence.lineage.delays.leadOver(toPublish().max(loaded));
@@ -59,20 +65,33 @@ final class MasterDelays {
                 context.notices.raise(
                         objection, "repeatedDelayedMessages=" + declined + " address=" + context.broker.address());
             }
-        };
+        });
     }
 
     /** Takes nothing, and reports the observation once it is complete. */
-    void observe(Observation observation) {
-        onLoaded = loaded -> context.notices.observed(observation.describe(loaded));
+    void observe(Observation observation, String facts) {
+        onLoaded.add(loaded -> context.notices.record("observed", observation.describe(facts, loaded)));
     }
 
-    /** Makes the report that is due, if any. */
+    /** Whether the delivery began before later offsets were found. */
+    boolean wasLate() {
+        return late;
+    }
+
+    /** Reports how many deliveries the taken offsets have avoided, once that is known. */
+    void countAvoided(LongConsumer listener) {
+        onLoaded.add(loaded -> {
+            DelayOffsets begun = context.delivery.begun();
+            listener.accept(loaded == null || role.isActing() ? 0 : (begun == null ? taken : begun).leadOver(loaded));
+        });
+    }
+
+    /** Makes the reports that are due. */
     void report() {
         DelayOffsets loaded = context.delivery.loaded();
-        if (onLoaded != null && (loaded != null || context.nanos() - startedNanos >= START_NANOS)) {
-            onLoaded.accept(loaded);
-            onLoaded = null;
+        if (!onLoaded.isEmpty() && (loaded != null || context.nanos() - startedNanos >= START_NANOS)) {
+            onLoaded.forEach(report -> report.accept(loaded));
+            onLoaded.clear();
         }
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
 import io.tidemark.broker.sync.lineage.TableState;
 import io.tidemark.broker.sync.lineage.Version;
@@ -40,9 +41,6 @@ public final class MasterTerm implements Term {
     private static final long RETRY_MILLIS_MAX = 500;
     private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** How long requests may fail before the state is DETACHED. Longer than an election in Tidemark. */
-    private static final long DETACHED_NANOS = 3 * SECOND_NANOS;
-
     private final Context context;
     private final Role role;
     private final Tidemark tidemark;
@@ -53,7 +51,10 @@ public final class MasterTerm implements Term {
     private final ServedOffsets served;
     private final MasterDelays delays;
     private final TableSaves saves;
+    private final MasterForecast forecast;
     private final HeadStart headStart;
+    /** Null once the first merge has been recorded. */
+    private @Nullable Takeover takeover;
 
     private enum Phase {
         /** The queues do not list all messages yet. */
@@ -116,9 +117,11 @@ public final class MasterTerm implements Term {
         this.countedNanos = startedNanos;
         this.prunedNanos = startedNanos;
         this.served = new ServedOffsets(context);
-        this.saves = new TableSaves(context);
+        this.forecast = new MasterForecast(context, status);
+        this.saves = new TableSaves(context, forecast);
         this.delays = new MasterDelays(context, role);
         this.headStart = new HeadStart(context, served, delays, this::branch, standby);
+        this.takeover = new Takeover(context);
         Origin start = newOrigin(cut);
         this.origin = start;
         this.first = start.state;
@@ -197,6 +200,16 @@ public final class MasterTerm implements Term {
     }
 
     @Override
+    public void saved() {
+        forecast.saved();
+    }
+
+    @Override
+    public void rehearse(Rehearsal rehearsal) {
+        forecast.rehearse(rehearsal);
+    }
+
+    @Override
     public long step() {
         try {
             if (phase == Phase.STARTING && !start()) {
@@ -258,7 +271,9 @@ public final class MasterTerm implements Term {
         status.backlog = current.batchSize();
         if (written) {
             status.writtenNanos = context.nanos();
-            status.skipped = current.skipped();
+            status.skipped = current.skipped().count();
+            status.skippedGroups = current.skipped().groups();
+            forecast.published(current.published());
 
             status.cause = "";
             status.state = Status.State.ATTACHED;
@@ -314,6 +329,9 @@ public final class MasterTerm implements Term {
             context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + context.broker.address());
             return stayOut("Tidemark has positions of this broker from another source");
         }
+        if (takeover != null && !claimant.holds(claim)) {
+            takeover.saw(claim);
+        }
         claim = claimant.claim(tidemark, claim);
         if (!claimant.holds(claim)) {
             if (status.state == Status.State.LOADING && claim.epoch == role.epoch && claimant.seemsSilent(claim)) {
@@ -343,9 +361,10 @@ public final class MasterTerm implements Term {
         origin = null;
         if (!context.observes) {
             delays.take(evidence);
-        } else if (status.writtenNanos == null) {
+        } else if (takeover != null) {
             boolean late = context.nanos() - startedNanos >= context.attachTimeoutNanos;
-            delays.observe(new Observation(context, stored, evidence, before.table, late));
+            delays.observe(new Observation(context, stored, evidence, before.table, late), takeover.facts(evidence));
+            takeover = null;
         }
         long seen = stored.overflowed || stored.unseen.values().stream().anyMatch(Rows::isReset)
                 ? stored.revision
@@ -363,6 +382,11 @@ public final class MasterTerm implements Term {
             throw e;
         }
         headStart.merged(merge.report.outdated);
+        if (takeover != null) {
+            delays.countAvoided(takeover.merged(
+                    evidence, merge.report, served.avoidedRepeats(), headStart.wasLate() || delays.wasLate()));
+            takeover = null;
+        }
         // The merge may have replaced all such offsets before any consumer got one.
         lowered &= headStart.hasServedEarly() || !served.isEmpty();
 
@@ -400,6 +424,7 @@ public final class MasterTerm implements Term {
         Publisher current = publisher;
         publisher = null;
         phase = Phase.MERGING;
+        forecast.published(null);
         context.touched.restart();
         advanceMark();
         Origin next = newOrigin(context.log.end());
@@ -438,7 +463,7 @@ public final class MasterTerm implements Term {
         status.cause = "the broker name is claimed by " + claim.owner + " with epoch=" + claim.epoch
                 + "; if that broker is not the master, stop it and run: tidemark brokers forget NAME --execute";
         // A new master keeps delaying requests while it waits for a dead holder's claim to expire.
-        if (status.state != Status.State.LOADING || context.nanos() - startedNanos >= 2 * DETACHED_NANOS) {
+        if (status.state != Status.State.LOADING || context.nanos() - startedNanos >= 2 * Status.DETACHED_NANOS) {
             status.state = Status.State.FENCED;
             if (evidence.log == Decision.Log.OTHER && !claimant.awaitsSilentHolder()) {
                 context.notices.raise(
@@ -455,7 +480,7 @@ public final class MasterTerm implements Term {
         claimant.interrupted();
         status.cause = cause;
         Long written = status.writtenNanos;
-        if (context.nanos() - (written == null ? startedNanos : written) >= DETACHED_NANOS) {
+        if (context.nanos() - (written == null ? startedNanos : written) >= Status.DETACHED_NANOS) {
             status.state = Status.State.DETACHED;
         }
         countBacklog();

@@ -18,6 +18,8 @@ public final class MergeReport {
 
     /** The positions for which Tidemark had a later offset than the broker. */
     public int outdated;
+    /** Whether a notice says why the broker keeps its own offsets. */
+    boolean objected;
 
     /** @param hasTakenState whether the table has an earlier state, so that a short log alone does no harm */
     void raise(Context context, Evidence evidence, int storedPositions, boolean hasTakenState) {
@@ -29,7 +31,8 @@ public final class MergeReport {
             context.notices.raise(Notice.REWOUND, "rewound=" + rewound + positions);
         }
         boolean wrongLog = evidence.log == Decision.Log.OTHER || (evidence.log == Decision.Log.SHORT && !hasTakenState);
-        if (!context.observes && (declined > 0 || (wrongLog && storedPositions > 0))) {
+        objected = !context.observes && (declined > 0 || (wrongLog && storedPositions > 0));
+        if (objected) {
             context.notices.raise(
                     evidence.objection(), "declined=" + declined + positions + " address=" + context.broker.address());
         }

@@ -2,8 +2,8 @@ package io.tidemark.broker.sync.master;
 
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.lineage.DelayOffsets;
-import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.Context;
@@ -33,21 +33,24 @@ final class Observation {
                         !kept && !row.held(i) && evidence.decide(row.key()).takes(own, row.offset(i));
                 Long taken = takes ? evidence.provenOffset(row.key(), queueId, row.offset(i), 0) : null;
                 if (taken != null) {
-                    long start = context.log.start(RowNames.topic(row.key()), queueId);
-                    consumed += Math.max(0, taken - (own == null ? start : Math.max(start, own)));
+                    consumed += Repeats.between(context.log, row.key(), queueId, own, taken);
                 }
             }
         }
     }
 
-    /** @param loaded the delay offsets that the broker loaded, or null if it does not deliver */
-    String describe(@Nullable DelayOffsets loaded) {
+    /**
+     * @param facts see {@link Takeover#facts}
+     * @param loaded the delay offsets that the broker loaded, or null if it does not deliver
+     */
+    String describe(String facts, @Nullable DelayOffsets loaded) {
+        String event = facts.isEmpty() ? "" : facts + "avoided=0 outcome=observed ";
         if (evidence.log == Decision.Log.SAME && evidence.table == Decision.Table.REPLACED) {
             return "cannot tell what tidemarkMode=full would have saved, because the broker's offsets were replaced since it last"
-                    + " saved them with the plug-in (" + evidence + ")";
+                    + " saved them with the plug-in (" + event + evidence + ")";
         }
         long delayed = loaded == null ? 0 : delays.leadOver(loaded);
-        return "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages (consumed=" + consumed
-                + " delayed=" + delayed + " " + evidence + ")";
+        return "tidemarkMode=full would have saved " + (consumed + delayed) + " repeated messages (" + event
+                + "consumed=" + consumed + " delayed=" + delayed + " " + evidence + ")";
     }
 }

@@ -8,10 +8,12 @@ final class TableSaves {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final Context context;
+    private final MasterForecast forecast;
     private long savedNanos;
     private long savedMark;
 
-    TableSaves(Context context) {
+    TableSaves(Context context, MasterForecast forecast) {
+        this.forecast = forecast;
         this.context = context;
     }
 
@@ -34,6 +36,9 @@ final class TableSaves {
         savedMark = context.mark.read().version.mark;
         if (!context.observes) {
             write.run();
+        }
+        if (!context.observes || !context.broker.files().hasOffsetFile()) {
+            forecast.saved();
         }
         context.store.recordSave(context.observes ? previous : savedMark);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.port;
 
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** What the broker is at one moment, as far as the plug-in is concerned. A change of role starts a new {@code Term}. */
@@ -50,5 +51,10 @@ public final class Role {
     @Override
     public String toString() {
         return "role=" + kind + " epoch=" + epoch;
+    }
+
+    /** Returns the name in a report, such as "acting-master". */
+    public String label() {
+        return kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -69,6 +69,7 @@ public final class Publisher {
 
     private final Context context;
     private final Tidemark tidemark;
+    private final Claim claim;
     private final long token;
     private final TableCopy copy;
     private final HeldPositions held;
@@ -150,6 +151,7 @@ public final class Publisher {
             boolean dormant) {
         this.context = context;
         this.tidemark = tidemark;
+        this.claim = stored.claim;
         this.token = stored.claim.token;
         this.copy = copy;
         this.held = new HeldPositions(context.offsets, copy);
@@ -192,8 +194,13 @@ public final class Publisher {
         return durableMark;
     }
 
-    public int skipped() {
-        return skipped.count();
+    public SkippedPositions skipped() {
+        return skipped;
+    }
+
+    /** Returns the claim with the lineage that Tidemark has now. */
+    public Claim published() {
+        return claim.withLineage(lineage.durable());
     }
 
     /** Returns the number of changed positions that are not durable yet. Scans the whole table. */

@@ -5,6 +5,8 @@ import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.AbstractMap;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -27,8 +29,8 @@ public final class Notices {
     /** The texts that Tidemark does not have yet, oldest first. */
     private final Map<Notice, String> unsent = new LinkedHashMap<>();
 
-    /** The observation that Tidemark's history does not have yet. Only for the thread {@code tidemark-sync}. */
-    private @Nullable String unsentObservation;
+    /** The kinds and texts of the records that Tidemark's history does not have yet. Only for the thread {@code tidemark-sync}. */
+    private final Deque<Map.Entry<String, String>> unsentRecords = new ArrayDeque<>();
 
     private volatile String latest = "none";
 
@@ -51,11 +53,16 @@ public final class Notices {
                 return;
             }
             raisedNanos.put(notice, now);
-            String printable = UNPRINTABLE.matcher(text).replaceAll("?");
-            unsent.put(notice, printable.substring(0, Math.min(printable.length(), TEXT_LENGTH_MAX)));
+            unsent.put(notice, printable(text));
             latest = notice.kind();
         }
         logger.warn("notice=" + notice.kind() + ": " + text);
+    }
+
+    /** Returns a text as Tidemark accepts it. */
+    public static String printable(String text) {
+        String ascii = UNPRINTABLE.matcher(text).replaceAll("?");
+        return ascii.substring(0, Math.min(ascii.length(), TEXT_LENGTH_MAX));
     }
 
     /** Returns the kind of this process's latest notice, or "none". */
@@ -63,10 +70,10 @@ public final class Notices {
         return latest;
     }
 
-    /** Logs an {@code Observation}, and schedules it for Tidemark's history. It raises no alert. */
-    public void observed(String text) {
-        logger.info("observed: " + text);
-        unsentObservation = text;
+    /** Logs an event, and schedules it for Tidemark's history. It raises no alert. */
+    public void record(String kind, String text) {
+        logger.info(kind + ": " + text);
+        unsentRecords.add(new AbstractMap.SimpleEntry<>(kind, printable(text)));
     }
 
     public synchronized boolean hasUnsent() {
@@ -81,9 +88,13 @@ public final class Notices {
                 unsent.remove(notice.getKey());
             }
         }
-        if (unsentObservation != null) {
-            send(tidemark, "observed", unsentObservation, true);
-            unsentObservation = null;
+        while (!unsentRecords.isEmpty()) {
+            send(
+                    tidemark,
+                    unsentRecords.getFirst().getKey(),
+                    unsentRecords.getFirst().getValue(),
+                    true);
+            unsentRecords.remove();
         }
     }
 

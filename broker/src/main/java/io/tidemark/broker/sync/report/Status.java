@@ -1,13 +1,18 @@
 package io.tidemark.broker.sync.report;
 
 import io.tidemark.broker.wire.FeedPage;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The plug-in's state, as shown in the broker's log and in {@code mqadmin brokerStatus}. Thread-safe. */
 public final class Status {
+    /** How long requests may fail before the state is DETACHED. Longer than an election in Tidemark. */
+    public static final long DETACHED_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     public enum State {
         /** The broker is starting, or is a new master that has not merged Tidemark's offsets yet. */
         LOADING,
@@ -32,6 +37,8 @@ public final class Status {
     public volatile int backlog;
 
     public volatile int skipped;
+    /** Some of the groups of the skipped positions. */
+    public volatile List<String> skippedGroups = Collections.emptyList();
 
     /** A revision that a slave's standby state includes. */
     public volatile long standbyRevision = FeedPage.NO_REVISION;

@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.slave;
 
 import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.report.Status;
 import io.tidemark.broker.sync.table.StoredOffsets;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
@@ -15,7 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Feeds a slave's {@link Standby} from Tidemark. Belongs to the thread {@code tidemark-standby}, except for {@link #close}. */
+/** Feeds a slave's {@link Standby} from Tidemark. Belongs to the thread {@code tidemark-standby}, except for {@link #close} and the failures. */
 final class Follower {
     private static final int WAIT_MILLIS = 500;
 
@@ -37,15 +38,23 @@ final class Follower {
     /** Why the last request failed; "" if it succeeded. */
     private volatile String failure = "";
 
+    private volatile long followedNanos;
+
     Follower(Context context, Standby standby) {
         this.context = context;
         this.tidemark = context.connect();
         this.standby = standby;
         this.resumeNanos = context.nanos();
+        this.followedNanos = resumeNanos;
     }
 
     String failure() {
         return failure;
+    }
+
+    /** Returns the {@link #failure} once it has lasted longer than an election in Tidemark. */
+    String lastingFailure() {
+        return context.nanos() - followedNanos >= Status.DETACHED_NANOS ? failure : "";
     }
 
     /** Waits for the next change. Returns how long to pause afterwards, in milliseconds. */
@@ -56,6 +65,7 @@ final class Follower {
         try {
             followOrList();
             failure = "";
+            followedNanos = context.nanos();
             return PAUSE_MILLIS;
         } catch (IOException e) {
             failure = String.valueOf(e.getMessage());

@@ -3,6 +3,8 @@ package io.tidemark.broker.sync.slave;
 import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.forecast.Rehearsal;
+import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.lineage.Lineage;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.report.Status;
@@ -94,9 +96,19 @@ public final class SlaveTerm implements Term {
         copies.beforeCommit(row);
     }
 
-    /** Checks whether the slave has copied its master's offsets. Thread-safe. */
-    public void checkForCopy() {
+    /** The save may follow a copy of the master's offsets. */
+    @Override
+    public void saved() {
         copies.check();
+    }
+
+    @Override
+    public void rehearse(Rehearsal rehearsal) {
+        if (!follower.lastingFailure().isEmpty()) {
+            rehearsal.add(Risk.UNREACHABLE, follower.lastingFailure());
+        }
+        copies.check();
+        SlaveForecast.rehearse(context, standby, rehearsal);
     }
 
     /**

@@ -26,6 +26,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,9 @@ public final class Context {
 
     public final TouchedPositions touched = new TouchedPositions();
     public final RetainedRows retained = new RetainedRows();
+    /** Whether this process has attached as a master. */
+    public final AtomicBoolean hasAttached = new AtomicBoolean();
+
     private final Supplier<Tidemark> connections;
     /** Whether the broker loaded no offsets. A start that fails early leaves such a file, so it is no operator's edit. */
     private final boolean startedBlank;

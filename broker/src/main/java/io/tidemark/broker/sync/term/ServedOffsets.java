@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.term;
 
+import io.tidemark.broker.sync.forecast.Repeats;
 import io.tidemark.broker.sync.report.Invariant;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.TableCopy;
@@ -8,6 +9,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +25,7 @@ public final class ServedOffsets {
     private final Map<String, Map<String, Map<Integer, Substitute>>> groups = new HashMap<>();
 
     private volatile boolean empty = true;
+    private final LongAdder avoided = new LongAdder();
 
     private static final class Substitute {
         /** The table's offset for which this one is served; null if the table lacks the position. */
@@ -78,8 +81,14 @@ public final class ServedOffsets {
     /** Puts an offset from Tidemark into the table. */
     public void take(String row, int queueId, long offset) {
         Invariant.PASSIVE_OBSERVER.check(!context.observes);
+        avoided.add(Repeats.between(context.log, row, queueId, context.ownOffset(row, queueId), offset));
         context.offsets.commit(row, queueId, offset);
         lower(row, queueId, offset, Long.MAX_VALUE);
+    }
+
+    /** Returns the number of messages that {@link #take} has moved positions past. */
+    public long avoidedRepeats() {
+        return avoided.sum();
     }
 
     public synchronized void put(String row, int queueId, @Nullable Long own, long served) {

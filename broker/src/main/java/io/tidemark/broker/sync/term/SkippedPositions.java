@@ -4,6 +4,7 @@ import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.report.Notice;
 import io.tidemark.broker.sync.report.Notices;
 import io.tidemark.broker.sync.table.Commits;
+import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.sync.table.Rows;
 import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.wire.Rejection;
@@ -15,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The positions that Tidemark cannot store. They stay in the broker's table and block no others. Not thread-safe. */
@@ -25,6 +27,7 @@ public final class SkippedPositions {
     private static final int NAME_LENGTH_MAX = 1_024;
 
     private static final int WARNINGS_MAX = 20;
+    private static final int GROUPS_MAX = 10;
 
     private final PluginLog logger;
     private final Notices notices;
@@ -39,6 +42,17 @@ public final class SkippedPositions {
 
     public int count() {
         return count;
+    }
+
+    /** Returns some of the groups. */
+    public List<String> groups() {
+        return rows.isEmpty()
+                ? Collections.emptyList()
+                : rows.keySet().stream()
+                        .map(RowNames::group)
+                        .distinct()
+                        .limit(GROUPS_MAX)
+                        .collect(Collectors.toList());
     }
 
     public boolean has(String row, int queueId) {

@@ -6,14 +6,17 @@ import io.tidemark.broker.sync.lineage.Checkpoint;
 import io.tidemark.broker.sync.lineage.Stamps;
 import io.tidemark.broker.sync.lineage.Version;
 import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.Row;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,10 +40,9 @@ public final class Standby {
     private @Nullable StoredState state;
     private boolean closed;
 
-    /** The token of the newest change. */
-    private long token;
+    private @Nullable Claim newestClaim;
 
-    /** The value of {@link #token} at the slave's last copy; empty once a state is known to be later than that copy. */
+    /** The newest change's token at the slave's last copy; empty once a state is known to be later than that copy. */
     private OptionalLong tokenAtCopy = OptionalLong.empty();
 
     private static final class Change {
@@ -50,7 +52,10 @@ public final class Standby {
         /** Whether there are no other rows. */
         final boolean isWhole;
 
-        Change(StoredState to, boolean isWhole) {
+        final long receivedNanos;
+
+        Change(StoredState to, boolean isWhole, long receivedNanos) {
+            this.receivedNanos = receivedNanos;
             this.to = to;
             this.isWhole = isWhole;
         }
@@ -69,15 +74,16 @@ public final class Standby {
         if (closed) {
             return;
         }
-        token = next.claim.token;
-        Change change = new Change(next, isWhole);
+        newestClaim = next.claim;
+        Change change = new Change(next, isWhole, context.nanos());
         // The oldest change stays as it is, so that the log reaches it at some time.
         if (waiting.size() >= WAITING_MAX || (waiting.size() > 1 && waitingRows >= WAITING_ROWS_MAX)) {
             Change last = waiting.removeLast();
             waitingRows -= last.to.rows.size();
             if (!isWhole) {
                 last.to.rows.putAll(next.rows);
-                change = new Change(new StoredState(next.claim, next.revision, last.to.rows), last.isWhole);
+                change = new Change(
+                        new StoredState(next.claim, next.revision, last.to.rows), last.isWhole, last.receivedNanos);
             }
         }
         waiting.add(change);
@@ -91,6 +97,29 @@ public final class Standby {
         return state;
     }
 
+    /** Returns the claim of the newest change, proven or not; null before the first. */
+    public synchronized @Nullable Claim newestClaim() {
+        return newestClaim;
+    }
+
+    /** Returns for how long a change has waited for the log. */
+    public synchronized long behindMillis() {
+        return waiting.isEmpty()
+                ? 0
+                : TimeUnit.NANOSECONDS.toMillis(context.nanos() - waiting.getFirst().receivedNanos);
+    }
+
+    /** Returns the newest content of each row that waits for the log. */
+    public synchronized Collection<Row> unprovenRows() {
+        Map<String, Row> rows = new HashMap<>();
+        waiting.forEach(change -> rows.putAll(change.to.rows));
+        return rows.values();
+    }
+
+    public synchronized boolean isClosed() {
+        return closed;
+    }
+
     /** Ends the changes, and hands the state and the witness to the next master. */
     public synchronized void close() {
         closed = true;
@@ -99,7 +128,7 @@ public final class Standby {
     /** Reports that RocketMQ has copied a master's table into the slave's. */
     public synchronized void copied() {
         witness.clear();
-        tokenAtCopy = OptionalLong.of(token);
+        tokenAtCopy = OptionalLong.of(newestClaim == null ? 0 : newestClaim.token);
     }
 
     private void adoptProven() {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.sync.term;
 
+import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.report.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -31,4 +32,10 @@ public interface Term {
 
     /** Prepares the table for a commit or reset that a client is about to make in a row. */
     void beforeChange(String row);
+
+    /** Reports that the broker has saved its table, before the plug-in records that. */
+    void saved();
+
+    /** Rehearses this broker's next promotion or restart. Compares the whole table. */
+    void rehearse(Rehearsal rehearsal);
 }

@@ -1,0 +1,119 @@
+package io.tidemark.broker.sync.forecast;
+
+import io.tidemark.broker.sync.decision.Comparison;
+import io.tidemark.broker.sync.decision.Difference;
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.decision.Witness;
+import io.tidemark.broker.sync.port.MessageLog;
+import io.tidemark.broker.sync.port.Role;
+import io.tidemark.broker.sync.report.Notices;
+import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.sync.table.Rows;
+import io.tidemark.broker.wire.Forecast;
+import io.tidemark.broker.wire.Row;
+import java.util.Collection;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A promotion or restart that changes nothing, and yields a {@link Forecast}. Used once, by one thread. */
+public final class Rehearsal {
+    private final MessageLog log;
+    private final List<String> skippedGroups;
+
+    private @Nullable Risk risk;
+    private String details = "";
+    private long behindMillis = Forecast.NO_FIGURE;
+    private boolean hasCompared;
+    private long repeatsWithout;
+    private long repeatsWith;
+
+    /** The table that the broker would start from. */
+    public interface Table {
+        @Nullable
+        Long get(String row, int queueId);
+    }
+
+    public Rehearsal(MessageLog log, List<String> skippedGroups) {
+        this.skippedGroups = skippedGroups;
+        this.log = log;
+    }
+
+    public void add(Risk found) {
+        add(found, "");
+    }
+
+    /** Records a risk. The first one counts, because it usually causes the others. */
+    public void add(Risk found, String itsDetails) {
+        if (risk == null) {
+            risk = found;
+            details = itsDetails;
+        }
+    }
+
+    public void setBehindMillis(long millis) {
+        behindMillis = millis;
+    }
+
+    /** Records the risks that concern the whole table. */
+    public void judge(Evidence evidence) {
+        if (!evidence.hasLineage()) {
+            add(Risk.NO_LINEAGE);
+        } else if (!evidence.isComplete() || !evidence.isTrusted()) {
+            add(Risk.of(evidence));
+        }
+    }
+
+    /** Decides each position of the rows that the evidence describes. */
+    public void compare(Evidence evidence, Witness witness, Table table, Collection<Row> stored) {
+        judge(evidence);
+        hasCompared = true;
+        Comparison comparison = new Comparison(evidence, witness);
+        for (Row row : stored) {
+            boolean isStorable = !skippedGroups.contains(RowNames.group(row.key()));
+            for (int i = 0; i < row.size(); i++) {
+                Long own = table.get(row.key(), row.queueId(i));
+                if (own != null && own == row.offset(i)) {
+                    continue;
+                }
+                boolean isDeclined = row.held(i)
+                        ? !evidence.acceptsChanges(row.key())
+                        : comparison.compare(row.key(), row.queueId(i), own, row.offset(i), false) == Difference.DOUBT;
+                long repeats = Repeats.between(log, row.key(), row.queueId(i), own, row.offset(i));
+                repeatsWithout += repeats;
+                if (!isStorable) {
+                    repeatsWith += repeats;
+                } else if (isDeclined && (own != null || repeats > 0)) {
+                    repeatsWith += repeats;
+                    add(Risk.of(evidence), "for example " + RowNames.group(row.key()));
+                }
+            }
+        }
+    }
+
+    /** Counts the progress from a compared row to a later one that the log does not prove, as far as the log has its messages. */
+    public void countUnproven(Table table, @Nullable Row compared, Row later) {
+        for (int i = 0; i < later.size(); i++) {
+            int queueId = later.queueId(i);
+            long end = log.clamp(RowNames.topic(later.key()), queueId, later.offset(i), Long.MAX_VALUE);
+            long repeats = Math.min(
+                    Repeats.between(log, later.key(), queueId, table.get(later.key(), queueId), end),
+                    Repeats.between(log, later.key(), queueId, Rows.offset(compared, queueId), end));
+            repeatsWithout += repeats;
+            repeatsWith += repeats;
+        }
+    }
+
+    public Forecast forecast(Role role, long token) {
+        return new Forecast(
+                risk == null ? Forecast.Outcome.PROTECTED : risk.outcome,
+                risk == null ? "" : risk.kind(),
+                risk == null ? "" : risk.cause + (details.isEmpty() ? "." : " (" + Notices.printable(details) + ")."),
+                risk == null ? "" : risk.remedy,
+                role.label(),
+                token,
+                behindMillis,
+                hasCompared ? repeatsWithout : Forecast.NO_FIGURE,
+                hasCompared ? repeatsWith : Forecast.NO_FIGURE,
+                skippedGroups);
+    }
+}

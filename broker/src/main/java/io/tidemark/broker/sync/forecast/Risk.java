@@ -1,0 +1,84 @@
+package io.tidemark.broker.sync.forecast;
+
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.wire.Forecast;
+import java.util.Locale;
+
+/** Why a member may not protect its consumers in the next failure. docs/operating/alerts.md has the runbook. */
+public enum Risk {
+    STARTING(
+            Forecast.Outcome.UNKNOWN,
+            "The broker has no role yet, or is still loading from Tidemark",
+            "If this lasts, check that it reaches Tidemark and its controller."),
+    NO_LINEAGE(
+            Forecast.Outcome.UNKNOWN,
+            "No master with a current plug-in has written all of its offsets to Tidemark",
+            "Install the current jar on the master, and check the format level with: tidemark cluster status"),
+    FAILED(
+            "The plug-in has an internal error",
+            "The broker's log has the stack trace. Restart the broker if the error persists."),
+    UNREACHABLE(
+            "The plug-in's requests to Tidemark fail", "Check tidemarkServers, the broker's account and the network."),
+    OBSERVING(
+            "The plug-in only observes, so the broker would use its own offsets",
+            "Set tidemarkMode=full, and restart the broker."),
+    FENCED(
+            "The broker acts as master, but does not hold the claim",
+            "Make sure that only one master has this brokerName."),
+    NOT_PUBLISHING(
+            "The master's offsets have not reached Tidemark for several seconds",
+            "Check the broker's disk, and the load on Tidemark."),
+    UNRECORDED_SAVES(
+            "The plug-in cannot write tidemark.started, so it would take the offset file for an operator's",
+            "Check the permissions and the free space of the broker's store."),
+    LAGGING(
+            "The broker's log lacks messages that Tidemark's offsets depend on",
+            "Let the slave catch up. If this lasts, check its replication from the master."),
+    OTHER_LOG(
+            "Tidemark's offsets refer to a message log that the broker does not have",
+            "Check that the broker has the right store, and that a slave replicates from its master."),
+    POP_RECORDS(
+            "Tidemark's offsets depend on POP records that only the master has",
+            "Set popConsumerKVServiceEnable=false, and restart the master."),
+    REPLACED_FILE(
+            "The broker's own offsets were edited, or were written or copied without the plug-in",
+            "Check that the master is attached. A slave then recovers within a minute."),
+    DIVERGED(
+            "Nothing shows whether the broker's or Tidemark's offsets of some groups were reset last",
+            "This ends when the groups move on, or with the next copy from the master. To end it now, stop the slave, delete its"
+                    + " consumerOffset.json and consumerOffset.json.bak, and start it.");
+
+    final Forecast.Outcome outcome;
+    final String cause;
+    final String remedy;
+
+    Risk(String cause, String remedy) {
+        this(Forecast.Outcome.UNPROTECTED, cause, remedy);
+    }
+
+    Risk(Forecast.Outcome outcome, String cause, String remedy) {
+        this.outcome = outcome;
+        this.cause = cause;
+        this.remedy = remedy;
+    }
+
+    /** Returns the risk that a promotion would report with {@link Evidence#objection}. */
+    public static Risk of(Evidence evidence) {
+        switch (evidence.objection()) {
+            case SHORT_LOG:
+                return LAGGING;
+            case OTHER_LOG:
+                return OTHER_LOG;
+            case POP_RECORDS:
+                return POP_RECORDS;
+            case REPLACED_FILE:
+                return REPLACED_FILE;
+            default:
+                return DIVERGED;
+        }
+    }
+
+    String kind() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,76 @@
+package io.tidemark.broker.sync.master;
+
+import io.tidemark.broker.sync.decision.Evidence;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.wire.Claim;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Describes a promotion or restart for Tidemark's history. Not thread-safe. */
+final class Takeover {
+    private final Context context;
+
+    /** The claim that this master has replaced, or null if it has seen none. */
+    private @Nullable Claim previous;
+
+    Takeover(Context context) {
+        this.context = context;
+    }
+
+    /** Reports a claim that is not this term's. */
+    void saw(Claim claim) {
+        previous = claim;
+    }
+
+    /**
+     * Returns what records the term's first merge, once it gets the number of delayed messages that were not delivered again.
+     *
+     * @param consumed the consumed messages that the taken offsets have passed
+     * @param late whether consumers or deliveries had begun without some of those offsets
+     */
+    LongConsumer merged(Evidence evidence, MergeReport merge, long consumed, boolean late) {
+        String facts = facts(evidence);
+        String outcome = merge.objected ? "kept" : late ? "late" : "protected";
+        String text = merge.objected
+                ? "kept its own offsets for " + merge.declined + " positions, because " + reason(evidence)
+                : late ? "served its own offsets before it had loaded Tidemark's" : "resumed from Tidemark's offsets";
+        return delayed -> {
+            if (!facts.isEmpty()) {
+                context.notices.record(
+                        "takeover",
+                        text + " (" + facts + "avoided=" + (consumed + delayed) + " outcome=" + outcome + " consumed="
+                                + consumed + " delayed=" + delayed + ")");
+            }
+        };
+    }
+
+    /**
+     * Returns the event and its addresses, followed by a blank. Returns "" for the broker's first master, and for a master that
+     * only begins a new term.
+     */
+    String facts(Evidence evidence) {
+        String address = context.broker.address();
+        boolean wasMaster = context.hasAttached.getAndSet(true);
+        if (previous == null || previous.token == 0 || (wasMaster && previous.owner.equals(address))) {
+            return "";
+        }
+        boolean isRestart =
+                previous.owner.equals(address) || (!wasMaster && evidence.lineage.store == context.store.id());
+        return "event=" + (isRestart ? "restart" : "promotion") + " from=" + previous.owner + " to=" + address + " ";
+    }
+
+    private static String reason(Evidence evidence) {
+        switch (evidence.objection()) {
+            case SHORT_LOG:
+                return "its log lacks messages that Tidemark's depend on";
+            case OTHER_LOG:
+                return "Tidemark's refer to another message log";
+            case POP_RECORDS:
+                return "Tidemark's depend on the previous master's POP records";
+            case REPLACED_FILE:
+                return "they were replaced, or written without the plug-in";
+            default:
+                return "nothing shows which copy was reset last";
+        }
+    }
+}

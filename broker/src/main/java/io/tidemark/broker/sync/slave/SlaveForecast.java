@@ -1,0 +1,40 @@
+package io.tidemark.broker.sync.slave;
+
+import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.forecast.Rehearsal;
+import io.tidemark.broker.sync.forecast.Risk;
+import io.tidemark.broker.sync.term.Context;
+import io.tidemark.broker.sync.term.Standby;
+import io.tidemark.broker.wire.Claim;
+
+/** Rehearses a slave's promotion. */
+final class SlaveForecast {
+    /** A master publishes once one slave has the log, so another healthy slave can be a moment behind. */
+    private static final long BEHIND_MILLIS_MAX = 1_000;
+
+    private SlaveForecast() {}
+
+    /** Thread-safe. */
+    static void rehearse(Context context, Standby standby, Rehearsal rehearsal) {
+        synchronized (standby) {
+            Claim newest = standby.newestClaim();
+            if (newest == null || standby.isClosed()) {
+                rehearsal.add(Risk.STARTING);
+                return;
+            }
+            StoredState state = standby.state();
+            long behindMillis = standby.behindMillis();
+            if (state == null || behindMillis > BEHIND_MILLIS_MAX || state.claim.token != newest.token) {
+                // Without a state, only a broker that has no message yet passes.
+                rehearsal.judge(context.evidence(newest));
+            }
+            if (state != null) {
+                rehearsal.setBehindMillis(behindMillis);
+                rehearsal.compare(
+                        context.evidence(state.claim), standby.witness, context::ownOffset, state.rows.values());
+                standby.unprovenRows()
+                        .forEach(row -> rehearsal.countUnproven(context::ownOffset, state.rows.get(row.key()), row));
+            }
+        }
+    }
+}
