@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.apache.rocketmq.broker.BrokerController;
 import org.jspecify.annotations.Nullable;
 
@@ -16,11 +17,18 @@ final class ConfiguredResets implements ConsumerResets {
     /** The pending resets that were made on the server side, with their offsets. */
     private final Map<List<Object>, Long> onServerSide = new ConcurrentHashMap<>();
 
+    private volatile BiConsumer<String, Map<Integer, Long>> listener = (row, offsets) -> {};
+
     ConfiguredResets(BrokerController controller, PluginLog logger) {
         this.useServerSide =
                 ReflectiveAccess.optionalMethod(controller.getBrokerConfig(), "isUseServerSideResetOffset");
         this.clientSide = new ClientSideResets(controller, logger);
         this.serverSide = useServerSide == null ? clientSide : new ServerSideResets(controller);
+    }
+
+    /** Sets the listener that receives the arguments of each {@link #redirect}. */
+    void onRedirect(BiConsumer<String, Map<Integer, Long>> listener) {
+        this.listener = listener;
     }
 
     private boolean usesServerSide() {
@@ -29,6 +37,7 @@ final class ConfiguredResets implements ConsumerResets {
 
     @Override
     public void redirect(String row, Map<Integer, Long> offsets) {
+        listener.accept(row, offsets);
         offsets.keySet().forEach(queueId -> cancel(row, queueId));
         if (usesServerSide()) {
             offsets.forEach((queueId, offset) -> onServerSide.put(ConsumerResets.key(row, queueId), offset));

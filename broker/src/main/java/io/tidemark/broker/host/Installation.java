@@ -81,7 +81,7 @@ public final class Installation {
         version.requireSupported();
         version.warnIfUntested(logger);
         Mode mode = settings.observes() ? Mode.OBSERVE : settings.strict() ? Mode.STRICT : Mode.FULL;
-        ConsumerResets resets = new ConfiguredResets(controller, logger);
+        ConfiguredResets resets = new ConfiguredResets(controller, logger);
         RocketMqBroker broker = new RocketMqBroker(controller, new StockOffsetTable(controller, resets), version, mode);
         ClusterGuard guard = new ClusterGuard(
                 settings,
@@ -96,12 +96,14 @@ public final class Installation {
         }
         Replicator replicator = new Replicator(
                 broker, connections, settings.attachTimeoutMillis(), mode, new SystemEnvironment(logger), logger);
+        Heartbeats heartbeats = new Heartbeats(logger);
         LagTracker lag = new LagTracker(
                 broker.offsets()::rows,
-                new RocketMqQueues(controller, broker.log()),
+                new RocketMqQueues(controller, broker.log(), heartbeats),
                 System::nanoTime,
                 System::currentTimeMillis);
-        new RequestHooks(controller, replicator, lag, broker.offsets(), resets, logger).install();
+        resets.onRedirect(lag::reset);
+        new RequestHooks(controller, replicator, lag, heartbeats, broker.offsets(), resets, logger).install();
         ReplicatorThreads threads = new ReplicatorThreads(replicator, logger);
         threads.start();
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)

@@ -33,6 +33,7 @@ final class RequestHooks {
     private static final int GET_BROKER_RUNTIME_INFO = 28;
     private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
     private static final int GET_MAX_OFFSET = 30;
+    private static final int HEART_BEAT = 34;
     private static final int DELETE_SUBSCRIPTIONGROUP = 207;
     private static final int GET_CONSUME_STATS = 208;
     private static final int DELETE_TOPIC_IN_BROKER = 215;
@@ -43,6 +44,7 @@ final class RequestHooks {
     private final BrokerController controller;
     private final Replicator replicator;
     private final LagTracker lag;
+    private final Heartbeats heartbeats;
     private final BrokerOffsets offsets;
     private final ConsumerResets resets;
     private final AdminHooks admin;
@@ -52,12 +54,14 @@ final class RequestHooks {
             BrokerController controller,
             Replicator replicator,
             LagTracker lag,
+            Heartbeats heartbeats,
             BrokerOffsets offsets,
             ConsumerResets resets,
             PluginLog logger) {
         this.controller = controller;
         this.replicator = replicator;
         this.lag = lag;
+        this.heartbeats = heartbeats;
         this.offsets = offsets;
         this.resets = resets;
         this.admin = new AdminHooks(controller, replicator, offsets);
@@ -87,11 +91,12 @@ final class RequestHooks {
         handlers.put(QUERY_CONSUMER_OFFSET, this::query);
         handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
         handlers.put(POP_MESSAGE, this::pop);
+        handlers.put(HEART_BEAT, this::heartbeat);
         handlers.put(GET_BROKER_RUNTIME_INFO, this::runtimeInfo);
         handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
         handlers.put(GET_MAX_OFFSET, admin::lookUp);
         handlers.put(GET_CONSUME_STATS, admin::consumeStats);
-        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, admin::reset);
+        handlers.put(INVOKE_BROKER_TO_RESET_OFFSET, this::reset);
         handlers.put(CLONE_GROUP_OFFSET, admin::cloneGroup);
         handlers.put(DELETE_SUBSCRIPTIONGROUP, admin::deleteGroup);
         handlers.put(DELETE_TOPIC_IN_BROKER, admin::deleteTopic);
@@ -213,6 +218,24 @@ final class RequestHooks {
             }
         });
         return null;
+    }
+
+    private @Nullable RemotingCommand heartbeat(Exchange exchange) throws Exception {
+        RemotingCommand response = exchange.process();
+        if (Exchange.succeeded(response)) {
+            heartbeats.record(exchange.connection.channel(), exchange.request);
+        }
+        return response;
+    }
+
+    private @Nullable RemotingCommand reset(Exchange exchange) throws Exception {
+        RemotingCommand response = admin.reset(exchange);
+        if (response != null && Exchange.succeeded(response)) {
+            lag.reset(
+                    RowNames.of(exchange.field("topic"), exchange.field("group")),
+                    AdminHooks.resetOffsets(response.getBody()));
+        }
+        return response;
     }
 
     private long offset(String row, int queueId) {

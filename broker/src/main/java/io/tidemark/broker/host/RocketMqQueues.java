@@ -3,8 +3,10 @@ package io.tidemark.broker.host;
 import io.netty.channel.Channel;
 import io.tidemark.broker.lag.Filter;
 import io.tidemark.broker.lag.Queues;
+import io.tidemark.broker.lag.Subscriber;
 import io.tidemark.broker.wire.QueueClient;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -40,6 +42,7 @@ final class RocketMqQueues implements Queues {
 
     private final BrokerController controller;
     private final RocketMqLog log;
+    private final Heartbeats heartbeats;
     private final DefaultMessageStore store;
 
     // The result types of these methods differ between versions.
@@ -49,9 +52,10 @@ final class RocketMqQueues implements Queues {
     private final Supplier<@Nullable Object> locks;
     private final boolean hasIterators;
 
-    RocketMqQueues(BrokerController controller, RocketMqLog log) {
+    RocketMqQueues(BrokerController controller, RocketMqLog log, Heartbeats heartbeats) {
         this.controller = controller;
         this.log = log;
+        this.heartbeats = heartbeats;
         this.store = log.store();
         this.findQueue = ReflectiveAccess.method(store, "findConsumeQueue", String.class, int.class);
         this.findSubscription = ReflectiveAccess.method(
@@ -80,6 +84,12 @@ final class RocketMqQueues implements Queues {
     public int readable(String topic) {
         TopicConfig config = controller.getTopicConfigManager().selectTopicConfig(topic);
         return config == null ? 0 : config.getReadQueueNums();
+    }
+
+    @Override
+    public int writable(String topic) {
+        TopicConfig config = controller.getTopicConfigManager().selectTopicConfig(topic);
+        return config == null ? 0 : config.getWriteQueueNums();
     }
 
     private long firstMatch(String topic, int queueId, long from, long to, Set<Integer> tagCodes) {
@@ -205,6 +215,11 @@ final class RocketMqQueues implements Queues {
         return consumers == null || consumers.getChannelInfoTable().isEmpty()
                 ? Collections.emptySet()
                 : consumers.getSubscribeTopics();
+    }
+
+    @Override
+    public Map<String, List<Subscriber>> subscribers() {
+        return heartbeats.subscribers(group -> connections(group).keySet());
     }
 
     @Override

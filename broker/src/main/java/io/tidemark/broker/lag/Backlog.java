@@ -131,6 +131,11 @@ final class Backlog {
         return candidate;
     }
 
+    /** Returns for how long a message for the group has waited at the offset. */
+    long waitingMillis(long now) {
+        return matched ? now - waitingAt : 0;
+    }
+
     boolean isStanding() {
         return standing && !isFiltered();
     }
@@ -175,7 +180,7 @@ final class Backlog {
         report.backlog(queueId, offset, offset < rewoundFrom && now - rewoundAt < REWOUND_MILLIS, isFiltered());
         report.progress(
                 dated == candidate && storeMillis > 0 ? Math.max(0, wallMillis - storeMillis) : QueueReport.NONE,
-                matched ? now - waitingAt : 0,
+                waitingMillis(now),
                 earlierLag,
                 offset - earlierOffset);
     }

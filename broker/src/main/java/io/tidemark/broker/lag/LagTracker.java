@@ -4,24 +4,28 @@ import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the broker's offsets with its queues, one pass per report. It only measures; Tidemark derives the status. Any
- * thread may call {@link #touch}, {@link #popped} and {@link #requested}; the other methods belong to the thread
- * {@code tidemark-report}.
+ * thread may call {@link #touch}, {@link #popped}, {@link #requested} and {@link #reset}; the other methods belong to
+ * the thread {@code tidemark-report}.
  */
 public final class LagTracker {
     /** Limits on the lookups of one pass, which may read from the disk. The others wait for a later pass. */
@@ -37,6 +41,9 @@ public final class LagTracker {
     private final LongSupplier wallMillis;
     private final Map<String, TrackedRow> rows = new ConcurrentHashMap<>();
     private final Map<String, TrackedGroup> groups = new HashMap<>();
+
+    /** By group, as of the current pass. */
+    private final Map<String, Subscriptions> subscriptions = new HashMap<>();
 
     /** @param table supplies the broker's live table */
     public LagTracker(
@@ -89,6 +96,14 @@ public final class LagTracker {
         }
     }
 
+    /** Records that an operator has reset a row's queues to these offsets. Does not block. */
+    public void reset(String row, Map<Integer, Long> offsets) {
+        TrackedRow tracked = rows.get(row);
+        if (tracked != null) {
+            tracked.reset(offsets);
+        }
+    }
+
     /** Forgets all observations. */
     void clear() {
         rows.clear();
@@ -99,24 +114,32 @@ public final class LagTracker {
     QueueReport pass() {
         long now = millis();
         Map<String, ? extends Map<Integer, Long>> live = table.get();
-        rows.keySet().removeIf(key -> !live.containsKey(key));
+        subscriptions.clear();
+        queues.subscribers().forEach((group, all) -> subscriptions.put(group, new Subscriptions(all)));
+        Set<String> missing = missingRows(live);
+        rows.keySet().removeIf(key -> !live.containsKey(key) && !missing.contains(key));
         Map<String, TopicBounds> topics = new HashMap<>();
         List<TrackedRow> lagging = new ArrayList<>();
-        List<TrackedRow> onlyExpired = new ArrayList<>();
+        List<TrackedRow> onlyLosses = new ArrayList<>();
         boolean hasProxy = queues.hasProxy();
         groups.values().forEach(TrackedGroup::startPass);
-        live.forEach((key, positions) -> {
+        BiConsumer<String, Map<Integer, Long>> observe = (key, positions) -> {
             TrackedRow row = tracked(key);
             if (row != null) {
                 TopicBounds bounds = topics.computeIfAbsent(row.topic(), topic -> new TopicBounds(queues, topic));
                 if (row.observe(positions, bounds, now)) {
                     lagging.add(row);
-                } else if (row.hasExpiries()) {
-                    onlyExpired.add(row);
+                } else if (row.hasLosses()) {
+                    onlyLosses.add(row);
                 }
                 group(row, now).addRow(row.isInUse(now, hasProxy));
             }
+        };
+        live.forEach((key, positions) -> {
+            missing.remove(key);
+            observe.accept(key, positions);
         });
+        missing.forEach(key -> observe.accept(key, Collections.emptyMap()));
         groups.values().removeIf(group -> !group.hasRows());
         lagging.forEach(row -> row.setActive(isActive(row, now, hasProxy), now));
         lookUp(lagging, now);
@@ -127,10 +150,36 @@ public final class LagTracker {
         lagging.sort(Comparator.comparingInt(TrackedRow::priority));
         long wall = wallMillis.getAsLong();
         lagging.forEach(row -> row.addTo(report, now, wall));
+        Stream.concat(lagging.stream(), onlyLosses.stream())
+                .forEach(row -> row.addCausesTo(report, subscriptions(row), isDropped(row, now, hasProxy), now));
         groups.values().forEach(group -> group.addTo(report, queues, now, wall));
         lagging.forEach(row -> row.addDetailsTo(report));
-        onlyExpired.forEach(row -> row.addDetailsTo(report));
+        onlyLosses.forEach(row -> row.addDetailsTo(report));
         return report;
+    }
+
+    /** Returns the rows that the table may lack because the unread share of a topic is all of this broker's queues. */
+    private Set<String> missingRows(Map<String, ?> live) {
+        Set<String> missing = new HashSet<>();
+        subscriptions.forEach((group, ofGroup) -> ofGroup.topics().stream()
+                .filter(topic -> ofGroup.mistake(topic) != null && queues.readable(topic) > 0)
+                .map(topic -> RowNames.of(topic, group))
+                .filter(key -> !live.containsKey(key))
+                .forEach(missing::add));
+        return missing;
+    }
+
+    private Subscriptions subscriptions(TrackedRow row) {
+        return subscriptions.getOrDefault(row.group(), Subscriptions.UNKNOWN);
+    }
+
+    /** Whether a row's group runs without its topic. The retry topic of POP, such as %RETRY%group_topic, follows its topic. */
+    private boolean isDropped(TrackedRow row, long now, boolean hasProxy) {
+        String retry = RETRY_PREFIX + row.group();
+        boolean isPopRetry = row.topic().startsWith(retry + '_') || row.topic().startsWith(retry + '+');
+        String topic = isPopRetry ? row.topic().substring(retry.length() + 1) : row.topic();
+        return subscriptions(row).excludes(topic)
+                && !rows.getOrDefault(RowNames.of(topic, row.group()), row).isInUse(now, hasProxy);
     }
 
     private TrackedGroup group(TrackedRow row, long now) {
@@ -147,7 +196,7 @@ public final class LagTracker {
 
     /** Whether a row has running consumers. POP consumers read retry topics without ever naming them. */
     private boolean isActive(TrackedRow row, long now, boolean hasProxy) {
-        if (row.isInUse(now, hasProxy)) {
+        if (row.isInUse(now, hasProxy) || subscriptions(row).topics().contains(row.topic())) {
             return true;
         }
         Set<String> subscribed = queues.subscribedTopics(row.group());

@@ -1,6 +1,8 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.wire.QueueClient;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,9 @@ public interface Queues {
     /** Returns the number of a topic's readable queues; 0 if the topic does not exist. */
     int readable(String topic);
 
+    /** Returns the number of a topic's writable queues; 0 if the topic does not exist. */
+    int writable(String topic);
+
     /** Returns the filter of a subscription, or null if the subscription is not known. */
     @Nullable
     Filter filter(String topic, String group);
@@ -32,8 +37,11 @@ public interface Queues {
     @Nullable
     QueueClient lockHolder(String topic, String group, int queueId);
 
-    /** Returns the topics to which a group's connected consumers subscribe. */
+    /** Returns the topics of the connected consumer of a group that sent the last heartbeat. */
     Set<String> subscribedTopics(String group);
+
+    /** Returns all connected consumers by group. Leaves out a group that broadcasts, or has a consumer with unknown topics. */
+    Map<String, List<Subscriber>> subscribers();
 
     /** Returns whether a proxy in cluster mode is known to be connected. */
     boolean hasProxy();

@@ -9,6 +9,7 @@ final class TopicBounds {
     private final Queues queues;
     private final String topic;
     private final int readable;
+    private final int writable;
     private final SortedMap<Integer, Queue> read = new TreeMap<>();
 
     /** A queue that holds the messages from {@link #start} to before {@link #end}. */
@@ -26,11 +27,17 @@ final class TopicBounds {
         this.queues = queues;
         this.topic = topic;
         this.readable = Math.max(0, Math.min(queues.readable(topic), QueueReport.QUEUE_IDS));
+        this.writable = Math.min(queues.writable(topic), QueueReport.QUEUE_IDS);
     }
 
     /** Returns the number of queues that consumers read. */
     int readable() {
         return readable;
+    }
+
+    /** Returns the number of queues that producers write. */
+    int writable() {
+        return writable;
     }
 
     Queue queue(int queueId) {

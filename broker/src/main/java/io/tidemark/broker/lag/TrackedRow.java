@@ -1,24 +1,35 @@
 package io.tidemark.broker.lag;
 
 import io.tidemark.broker.sync.table.RowNames;
+import io.tidemark.broker.wire.QueueCause;
 import io.tidemark.broker.wire.QueueClient;
 import io.tidemark.broker.wire.QueueReport;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One row of the broker's table as the previous pass saw it. Any thread may call {@link #touch}, {@link #popped} and
- * {@link #requested};
- * everything else belongs to the thread {@code tidemark-report}.
+ * One row of the broker's table as the previous pass saw it. Any thread may call {@link #touch}, {@link #popped},
+ * {@link #requested} and {@link #reset}; everything else belongs to the thread {@code tidemark-report}.
  */
 final class TrackedRow {
     /** For how long a request shows that consumers are running. They commit every 5 s, even if nothing has moved. */
     private static final long SEEN_MILLIS = 20_000;
+
+    /**
+     * For how long a healthy push consumer may leave a new queue without an offset. It needs up to 30 s for the route,
+     * 20 s to rebalance, 20 s for its first long poll and 5 s to commit.
+     */
+    private static final long FIRST_OFFSET_MILLIS = 90_000;
 
     private static final long NEVER = Long.MIN_VALUE;
 
@@ -37,6 +48,12 @@ final class TrackedRow {
 
     /** The connection of a POP for any queue since the previous pass. */
     private volatile @Nullable Object anyQueue;
+
+    /** By queue id. */
+    private final Map<Integer, WaitingReset> resets = new ConcurrentHashMap<>();
+
+    /** The unreadable queues that have messages but no offset of the group; null until there is one. */
+    private @Nullable Set<Integer> removed;
 
     private volatile boolean touched;
 
@@ -83,8 +100,15 @@ final class TrackedRow {
         }
     }
 
+    /** Records the new offsets of a reset, by queue id. */
+    void reset(Map<Integer, Long> targets) {
+        targets.forEach((queueId, target) -> resets.put(queueId, new WaitingReset(target)));
+    }
+
     /** Compares the row's positions with the topic's readable queues. Returns whether any queue has lag. */
     boolean observe(Map<Integer, Long> positions, TopicBounds bounds, long now) {
+        observeResets(positions);
+        observeRemoved(positions, bounds);
         if (bounds.readable() != offsets.length) {
             resize(bounds.readable());
         }
@@ -142,6 +166,28 @@ final class TrackedRow {
         }
         backlog.observe(Math.max(0, offset), offset < 0 ? -1 : previous, queue.start, queue.end, now);
         return true;
+    }
+
+    private void observeResets(Map<Integer, Long> positions) {
+        resets.forEach((queueId, reset) -> {
+            if (queueId >= offsets.length
+                    || !reset.observe(positions.getOrDefault(queueId, -1L), offsets[queueId], client(queueId))) {
+                resets.remove(queueId, reset);
+            }
+        });
+    }
+
+    /** Tracks the queues that were readable or still are writable. A lookup of any other queue would create it. */
+    private void observeRemoved(Map<Integer, Long> positions, TopicBounds bounds) {
+        for (int queueId = bounds.readable(); queueId < Math.max(offsets.length, bounds.writable()); queueId++) {
+            removed = removed == null ? new HashSet<>() : removed;
+            removed.add(queueId);
+        }
+        if (removed != null) {
+            removed.removeIf(id -> id < bounds.readable()
+                    || positions.containsKey(id)
+                    || bounds.queue(id).start == bounds.queue(id).end);
+        }
     }
 
     private void resize(int readable) {
@@ -209,9 +255,37 @@ final class TrackedRow {
         }
     }
 
-    /** Whether a position has recently been before its queue's start. */
-    boolean hasExpiries() {
-        return expiries != null && !expiries.isEmpty();
+    /** Whether messages have recently expired unread, or are in a removed queue without an offset. */
+    boolean hasLosses() {
+        return (expiries != null && !expiries.isEmpty()) || (removed != null && !removed.isEmpty());
+    }
+
+    /** @param dropped whether the group runs without this topic */
+    void addCausesTo(QueueReport report, Subscriptions subscriptions, boolean dropped, long now) {
+        SortedMap<Integer, QueueCause> causes = new TreeMap<>();
+        QueueCause ofTopic = dropped ? QueueCause.UNSUBSCRIBED : subscriptions.mistake(topic);
+        boolean offsetsAreDue =
+                subscriptions.expectsOffsets(topic) && activeAt != NEVER && now - activeAt >= FIRST_OFFSET_MILLIS;
+        for (int queueId = 0; queueId < offsets.length; queueId++) {
+            Backlog backlog = backlogs[queueId];
+            if (backlog == null) {
+                continue;
+            }
+            WaitingReset reset = resets.get(queueId);
+            if (ofTopic != null) {
+                causes.put(queueId, ofTopic);
+            } else if (reset != null && reset.isAt(offsets[queueId])) {
+                causes.put(queueId, QueueCause.RESET_WAITING);
+            } else if (offsetsAreDue && offsets[queueId] < 0 && backlog.waitingMillis(now) >= FIRST_OFFSET_MILLIS) {
+                causes.put(queueId, QueueCause.NEVER_READ);
+            }
+        }
+        if (removed != null) {
+            removed.forEach(queueId -> causes.put(queueId, QueueCause.REMOVED_QUEUE));
+        }
+        if (!causes.isEmpty()) {
+            report.causes(key, causes);
+        }
     }
 
     void addDetailsTo(QueueReport report) {

@@ -1,5 +1,6 @@
 package io.tidemark.broker.wire;
 
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +20,13 @@ public final class QueueReport {
     private static final int FILTERED = 2;
 
     /** The nodes' limit, less the version, the flags, the counts and the frame of the details. */
-    private static final int BYTES_MAX = (4 << 20) - 12 * ByteWriter.VARINT_BYTES_MAX;
+    private static final int BYTES_MAX = (4 << 20) - 13 * ByteWriter.VARINT_BYTES_MAX;
 
     private static final int ELEMENTS_MAX = 500_000;
     private static final int QUEUE_BYTES_MAX = 21;
     private static final int BACKLOG_BYTES_MAX = 49;
     private static final int DETAIL_BYTES_MAX = 30;
+    private static final int CAUSE_BYTES_MAX = 4;
     private static final int CLIENT_BYTES_MAX = 2 * (2 + 3 * QueueClient.LENGTH_MAX);
 
     private final ByteWriter topics = new ByteWriter();
@@ -117,6 +119,15 @@ public final class QueueReport {
 
     public void detail(int queueId, long expired, @Nullable QueueClient client) {
         details.position(queueId, expired, client);
+    }
+
+    /** Adds the causes of a row's queues if they fit. */
+    public void causes(String key, SortedMap<Integer, QueueCause> byQueueId) {
+        if (reserve(key.length(), byQueueId.size(), CAUSE_BYTES_MAX, 1)) {
+            details.causes(key, byQueueId);
+        } else {
+            detailsTruncated = true;
+        }
     }
 
     /** Whether anything did not fit. */

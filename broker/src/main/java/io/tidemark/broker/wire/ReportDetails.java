@@ -2,6 +2,7 @@ package io.tidemark.broker.wire;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** Encodes the details of a {@link QueueReport}, which checks the limits. Not thread-safe. */
@@ -13,6 +14,7 @@ final class ReportDetails {
     private final ByteWriter groups = new ByteWriter();
     private final ByteWriter clients = new ByteWriter();
     private final ByteWriter rows = new ByteWriter();
+    private final ByteWriter causes = new ByteWriter();
 
     /** Counted from 1. */
     private final Map<QueueClient, Integer> clientNumbers = new HashMap<>();
@@ -20,6 +22,7 @@ final class ReportDetails {
     private int topicCount;
     private int groupCount;
     private int rowCount;
+    private int causeRowCount;
 
     void readable(String topic, int queues) {
         topicCount++;
@@ -51,12 +54,22 @@ final class ReportDetails {
         rows.varint(clientNumbers.getOrDefault(client, 0));
     }
 
+    void causes(String key, SortedMap<Integer, QueueCause> byQueueId) {
+        causeRowCount++;
+        causes.text(key);
+        causes.varint(byQueueId.size());
+        byQueueId.forEach((queueId, cause) -> {
+            causes.varint(queueId);
+            causes.varint(cause.code);
+        });
+    }
+
     int clients() {
         return clientNumbers.size();
     }
 
     int size() {
-        return topics.size() + groups.size() + clients.size() + rows.size();
+        return topics.size() + groups.size() + clients.size() + rows.size() + causes.size();
     }
 
     /** Writes the details as a topic without queues, which older nodes accept and ignore. */
@@ -72,6 +85,10 @@ final class ReportDetails {
         name.append(clients);
         name.varint(rowCount);
         name.append(rows);
+        if (causeRowCount > 0) {
+            name.varint(causeRowCount);
+            name.append(causes);
+        }
         out.varint(name.size());
         out.append(name);
         out.varint(0);

@@ -3,6 +3,7 @@ package io.tidemark.broker.lag;
 import io.tidemark.broker.wire.QueueClient;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -13,6 +14,8 @@ final class FakeQueues implements Queues {
     long start;
     long end;
     int readable = 1;
+    int writable;
+    List<Subscriber> subscribers = List.of();
     long deadLetters;
     int consumers;
 
@@ -83,5 +86,15 @@ final class FakeQueues implements Queues {
     @Override
     public boolean hasProxy() {
         return hasProxy;
+    }
+
+    @Override
+    public int writable(String topic) {
+        return writable;
+    }
+
+    @Override
+    public Map<String, List<Subscriber>> subscribers() {
+        return Map.of("billing", subscribers);
     }
 }

@@ -15,14 +15,31 @@ import org.jspecify.annotations.Nullable;
  * @param readable the number of readable queues of each topic that also has unreadable queues in the report
  * @param groups by name
  * @param rows by {@code topic@group}, each in ascending order of queue id
+ * @param causes ordered like {@code rows}. They may include a row in which the group has no offset
  */
 public record QueueDetails(
-        boolean truncated, Map<String, Long> readable, Map<String, Group> groups, Map<String, List<Position>> rows) {
+        boolean truncated,
+        Map<String, Long> readable,
+        Map<String, Group> groups,
+        Map<String, List<Position>> rows,
+        Map<String, List<Cause>> causes) {
     /** The first byte. No topic in a row's key can contain it. */
     static final char MARK = '@';
 
     private static final int TRUNCATED = 1;
     private static final int CLIENT_LENGTH_MAX = 255;
+
+    /** Creates details without causes. */
+    public QueueDetails(
+            boolean truncated,
+            Map<String, Long> readable,
+            Map<String, Group> groups,
+            Map<String, List<Position>> rows) {
+        this(truncated, readable, groups, rows, Map.of());
+    }
+
+    /** A queue with unread messages, and the {@linkplain LagCause#code code} of what would keep the group from them. */
+    public record Cause(int queueId, long code) {}
 
     /**
      * A group on one broker.
@@ -81,6 +98,17 @@ public record QueueDetails(
                 out.varint(position.client() == null ? 0 : clients.indexOf(position.client()) + 1);
             }
         });
+        if (!causes.isEmpty()) {
+            out.varint(causes.size());
+            causes.forEach((key, queues) -> {
+                out.text(key);
+                out.varint(queues.size());
+                for (Cause cause : queues) {
+                    out.varint(cause.queueId());
+                    out.varint(cause.code());
+                }
+            });
+        }
         return out.toBytes();
     }
 
@@ -94,7 +122,7 @@ public record QueueDetails(
             return null;
         }
         reader.seek(first + 1);
-        QueueDetails details = decode(bytes, reader);
+        QueueDetails details = decode(bytes, reader, first + length);
         if (reader.in().position() > first + length) {
             throw BodyReader.corruption("the details exceed their length=" + length);
         }
@@ -104,7 +132,7 @@ public record QueueDetails(
         return details;
     }
 
-    private static QueueDetails decode(byte[] bytes, ReportReader reader) {
+    private static QueueDetails decode(byte[] bytes, ReportReader reader, int end) {
         boolean truncated = reader.in().flags(TRUNCATED) != 0;
         Map<String, Long> readable = reader.byName(reader.count("topics"), at -> at.number("readable"));
         Map<String, Group> groups = reader.byName(
@@ -123,7 +151,11 @@ public record QueueDetails(
                     return new Position(
                             queueId, expired, client < 0 ? null : readClient(new BodyReader(bytes, clients[client])));
                 }));
-        return new QueueDetails(truncated, readable, groups, rows);
+        Map<String, List<Cause>> causes = reader.in().position() >= end
+                ? Map.of()
+                : reader.byName(
+                        reader.count("causes"), at -> at.byQueueId(queueId -> new Cause(queueId, at.number("cause"))));
+        return new QueueDetails(truncated, readable, groups, rows, causes);
     }
 
     private static Client readClient(BodyReader in) {

@@ -68,7 +68,7 @@ class QueueReportBodyTest {
 
     @Test
     void skipsDetailsAppendedByALaterVersion() {
-        assertThat(QueueReportBody.decode(bytes("0100 02 08 4000 00000000 ffff 00 0174 00 00"))
+        assertThat(QueueReportBody.decode(bytes("0100 02 09 4000 0000000000 ffff 00 0174 00 00"))
                         .topics())
                 .containsOnlyKeys("t");
     }
@@ -109,5 +109,16 @@ class QueueReportBodyTest {
         assertThatThrownBy(() -> QueueReportBody.decode(topics)).hasMessageContaining("elements=500001");
         assertThatThrownBy(() -> QueueReportBody.decode(new byte[QueueReportBody.BYTES_MAX + 1]))
                 .hasMessageContaining("expected at most 4194304");
+    }
+
+    @Test
+    void theCausesFollowTheOlderDetails() {
+        byte[] encoded = bytes("0100 01 0e 4000 00000000 01 03744067 01 02 05 00 00");
+        Map<String, List<QueueDetails.Cause>> causes = Map.of("t@g", List.of(new QueueDetails.Cause(2, 5)));
+        QueueReportBody report = new QueueReportBody(
+                false, Map.of(), Map.of(), new QueueDetails(false, Map.of(), Map.of(), Map.of(), causes));
+
+        assertThat(report.encode()).isEqualTo(encoded);
+        assertThat(QueueReportBody.decode(encoded)).isEqualTo(report);
     }
 }

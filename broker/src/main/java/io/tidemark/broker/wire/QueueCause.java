@@ -1,0 +1,18 @@
+package io.tidemark.broker.wire;
+
+/** The reason why a group does not read a queue's messages. docs/using/lag.md explains each. */
+public enum QueueCause {
+    MIXED_SUBSCRIPTIONS(1),
+    DUPLICATE_CLIENT_IDS(2),
+    NEVER_READ(3),
+    RESET_WAITING(4),
+    UNSUBSCRIBED(5),
+    REMOVED_QUEUE(6);
+
+    /** The number in a queue report. */
+    final int code;
+
+    QueueCause(int code) {
+        this.code = code;
+    }
+}

@@ -1,0 +1,94 @@
+package io.tidemark.broker.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.tidemark.broker.lag.Subscriber;
+import io.tidemark.broker.sync.port.PluginLog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.apache.rocketmq.remoting.protocol.RemotingCommand;
+import org.apache.rocketmq.remoting.protocol.heartbeat.ConsumeType;
+import org.apache.rocketmq.remoting.protocol.heartbeat.ConsumerData;
+import org.apache.rocketmq.remoting.protocol.heartbeat.HeartbeatData;
+import org.apache.rocketmq.remoting.protocol.heartbeat.MessageModel;
+import org.apache.rocketmq.remoting.protocol.heartbeat.SubscriptionData;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatsTest {
+    private final List<String> logged = new ArrayList<>();
+    private final Heartbeats heartbeats = new Heartbeats(new PluginLog() {
+        @Override
+        public void info(String message) {
+            logged.add(message);
+        }
+
+        @Override
+        public void warn(String message) {
+            logged.add(message);
+        }
+
+        @Override
+        public void error(String message, Throwable cause) {
+            logged.add(message);
+        }
+    });
+    private final Channel first = new EmbeddedChannel();
+    private final Channel second = new EmbeddedChannel();
+
+    private void send(Channel connection, MessageModel model, String... topics) {
+        ConsumerData consumer = new ConsumerData();
+        consumer.setGroupName("billing");
+        consumer.setConsumeType(ConsumeType.CONSUME_PASSIVELY);
+        consumer.setMessageModel(model);
+        for (String topic : topics) {
+            consumer.getSubscriptionDataSet().add(new SubscriptionData(topic, "*"));
+        }
+        HeartbeatData heartbeat = new HeartbeatData();
+        heartbeat.getConsumerDataSet().add(consumer);
+        heartbeat.setWithoutSub(topics.length == 0);
+        send(connection, heartbeat.encode());
+    }
+
+    private void send(Channel connection, byte[] body) {
+        RemotingCommand request = RemotingCommand.createRequestCommand(34, null);
+        request.setBody(body);
+        heartbeats.record(connection, request);
+    }
+
+    private List<Subscriber> subscribers(Channel... registered) {
+        return heartbeats.subscribers(group -> Set.of(registered)).getOrDefault("billing", List.of());
+    }
+
+    @Test
+    void eachConnectionKeepsItsTopicsThroughAHeartbeatWithoutSubscriptions() {
+        send(first, MessageModel.CLUSTERING, "orders");
+        send(second, MessageModel.CLUSTERING, "bills");
+        send(first, MessageModel.CLUSTERING);
+
+        assertThat(subscribers(first, second))
+                .extracting("topics")
+                .containsExactlyInAnyOrder(Set.of("orders"), Set.of("bills"));
+    }
+
+    @Test
+    void aGroupWithAnUnknownOrBroadcastingConsumerIsLeftOut() {
+        send(first, MessageModel.CLUSTERING, "orders");
+        assertThat(subscribers(first, second)).isEmpty();
+        send(second, MessageModel.BROADCASTING, "bills");
+        assertThat(subscribers(first, second)).isEmpty();
+        assertThat(subscribers(first)).hasSize(1);
+    }
+
+    @Test
+    void anUnreadableHeartbeatMakesItsConsumerUnknownAndIsLoggedOnce() {
+        send(first, MessageModel.CLUSTERING, "orders");
+        send(first, new byte[] {'x'});
+        send(first, new byte[] {'x'});
+
+        assertThat(subscribers(first)).isEmpty();
+        assertThat(logged).hasSize(1);
+    }
+}

@@ -1,0 +1,149 @@
+package io.tidemark.broker.lag;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.wire.QueueClient;
+import io.tidemark.core.protocol.lag.LagCause;
+import io.tidemark.core.protocol.lag.QueueReportBody;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The causes that a broker reports, as the nodes decode them. Every queue ends at 10. */
+class QueueCausesTest {
+    private static final String ROW = "orders@billing";
+
+    private final Map<String, Map<Integer, Long>> table = new HashMap<>(Map.of(ROW, Map.of(0, 5L)));
+    private final FakeQueues queues = new FakeQueues();
+    private long seconds;
+    private final LagTracker tracker = new LagTracker(() -> table, queues, () -> seconds * 1_000_000_000, () -> 0);
+
+    QueueCausesTest() {
+        queues.end = 10;
+    }
+
+    private static Subscriber push(String id, String topic) {
+        return new Subscriber(id, Set.of(topic, "%RETRY%billing"), true);
+    }
+
+    private QueueReportBody after(int duration) {
+        for (int i = 5; i < duration; i += 5) {
+            seconds += 5;
+            tracker.pass();
+        }
+        seconds += 5;
+        return QueueReportBody.decode(tracker.pass().encode());
+    }
+
+    private List<String> causesAfter(int duration) {
+        List<String> causes = new ArrayList<>();
+        Objects.requireNonNull(after(duration).details())
+                .causes()
+                .forEach((row, all) ->
+                        all.forEach(at -> causes.add(row + " " + at.queueId() + " " + LagCause.ofCode(at.code()))));
+        return causes;
+    }
+
+    @Test
+    void mixedSubscriptionsCoverATopicWithoutARowWhicheverHeartbeatWasLast() {
+        queues.subscribers = List.of(push("a", "orders"), push("b", "bills"));
+        queues.subscribed.add("bills");
+
+        assertThat(causesAfter(30))
+                .containsExactlyInAnyOrder(ROW + " 0 MIXED_SUBSCRIPTIONS", "bills@billing 0 MIXED_SUBSCRIPTIONS");
+        assertThat(after(5).rows().values()).hasSize(2).allMatch(row -> row.activeMillis() == 30_000);
+
+        queues.subscribers = List.of(push("a", "orders"), push("b", "orders"));
+        assertThat(causesAfter(5)).isEmpty();
+        assertThat(after(5).rows()).containsOnlyKeys(ROW);
+    }
+
+    @Test
+    void namesARepeatedClientId() {
+        queues.subscribers = List.of(push("a", "orders"), push("a", "orders"));
+
+        assertThat(causesAfter(5)).containsExactly(ROW + " 0 DUPLICATE_CLIENT_IDS");
+    }
+
+    @Test
+    void onlyAPushConsumerMustCommitInANewQueueAndItHasNinetySeconds() {
+        queues.subscribers = List.of(push("a", "orders"));
+        after(300);
+        queues.readable = 2;
+        assertThat(causesAfter(90)).isEmpty();
+        assertThat(causesAfter(5)).containsExactly(ROW + " 1 NEVER_READ");
+
+        queues.subscribers = List.of(new Subscriber("pull", Set.of("orders"), false));
+        assertThat(causesAfter(5)).isEmpty();
+    }
+
+    @Test
+    void aDroppedTopicIncludesItsPopRetriesButNotTheGroupsOtherRetries() {
+        List.of("", "_orders", "+bills").forEach(end -> table.put("%RETRY%billing" + end + "@billing", Map.of(0, 1L)));
+        queues.subscribers = List.of(push("a", "bills"));
+
+        assertThat(causesAfter(5))
+                .containsExactlyInAnyOrder(ROW + " 0 UNSUBSCRIBED", "%RETRY%billing_orders@billing 0 UNSUBSCRIBED");
+    }
+
+    @Test
+    void aTopicIsNotDroppedIfTheGroupHasStoppedOrAnyConsumerMayReadIt() {
+        table.put("bills@billing", Map.of(0, 10L));
+        assertThat(causesAfter(5)).isEmpty();
+
+        queues.subscribers = List.of(push("a", "bills"), new Subscriber("assigning", Set.of(), false));
+        assertThat(causesAfter(5)).isEmpty();
+
+        queues.subscribers = List.of(push("a", "bills"));
+        tracker.popped(ROW, () -> true);
+        assertThat(causesAfter(5)).isEmpty();
+    }
+
+    private void resetTo6() {
+        queues.lockHolder = new QueueClient("a", "127.0.0.1:1");
+        after(10);
+        table.put(ROW, Map.of(0, 6L));
+        tracker.reset(ROW, Map.of(0, 6L));
+    }
+
+    @Test
+    void aResetWaitsUntilItsConsumerMakesProgress() {
+        resetTo6();
+        table.put(ROW, Map.of(0, 5L));
+        assertThat(causesAfter(10))
+                .as("while the consumer commits its old offset")
+                .isEmpty();
+        table.put(ROW, Map.of(0, 6L));
+        assertThat(causesAfter(600)).containsExactly(ROW + " 0 RESET_WAITING");
+        table.put(ROW, Map.of(0, 7L));
+        assertThat(causesAfter(5)).isEmpty();
+    }
+
+    @Test
+    void aResetToTheEndWaitsUntilItsConsumerIsRestarted() {
+        queues.end = 6;
+        resetTo6();
+        after(60);
+        queues.end = 7;
+        assertThat(causesAfter(60)).containsExactly(ROW + " 0 RESET_WAITING");
+        queues.lockHolder = new QueueClient("a", "127.0.0.1:2");
+        assertThat(causesAfter(10)).isEmpty();
+    }
+
+    @Test
+    void namesUnreadableQueuesWithoutAnOffsetUntilTheirMessagesExpire() {
+        table.put(ROW, Map.of(0, 10L));
+        queues.readable = 2;
+        after(5);
+        queues.readable = 1;
+        assertThat(causesAfter(60)).containsExactly(ROW + " 1 REMOVED_QUEUE");
+        queues.writable = 3;
+        assertThat(causesAfter(5)).containsExactly(ROW + " 1 REMOVED_QUEUE", ROW + " 2 REMOVED_QUEUE");
+        queues.start = 10;
+        assertThat(causesAfter(5)).isEmpty();
+    }
+}
