@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands that use a node's lag reports. */
@@ -61,7 +62,9 @@ class GroupLagTest {
                         2L,
                         0L,
                         "w\u202e1",
-                        "10.0.0.9:5000"));
+                        "10.0.0.9:5000",
+                        null,
+                        null));
         node.serves(
                 RequestCode.DESCRIBE_GROUP_LAG, request -> new GroupLagBody(BILLING, positions, Map.of(), "").encode());
         node.serves(
@@ -74,9 +77,9 @@ class GroupLagTest {
         reportsLag();
 
         assertThat(command("groups list -o csv").out()).isEqualTo("""
-                group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis
-                audit,1,1,1,,,IDLE,,,,,,,
-                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,
+                group,topics,positions,brokers,moved,committed,status,lag,lagMillis,consumers,deadLetters,deadLettersPerMinute,expired,unknownMillis,causes,stranded
+                audit,1,1,1,,,IDLE,,,,,,,,,
+                billing,1,2,1,2026-01-01T00:00:00Z,2026-01-01T00:00:00Z,STALLED,900,725000,,,,,,,
                 """);
         assertThat(command("groups list --status stalled,stopped").rows())
                 .hasSize(2)
@@ -104,7 +107,9 @@ class GroupLagTest {
                 null,
                 200L,
                 perMinute,
-                0L);
+                0L,
+                null,
+                null);
     }
 
     @Test
@@ -190,5 +195,42 @@ class GroupLagTest {
                 .contains("queue 0 is before the queue's start, 50");
         assertThat(command(reset + 1_001).err()).contains("queue 1 is past the queue's end, 1000");
         assertThat(command(reset + 1_000).err()).doesNotContain("Warning");
+    }
+
+    private void reportsQueue(long offset, boolean held, GroupStatus status, @Nullable String cause) {
+        Long stranded = "removed-queue".equals(cause) ? Long.valueOf(4) : null;
+        List<GroupLagBody.Position> queue = List.of(new GroupLagBody.Position(
+                "", "orders", 1, offset, held, TIME, status, 0L, 10L, 4L, 1L, 1L, null, null, 1L, 0L, "w", null, cause,
+                stranded));
+        GroupLagBody body = new GroupLagBody(
+                BILLING, offset < 0 ? List.of() : queue, Map.of(), "", 0, offset < 0 ? queue : List.of());
+        node.serves(RequestCode.DESCRIBE_GROUP_LAG, request -> body.encode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "-1, STALLED, mixed-subscriptions, consumers subscribe to orders",
+        "6, STALLED, duplicate-client-ids, its own instanceName",
+        "-1, STALLED, never-read, No consumer has committed an offset in orders queue 1",
+        "6, STALLED, reset-waiting, the consumer w has not continued from offset 6",
+        "6, IDLE, unsubscribed, offsets delete --group billing --topic orders --all-brokers",
+        "6, IDLE, removed-queue, 4 unread messages in removed queues (orders queue 1)",
+        "6, STALLED, from-a-newer-node, billing is STALLED"
+    })
+    void describeExplainsACauseAndOffersNoSkip(long offset, GroupStatus status, String cause, String note) {
+        reportsQueue(offset, false, status, cause);
+
+        assertThat(command("groups describe billing").err()).contains(note).doesNotContain("--to-offset");
+        assertThat(command("groups describe billing -o json").out()).contains("\"cause\":\"" + cause + '"');
+        assertThat(command("groups describe billing -o csv").out()).contains("," + cause + ",");
+    }
+
+    @Test
+    void aHeldPositionGetsNoFurtherSkipFromAnOlderNodeEither() {
+        reportsQueue(6, true, GroupStatus.STALLED, null);
+
+        assertThat(command("groups describe billing").err())
+                .contains("A reset is waiting")
+                .doesNotContain("--to-offset");
     }
 }

@@ -68,7 +68,9 @@ class ResetPickupTest {
                 consumers,
                 0L,
                 "app\n1",
-                "127.0.0.1:5");
+                "127.0.0.1:5",
+                null,
+                null);
     }
 
     @Test

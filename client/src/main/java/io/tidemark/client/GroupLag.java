@@ -2,6 +2,8 @@ package io.tidemark.client;
 
 import io.tidemark.core.protocol.lag.GroupStatus;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A group's status and total lag. */
@@ -42,4 +44,10 @@ public sealed interface GroupLag permits Results.Group {
 
     /** Returns the mean rate of dead letters in the last 5 minutes, rounded up, or empty if it is unknown. */
     Optional<Long> deadLettersPerMinute();
+
+    /** Returns each {@linkplain PositionLag#cause cause} of the group's queues, with up to 10 of its topics. */
+    Map<String, List<String>> causes();
+
+    /** Returns the number of unread messages in queues that are not readable, or empty if none are known. */
+    Optional<Long> stranded();
 }

@@ -11,7 +11,7 @@ public sealed interface GroupLagDescription permits Results.GroupPositions {
     /** Returns the positions on all brokers, ordered by topic, broker and queue. */
     List<PositionLag> positions();
 
-    /** Returns the readable queues that have messages but no offset of the group, at most 10,000. Each has the offset -1. */
+    /** Returns the queues that have messages but no offset of the group, at most 10,000. Each has the offset -1. */
     List<PositionLag> queuesWithoutOffset();
 
     /** Returns the revision of the first page; later pages of a large group may be newer. */

@@ -207,7 +207,7 @@ public final class History {
                 0,
                 query.broker,
                 query.search,
-                "",
+                query.kind,
                 query.deletions);
         return Request.read(RequestCode.READ_HISTORY, header.toFields());
     }

@@ -32,6 +32,9 @@ public final class HistoryQuery {
 
     final boolean deletions;
 
+    /** "" for all kinds. */
+    final String kind;
+
     private HistoryQuery(
             String group,
             String broker,
@@ -40,7 +43,8 @@ public final class HistoryQuery {
             long untilMillis,
             int limit,
             String search,
-            boolean deletions) {
+            boolean deletions,
+            String kind) {
         this.group = group;
         this.broker = broker;
         this.topic = topic;
@@ -49,6 +53,7 @@ public final class HistoryQuery {
         this.limit = limit;
         this.search = search;
         this.deletions = deletions;
+        this.kind = kind;
     }
 
     /**
@@ -58,7 +63,7 @@ public final class HistoryQuery {
      */
     public static HistoryQuery ofGroup(String group) {
         RowKey.requireGroup(group);
-        return new HistoryQuery(group, "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false);
+        return new HistoryQuery(group, "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false, "");
     }
 
     /**
@@ -67,7 +72,7 @@ public final class HistoryQuery {
      * the events of no group, such as brokers' claims. The query has no samples, and an older node rejects it.
      */
     public static HistoryQuery ofAllGroups() {
-        return new HistoryQuery("", "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false);
+        return new HistoryQuery("", "", "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false, "");
     }
 
     /**
@@ -82,13 +87,13 @@ public final class HistoryQuery {
         if (RowKey.requireBroker(broker).isEmpty()) {
             throw new IllegalArgumentException("broker is empty, expected a broker's name");
         }
-        return new HistoryQuery("", broker, "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false);
+        return new HistoryQuery("", broker, "", 0, Long.MAX_VALUE, LIMIT_DEFAULT, "", false, "");
     }
 
     /** Returns a copy restricted to one topic. */
     public HistoryQuery ofTopic(String name) {
         RowKey.requireTopic(name);
-        return new HistoryQuery(group, broker, name, sinceMillis, untilMillis, limit, search, deletions);
+        return new HistoryQuery(group, broker, name, sinceMillis, untilMillis, limit, search, deletions, kind);
     }
 
     /**
@@ -100,7 +105,7 @@ public final class HistoryQuery {
         if (!isOfAllGroups()) {
             throw new IllegalStateException("search needs a query of all groups, see HistoryQuery.ofAllGroups");
         }
-        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, text, deletions);
+        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, text, deletions, kind);
     }
 
     /**
@@ -108,7 +113,23 @@ public final class HistoryQuery {
      * removed the last positions, without its changes. The query must not name a topic, and an older node rejects it.
      */
     public HistoryQuery deletions() {
-        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, search, true);
+        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, search, true, kind);
+    }
+
+    /**
+     * Returns a copy restricted to one kind of event.
+     *
+     * @throws IllegalStateException unless this is a query of {@linkplain #ofAllGroups all groups}
+     * @throws IllegalArgumentException for {@link HistoryEvent.Kind#OTHER}
+     */
+    public HistoryQuery ofKind(HistoryEvent.Kind only) {
+        if (!isOfAllGroups()) {
+            throw new IllegalStateException("ofKind needs a query of all groups, see HistoryQuery.ofAllGroups");
+        }
+        if (only == HistoryEvent.Kind.OTHER) {
+            throw new IllegalArgumentException("kind=OTHER, expected a kind that nodes record");
+        }
+        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, limit, search, deletions, only.name());
     }
 
     boolean isOfAllGroups() {
@@ -117,17 +138,17 @@ public final class HistoryQuery {
 
     /** Returns a copy that starts at this time, inclusive. */
     public HistoryQuery since(Instant time) {
-        return new HistoryQuery(group, broker, topic, Times.millis(time), untilMillis, limit, search, deletions);
+        return new HistoryQuery(group, broker, topic, Times.millis(time), untilMillis, limit, search, deletions, kind);
     }
 
     /** Returns a copy that ends at this time, inclusive. */
     public HistoryQuery until(Instant time) {
-        return new HistoryQuery(group, broker, topic, sinceMillis, Times.millis(time), limit, search, deletions);
+        return new HistoryQuery(group, broker, topic, sinceMillis, Times.millis(time), limit, search, deletions, kind);
     }
 
     /** Returns a copy that reads at most this many events or samples. */
     public HistoryQuery limit(int items) {
         ClientOptions.requirePositive("limit", items);
-        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, items, search, deletions);
+        return new HistoryQuery(group, broker, topic, sinceMillis, untilMillis, items, search, deletions, kind);
     }
 }

@@ -13,9 +13,11 @@ import io.tidemark.core.protocol.lag.LagOrder;
 import io.tidemark.core.protocol.lag.LagPaging;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -125,7 +127,9 @@ public final class Lag {
                 Optional.ofNullable(group.consumers()),
                 Optional.ofNullable(group.expired()),
                 Optional.ofNullable(group.deadLetters()),
-                Optional.ofNullable(group.deadLettersPerMinute()));
+                Optional.ofNullable(group.deadLettersPerMinute()),
+                Collections.unmodifiableMap(Objects.requireNonNullElse(group.causes(), Map.of())),
+                Optional.ofNullable(group.stranded()));
     }
 
     private static PositionLag position(String group, GroupLagBody.Position at) {
@@ -145,7 +149,9 @@ public final class Lag {
                 Optional.ofNullable(at.consumers()),
                 Optional.ofNullable(at.expired()),
                 Optional.ofNullable(at.client()),
-                Optional.ofNullable(at.clientAddress()));
+                Optional.ofNullable(at.clientAddress()),
+                Optional.ofNullable(at.cause()),
+                Optional.ofNullable(at.stranded()));
     }
 
     private static Optional<Duration> duration(@Nullable Long millis) {

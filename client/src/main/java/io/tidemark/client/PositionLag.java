@@ -59,4 +59,13 @@ public sealed interface PositionLag permits Results.QueueLag {
 
     /** Returns that consumer's address, as the broker sees it. */
     Optional<String> clientAddress();
+
+    /**
+     * Returns why messages wait, if that is known: {@code mixed-subscriptions}, {@code duplicate-client-ids},
+     * {@code never-read}, {@code reset-waiting}, {@code unsubscribed} or {@code removed-queue}. Newer nodes may add causes.
+     */
+    Optional<String> cause();
+
+    /** Returns the number of unread messages if the queue is not readable and has any. They are not in {@link #lag}. */
+    Optional<Long> stranded();
 }

@@ -5,6 +5,7 @@ import io.tidemark.core.protocol.lag.GroupStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -78,7 +79,9 @@ final class Results {
             Optional<Long> consumers,
             Optional<Long> expired,
             Optional<Long> deadLetters,
-            Optional<Long> deadLettersPerMinute)
+            Optional<Long> deadLettersPerMinute,
+            Map<String, List<String>> causes,
+            Optional<Long> stranded)
             implements GroupLag {}
 
     record QueueLag(
@@ -97,7 +100,9 @@ final class Results {
             Optional<Long> consumers,
             Optional<Long> expired,
             Optional<String> client,
-            Optional<String> clientAddress)
+            Optional<String> clientAddress,
+            Optional<String> cause,
+            Optional<Long> stranded)
             implements PositionLag {}
 
     record GroupPositions(

@@ -49,11 +49,12 @@ record GroupNotes(Terminal terminal, Servers servers) {
                         "Brokers deleted " + ChangePlan.count(expired, "message") + " before the group read them."));
     }
 
-    /** Names the consumer of the first stalled queue, and the command that skips its message. */
+    /** Names the consumer of the first queue that is stalled for no known cause, and the command that skips its message. */
     void nextStep(List<PositionLag> positions) {
         positions.stream()
                 .filter(position -> position.status() == GroupStatus.STALLED
-                        && position.unknownFor().isEmpty())
+                        && position.unknownFor().isEmpty()
+                        && CauseNotes.cause(position).isEmpty())
                 .findFirst()
                 .ifPresent(this::nextStep);
     }
@@ -61,10 +62,7 @@ record GroupNotes(Terminal terminal, Servers servers) {
     private void nextStep(PositionLag stalled) {
         String row = stalled.key().row();
         long waiting = Math.max(stalled.offset(), stalled.queueStart().orElse(0L));
-        String consumer = stalled.client().map(id -> " " + new FreeText(id)).orElse("")
-                + stalled.clientAddress()
-                        .map(address -> " at " + new FreeText(address))
-                        .orElse("");
+        String consumer = consumer(stalled);
         terminal.say("The group waits at offset " + waiting + " of " + queue(stalled) + ". "
                 + (consumer.isEmpty()
                         ? "No consumer is known to have that queue; check that all have the same subscriptions."
@@ -79,20 +77,31 @@ record GroupNotes(Terminal terminal, Servers servers) {
         terminal.say("To plan skipping that message: " + servers.command(words.toArray(String[]::new)));
     }
 
-    /** These queues are not positions, so they are not rows, but they count in the group's lag. */
+    /** These queues are not positions, but they count in the group's lag. */
     void queuesWithoutOffset(List<PositionLag> queues) {
         if (!queues.isEmpty()) {
             terminal.say("The group has no offset in " + ChangePlan.count(queues.size(), "queue") + " with messages: "
                     + queues.stream()
                             .limit(QUEUES_SHOWN)
                             .map(at -> queue(at)
-                                    + at.lag().map(lag -> " (lag " + lag + ")").orElse(""))
+                                    + at.lag()
+                                            .filter(lag -> lag > 0)
+                                            .map(lag -> " (lag " + lag + ")")
+                                            .orElse(""))
                             .collect(Collectors.joining(", "))
                     + (queues.size() > QUEUES_SHOWN ? " and more." : "."));
         }
     }
 
-    private static String queue(PositionLag position) {
+    /** Returns the id and address of a queue's consumer, each after a space; "" if both are unknown. */
+    static String consumer(PositionLag position) {
+        return position.client().map(id -> " " + new FreeText(id)).orElse("")
+                + position.clientAddress()
+                        .map(address -> " at " + new FreeText(address))
+                        .orElse("");
+    }
+
+    static String queue(PositionLag position) {
         String row = position.key().row();
         return RowKey.topic(row) + " queue " + position.key().queueId()
                 + (RowKey.broker(row).isEmpty() ? "" : " on " + RowKey.broker(row));

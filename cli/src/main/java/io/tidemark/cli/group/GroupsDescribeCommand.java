@@ -18,9 +18,9 @@ import io.tidemark.core.offset.PositionKey;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -88,19 +88,29 @@ final class GroupsDescribeCommand implements Callable<Integer> {
 
     private void printWithLag(GroupDescription group, GroupLagDescription lag)
             throws TidemarkException, CommandFailedException, IOException {
-        List<PositionLag> selected = options.select(lag.positions(), servers);
+        // A queue without an offset is a row only if something is wrong with it.
+        Stream<PositionLag> unread =
+                lag.queuesWithoutOffset().stream().filter(queue -> queue.cause().isPresent());
+        List<PositionLag> selected =
+                options.select(Stream.concat(lag.positions().stream(), unread).toList(), servers);
         Map<PositionKey, GroupPosition> positions =
                 group.positions().stream().collect(Collectors.toMap(GroupPosition::key, position -> position));
         List<PositionLag> withoutOffset = options.select(lag.queuesWithoutOffset(), servers);
         try (PositionRows rows =
                 new PositionRows(output, terminal, group.revision(), LagCells.positionColumns(output))) {
             for (PositionLag position : selected) {
-                rows.found(Objects.requireNonNull(positions.get(position.key())), LagCells.of(output, position));
+                GroupPosition stored = positions.get(position.key());
+                if (stored == null) {
+                    rows.missing(position.key(), LagCells.of(output, position));
+                } else {
+                    rows.found(stored, LagCells.of(output, position));
+                }
             }
         }
         GroupNotes notes = new GroupNotes(terminal, servers);
         if (output.forPeople()) {
             notes.total(lag.group());
+            new CauseNotes(terminal, servers).explain(selected);
             notes.nextStep(selected);
             if (selected.stream().anyMatch(position -> position.lag().isEmpty())) {
                 terminal.say(LagCells.UNKNOWN);

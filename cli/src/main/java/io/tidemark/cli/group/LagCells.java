@@ -26,7 +26,7 @@ final class LagCells {
         return columns(
                 output,
                 List.of("consumers", "deadLetters"),
-                List.of("deadLettersPerMinute", "expired", "unknownMillis"));
+                List.of("deadLettersPerMinute", "expired", "unknownMillis", "causes", "stranded"));
     }
 
     /** Returns the names of a position's columns. */
@@ -34,7 +34,7 @@ final class LagCells {
         return columns(
                 output,
                 List.of("queueEnd", "client"),
-                List.of("clientAddress", "consumers", "expired", "unknownMillis"));
+                List.of("clientAddress", "consumers", "expired", "unknownMillis", "cause", "stranded"));
     }
 
     /** A table shows the lag in time as text such as {@code 12m5s}, and leaves out what its status and notes say. */
@@ -53,6 +53,11 @@ final class LagCells {
             cells.add(group.deadLettersPerMinute().orElse(null));
             cells.add(group.expired().orElse(null));
             cells.add(group.unknownFor().map(Duration::toMillis).orElse(null));
+            cells.add(
+                    group.causes().isEmpty()
+                            ? null
+                            : String.join(" ", group.causes().keySet()));
+            cells.add(group.stranded().orElse(null));
         }
         return cells;
     }
@@ -66,6 +71,8 @@ final class LagCells {
             cells.add(position.consumers().orElse(null));
             cells.add(position.expired().orElse(null));
             cells.add(position.unknownFor().map(Duration::toMillis).orElse(null));
+            cells.add(position.cause().orElse(null));
+            cells.add(position.stranded().orElse(null));
         }
         return cells;
     }

@@ -2,18 +2,29 @@ package io.tidemark.cli.group;
 
 import io.tidemark.client.GroupLag;
 import io.tidemark.client.PositionLag;
+import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagCause;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The status of a group or position as people read it, which is never a plain OK if there is reason for doubt. */
-record ShownStatus(GroupStatus status, boolean unknown, boolean hasLast, boolean deadLetters, boolean expired) {
+record ShownStatus(
+        GroupStatus status,
+        boolean unknown,
+        boolean hasLast,
+        boolean deadLetters,
+        boolean expired,
+        Map<String, List<String>> causes) {
     static ShownStatus of(GroupLag group) {
         return new ShownStatus(
                 group.status(),
                 group.unknownFor().isPresent(),
                 group.lastKnownStatus().isPresent(),
                 isPositive(group.deadLettersPerMinute()),
-                isPositive(group.expired()));
+                isPositive(group.expired()),
+                group.causes());
     }
 
     static ShownStatus of(PositionLag position) {
@@ -22,7 +33,11 @@ record ShownStatus(GroupStatus status, boolean unknown, boolean hasLast, boolean
                 position.unknownFor().isPresent(),
                 position.lastKnownStatus().isPresent(),
                 false,
-                isPositive(position.expired()));
+                isPositive(position.expired()),
+                position.cause()
+                        .map(cause -> Map.of(
+                                cause, List.of(RowKey.topic(position.key().row()))))
+                        .orElse(Map.of()));
     }
 
     private static boolean isPositive(Optional<Long> number) {
@@ -34,13 +49,20 @@ record ShownStatus(GroupStatus status, boolean unknown, boolean hasLast, boolean
         return !unknown || !isHealthyStatus();
     }
 
+    private boolean has(LagCause cause) {
+        return causes.containsKey(cause.token());
+    }
+
     private boolean isHealthyStatus() {
         return status.severity() <= GroupStatus.OK.severity();
     }
 
     /** Returns the rank in the nodes' order {@code worst}. */
     int severity() {
-        return Math.max(status.severity(), (unknown || deadLetters || expired) ? GroupStatus.LAGGING.severity() : 0);
+        boolean abandoned = has(LagCause.UNSUBSCRIBED) || has(LagCause.REMOVED_QUEUE);
+        return Math.max(
+                status.severity(),
+                (unknown || deadLetters || expired || abandoned) ? GroupStatus.LAGGING.severity() : 0);
     }
 
     @Override
@@ -51,6 +73,13 @@ record ShownStatus(GroupStatus status, boolean unknown, boolean hasLast, boolean
         if (isHealthyStatus() && (deadLetters || expired)) {
             return status + (deadLetters ? ", but dead letters" : ", but expired messages");
         }
-        return status.name();
+        List<String> dropped = causes.getOrDefault(LagCause.UNSUBSCRIBED.token(), List.of());
+        if (isHealthyStatus() && !dropped.isEmpty()) {
+            return status + ", but no longer subscribes to " + dropped.get(0) + (dropped.size() > 1 ? " and more" : "");
+        }
+        if (isHealthyStatus() && has(LagCause.REMOVED_QUEUE)) {
+            return status + ", but unread messages in removed queues";
+        }
+        return causes.isEmpty() ? status.name() : status + " (" + String.join(", ", causes.keySet()) + ")";
     }
 }

@@ -45,7 +45,12 @@ public final class PositionRows implements Closeable {
 
     /** Prints a position that does not exist. */
     public void missing(PositionKey key) throws IOException {
-        print(key, null, null, Optional.empty(), Optional.empty(), List.of());
+        missing(key, List.of());
+    }
+
+    /** Prints a position that does not exist, with the cells of the additional columns. */
+    public void missing(PositionKey key, List<@Nullable Object> more) throws IOException {
+        print(key, null, null, Optional.empty(), Optional.empty(), more);
     }
 
     private void print(

@@ -1,5 +1,11 @@
 package io.tidemark.server.lag;
 
+import io.tidemark.core.offset.InvalidPositionException;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.LagCause;
+import io.tidemark.core.protocol.lag.QueueDetails;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,5 +23,27 @@ record BrokerReport(@Nullable Report latest, @Nullable Report beforeRestart, lon
     /** Whether the broker has a claim, but no fresh report under it. */
     boolean isSilent() {
         return silentMillis != PositionLag.UNKNOWN;
+    }
+
+    /** Returns the keys of the rows with a queue that no consumer may have taken. */
+    List<String> unassignedRows(String broker) {
+        QueueDetails details = latest == null ? null : latest.body().details();
+        return details == null
+                ? List.of()
+                : details.causes().entrySet().stream()
+                        .filter(row -> row.getValue().stream()
+                                .map(queue -> LagCause.ofCode(queue.code()))
+                                .anyMatch(cause -> cause != null && cause.isUnassigned()))
+                        .flatMap(row -> storableKey(broker, row.getKey()).stream())
+                        .toList();
+    }
+
+    /** A broker also reports rows whose names the table would reject. */
+    private static Optional<String> storableKey(String broker, String topicAtGroup) {
+        try {
+            return Optional.of(RowKey.of(broker, topicAtGroup));
+        } catch (InvalidPositionException invalidName) {
+            return Optional.empty();
+        }
     }
 }

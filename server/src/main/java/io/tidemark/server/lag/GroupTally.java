@@ -7,6 +7,7 @@ import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.LagSeries;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
@@ -52,6 +53,13 @@ public final class GroupTally {
     private long deadLettersPerMinute = UNKNOWN;
     private boolean someDeadLettersLost;
     private long expired = UNKNOWN;
+    private long stranded;
+
+    /** Null while no queue has a cause. */
+    private @Nullable CauseTally causes;
+
+    /** The number of {@link #rows} that the table has. They precede the missing rows. */
+    private int storedRows;
 
     public GroupTally(String group) {
         this.group = group;
@@ -60,6 +68,7 @@ public final class GroupTally {
     public void add(RowLag row) {
         OffsetRow offsets = row.offsets();
         positions += offsets.size();
+        storedRows += offsets.size() > 0 ? 1 : 0;
         movedSeconds = Math.max(movedSeconds, offsets.movedSeconds());
         committedSeconds = Math.max(committedSeconds, offsets.committedSeconds());
         silentMillis = Math.max(silentMillis, row.unknownMillis());
@@ -85,6 +94,12 @@ public final class GroupTally {
     private void add(RowLag row, PositionLag position, LagSum ofRow) {
         if (position.status().severity() > status.severity()) {
             status = position.status();
+        }
+        LagCause cause = position.cause();
+        if (cause != null && !row.isUnknown()) {
+            causes = causes == null ? new CauseTally() : causes;
+            causes.add(cause, RowKey.topic(row.key()));
+            stranded = LagSum.plus(stranded, position.stranded());
         }
         stalledNow |= position.status() == GroupStatus.STALLED && !row.isUnknown();
         if (!position.isReported() || !row.isUnreadDeadLetters()) {
@@ -118,7 +133,10 @@ public final class GroupTally {
 
     /** Returns the status of the worst position, and what else decides the group's place in a listing. */
     public LagStanding standing() {
-        return new LagStanding(status, unknownMillis() != UNKNOWN, deadLettersPerMinute > 0 || expired > 0);
+        return new LagStanding(
+                status,
+                unknownMillis() != UNKNOWN,
+                deadLettersPerMinute > 0 || expired > 0 || (causes != null && causes.hasAbandoned()));
     }
 
     /** No silent broker can make a stalled group's status better or worse, so that status is known. */
@@ -154,6 +172,10 @@ public final class GroupTally {
         return unknownPositions < positions || silentMillis != UNKNOWN;
     }
 
+    boolean hasRow(String key) {
+        return rows.stream().anyMatch(row -> row.key().equals(key));
+    }
+
     List<LagSample.Row> rows() {
         return rows;
     }
@@ -175,11 +197,13 @@ public final class GroupTally {
         return new GroupLagSummary(
                 group,
                 (int) rows.stream()
+                        .limit(storedRows)
                         .map(row -> RowKey.topic(row.key()))
                         .distinct()
                         .count(),
                 positions,
                 (int) rows.stream()
+                        .limit(storedRows)
                         .map(row -> RowKey.broker(row.key()))
                         .distinct()
                         .count(),
@@ -195,6 +219,8 @@ public final class GroupTally {
                 orNull(consumers()),
                 orNull(deadLetters()),
                 orNull(deadLettersPerMinute),
-                orNull(expired));
+                orNull(expired),
+                causes == null ? null : causes.topicsByToken(),
+                stranded == 0 ? null : stranded);
     }
 }

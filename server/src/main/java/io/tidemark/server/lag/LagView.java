@@ -2,7 +2,10 @@ package io.tidemark.server.lag;
 
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** The reports of the brokers that have a claim, at one moment. Immutable. */
 public final class LagView {
@@ -29,5 +32,28 @@ public final class LagView {
     public RowLag row(String key, OffsetRow offsets) {
         return new RowLag(
                 key, offsets, reports.getOrDefault(RowKey.broker(key), BrokerReport.UNCLAIMED), nowMillis, nowNanos);
+    }
+
+    /**
+     * Completes tallies that have all their rows of the table. It adds each topic of which a group should read a
+     * broker's queues, but has no offset on that broker.
+     *
+     * @param tallies by group
+     * @param selected takes a row's key
+     * @return the added rows, which have only queues without an offset
+     */
+    public List<RowLag> addMissingRows(Map<String, GroupTally> tallies, Predicate<String> selected) {
+        List<RowLag> added = new ArrayList<>();
+        reports.forEach((broker, report) -> {
+            for (String key : report.unassignedRows(broker)) {
+                GroupTally tally = tallies.get(RowKey.group(key));
+                if (tally != null && selected.test(key) && !tally.hasRow(key)) {
+                    RowLag row = row(key, new NoOffsets());
+                    tally.add(row);
+                    added.add(row);
+                }
+            }
+        });
+        return added;
     }
 }

@@ -28,7 +28,8 @@ record Report(long token, long sequence, long receivedNanos, QueueReportBody bod
         if (details != null) {
             entries += (long) details.readable().size()
                     + details.groups().size()
-                    + details.rows().size();
+                    + details.rows().size()
+                    + details.causes().size();
         }
         return new Report(token, sequence, receivedNanos, body, BODY_BYTES + encoded.length + ENTRY_BYTES * entries);
     }

@@ -3,6 +3,7 @@ package io.tidemark.server.lag;
 import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 
 import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +17,15 @@ public final class RowDetails {
     private final String key;
     private final @Nullable QueueDetails details;
     private final List<QueueDetails.Position> positions;
+    private final List<QueueDetails.Cause> causes;
 
     private RowDetails(String key, @Nullable QueueDetails details, List<QueueDetails.Position> positions) {
         this.key = key;
         this.details = details;
         this.positions = positions;
+        this.causes = details == null || details.causes().isEmpty()
+                ? List.of()
+                : details.causes().getOrDefault(RowKey.topicAtGroup(key), List.of());
     }
 
     /** @param report null if the node has none */
@@ -69,5 +74,12 @@ public final class RowDetails {
     public QueueDetails.@Nullable Client client(int queueId) {
         QueueDetails.Position position = RowLag.find(positions, queueId, QueueDetails.Position::queueId);
         return position == null ? null : position.client();
+    }
+
+    /** Returns the cause that the broker gives for a queue, however briefly its messages have waited; or null. */
+    @Nullable
+    LagCause cause(int queueId) {
+        QueueDetails.Cause cause = RowLag.find(causes, queueId, QueueDetails.Cause::queueId);
+        return cause == null ? null : LagCause.ofCode(cause.code());
     }
 }

@@ -5,6 +5,7 @@ import static io.tidemark.server.lag.PositionLag.UNKNOWN;
 import io.tidemark.core.offset.OffsetRow;
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
@@ -64,7 +65,7 @@ public final class RowLag {
         this.truncated = report != null && report.body().truncated();
         this.unreadableFrom = details.unreadableFrom();
         this.queues = report == null ? List.of() : report.body().topics().getOrDefault(RowKey.topic(key), List.of());
-        this.withoutOffset = details.isPresent() ? withoutOffset(offsets, queues, unreadableFrom) : List.of();
+        this.withoutOffset = details.isPresent() ? withoutOffset(offsets, queues, unreadableFrom, details) : List.of();
         // Most rows have no lag, and the lookup is a large part of a scan's cost.
         LaggingRow lagging = report == null || (withoutOffset.isEmpty() && !hasLag(offsets, queues))
                 ? null
@@ -75,7 +76,8 @@ public final class RowLag {
         this.beforeRestart = before == null ? null : before.body().rows().get(RowKey.topicAtGroup(key));
     }
 
-    private static List<Queue> withoutOffset(OffsetRow offsets, List<Queue> queues, long unreadableFrom) {
+    private static List<Queue> withoutOffset(
+            OffsetRow offsets, List<Queue> queues, long unreadableFrom, RowDetails details) {
         List<Queue> found = new ArrayList<>(0);
         int i = 0;
         for (Queue queue : queues) {
@@ -83,7 +85,9 @@ public final class RowLag {
                 i++;
             }
             boolean hasOffset = i < offsets.size() && offsets.queueId(i) == queue.queueId();
-            if (!hasOffset && queue.queueId() < unreadableFrom && queue.start() < queue.end()) {
+            if (!hasOffset
+                    && queue.start() < queue.end()
+                    && (queue.queueId() < unreadableFrom || details.cause(queue.queueId()) == LagCause.REMOVED_QUEUE)) {
                 found.add(queue);
             }
         }
@@ -127,7 +131,7 @@ public final class RowLag {
         return isUnknown() && find(queues, offsets.queueId(i), Queue::queueId) == null;
     }
 
-    /** Returns the readable queues that have messages, but no offset in this row. */
+    /** Returns the queues that have messages, but no offset in this row. */
     public List<Queue> queuesWithoutOffset() {
         return withoutOffset;
     }
@@ -164,10 +168,13 @@ public final class RowLag {
     }
 
     /**
-     * Derives a queue without an offset from the last report. It never stalls, because running consumers may have started
-     * at its end, or may read only some queues by design.
+     * Derives a queue without an offset from the last report. It stalls only if the broker gives a cause, because running
+     * consumers may have started at its end, or may read only some queues by design.
      */
     PositionLag lastKnown(Queue queue) {
+        if (queue.queueId() >= unreadableFrom) {
+            return removed(queue, GroupStatus.IDLE, queue.end() - queue.start());
+        }
         Backlog backlog = find(backlogs, queue.queueId(), Backlog::queueId);
         GroupStatus status = GroupStatus.IDLE;
         long lagMillis = UNKNOWN;
@@ -177,12 +184,15 @@ public final class RowLag {
             lagMillis = backlog.ageMillis();
             if (activeMillis == QueueReportBody.NONE && backlog.waitingMillis() >= WAITING_MILLIS_MAX) {
                 status = GroupStatus.STOPPED;
+            } else if (isUnassigned(queue)
+                    && activeMillis >= STARTING_MILLIS_MAX
+                    && backlog.waitingMillis() >= WAITING_MILLIS_MAX) {
+                status = GroupStatus.STALLED;
             } else {
                 status = trend(queue, backlog);
             }
         }
-        return new PositionLag(
-                status, queue.start(), queue.end(), queue.end() - queue.start(), lagMillis, reportAgeMillis);
+        return explained(queue, status, queue.end() - queue.start(), lagMillis, false);
     }
 
     /** Derives the i-th position from the last report, however old that is. */
@@ -192,7 +202,10 @@ public final class RowLag {
             return PositionLag.unknown(withoutLag(i));
         }
         long offset = offsets.offset(i);
-        long lag = queue.queueId() >= unreadableFrom ? 0 : Math.max(0, queue.end() - Math.max(offset, queue.start()));
+        long lag = Math.max(0, queue.end() - Math.max(offset, queue.start()));
+        if (lag > 0 && queue.queueId() >= unreadableFrom) {
+            return removed(queue, withoutLag(i), lag);
+        }
         Backlog backlog = find(backlogs, offsets.queueId(i), Backlog::queueId);
         if (lag == 0 || (backlog != null && backlog.filtered() && !isResetBack(i, backlog))) {
             // A consumer that has passed the reported end shows that the queue has grown since.
@@ -203,7 +216,48 @@ public final class RowLag {
         }
         long lagMillis = backlog == null || isResetBack(i, backlog) ? UNKNOWN : backlog.ageMillis();
         GroupStatus status = isUnreadDeadLetters() ? GroupStatus.IDLE : withLag(i, queue, backlog);
-        return new PositionLag(status, queue.start(), queue.end(), lag, lagMillis, reportAgeMillis);
+        return explained(queue, status, lag, lagMillis, isResetWaiting(i, backlog));
+    }
+
+    /** As in {@code mqadmin}, the messages of a queue that consumers cannot read are not lag. */
+    private PositionLag removed(Queue queue, GroupStatus status, long unread) {
+        return new PositionLag(
+                status, queue.start(), queue.end(), 0, 0, reportAgeMillis, LagCause.REMOVED_QUEUE, unread);
+    }
+
+    /** Adds the cause to a queue with lag. Subscriptions change in a deployment, so they explain only a stuck queue. */
+    private PositionLag explained(Queue queue, GroupStatus status, long lag, long lagMillis, boolean resetWaiting) {
+        LagCause reported = details.cause(queue.queueId());
+        boolean stalled = status == GroupStatus.STALLED;
+        boolean dropped = reported == LagCause.UNSUBSCRIBED && (stalled || status == GroupStatus.STOPPED);
+        LagCause cause = null;
+        if (dropped || (stalled && isUnassigned(queue))) {
+            cause = reported;
+        } else if (resetWaiting) {
+            cause = LagCause.RESET_WAITING;
+        }
+        return new PositionLag(
+                dropped ? GroupStatus.IDLE : status,
+                queue.start(),
+                queue.end(),
+                lag,
+                lagMillis,
+                reportAgeMillis,
+                cause,
+                0);
+    }
+
+    private boolean isUnassigned(Queue queue) {
+        LagCause cause = details.cause(queue.queueId());
+        return cause != null && cause.isUnassigned();
+    }
+
+    /** Whether consumers are running, but have not continued from a reset of the i-th position. */
+    private boolean isResetWaiting(int i, @Nullable Backlog backlog) {
+        boolean reported = backlog != null
+                && backlog.offset() == offsets.offset(i)
+                && details.cause(backlog.queueId()) == LagCause.RESET_WAITING;
+        return activeMillis != QueueReportBody.NONE && (offsets.held(i) || reported);
     }
 
     private GroupStatus withoutLag(int i) {

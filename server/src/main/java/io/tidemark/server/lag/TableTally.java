@@ -23,6 +23,7 @@ public record TableTally(long revision, long positions, Map<String, GroupTally> 
         for (int r = 0; r < rows.size(); r++) {
             groups.computeIfAbsent(RowKey.group(rows.key(r)), GroupTally::new).add(view.row(rows.key(r), rows.row(r)));
         }
+        view.addMissingRows(groups, key -> true);
         return new TableTally(table.summary().index(), table.summary().positions(), groups);
     }
 }

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param statuses the number of positions with each status, on all pages and regardless of the status filter
  * @param next the cursor for the next page; "" on the last page
  * @param unknown the number of positions whose status is unknown, counted like {@code statuses}
- * @param queuesWithoutOffset readable queues that have messages but no offset of the group, each with the offset -1.
+ * @param queuesWithoutOffset queues that have messages but no offset of the group, each with the offset -1.
  *     Only the first page has them
  */
 public record GroupLagBody(
@@ -59,6 +59,8 @@ public record GroupLagBody(
      * @param unknownMillis as in {@link GroupLagSummary}, like the next three
      * @param client the id of the consumer that has the queue; null if the position has no lag or the id is unknown
      * @param clientAddress that consumer's address, as the broker sees it
+     * @param cause the {@linkplain LagCause#token token} of the reason why messages wait; null if none is known
+     * @param stranded the number of unread messages if the queue is not readable; null if there are none
      */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     public record Position(
@@ -79,7 +81,9 @@ public record GroupLagBody(
             @Nullable Long consumers,
             @Nullable Long expired,
             @Nullable String client,
-            @Nullable String clientAddress) {
+            @Nullable String clientAddress,
+            @Nullable String cause,
+            @Nullable Long stranded) {
         public Position {
             Objects.requireNonNull(broker, "broker");
             Objects.requireNonNull(topic, "topic");
@@ -113,6 +117,8 @@ public record GroupLagBody(
                     lag,
                     lagMillis,
                     reportAgeMillis,
+                    null,
+                    null,
                     null,
                     null,
                     null,

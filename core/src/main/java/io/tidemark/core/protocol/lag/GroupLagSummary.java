@@ -2,6 +2,8 @@ package io.tidemark.core.protocol.lag;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.tidemark.core.protocol.GroupListBody;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param deadLetters the number of messages that have ever entered the group's dead-letter queues; null if unknown
  * @param deadLettersPerMinute the mean of the last 5 minutes, rounded up; null if unknown
  * @param expired the number of messages that brokers recently deleted before the group read them; null if unknown
+ * @param causes up to 10 topics for the {@linkplain LagCause#token token} of each cause; null if no queue has a cause
+ * @param stranded the number of unread messages in queues that are not readable; null if none are known
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record GroupLagSummary(
@@ -39,7 +43,9 @@ public record GroupLagSummary(
         @Nullable Long consumers,
         @Nullable Long deadLetters,
         @Nullable Long deadLettersPerMinute,
-        @Nullable Long expired) {
+        @Nullable Long expired,
+        @Nullable Map<String, List<String>> causes,
+        @Nullable Long stranded) {
     public GroupLagSummary {
         Objects.requireNonNull(group, "group");
         Objects.requireNonNull(status, "status");
@@ -71,6 +77,8 @@ public record GroupLagSummary(
                 lagMillis,
                 unknownPositions,
                 series,
+                null,
+                null,
                 null,
                 null,
                 null,

@@ -22,6 +22,7 @@ import io.tidemark.server.scan.TableScans;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Handles {@code DESCRIBE_GROUP_LAG}: returns a group's lag and status, and one page of its positions. */
@@ -72,6 +73,10 @@ public final class DescribeGroupLagHandler implements RequestHandler {
                 QueueItem item = new QueueItem(row, i, offsets.queueId(i), row.position(i));
                 page.offer(item.standing(), item.lag().lag(), key, item.queueId(), item);
             }
+            addQueuesWithoutOffset(row);
+        }
+
+        private void addQueuesWithoutOffset(RowLag row) {
             for (Queue queue : row.queuesWithoutOffset()) {
                 QueueItem item = new QueueItem(row, QueueItem.NO_OFFSET, queue.queueId(), row.position(queue));
                 if (withoutOffset.size() < withoutOffsetMax && page.admits(item.standing())) {
@@ -91,6 +96,7 @@ public final class DescribeGroupLagHandler implements RequestHandler {
                 responder.missing(ErrorKind.NOT_FOUND, "the group has no positions");
                 return;
             }
+            view.addMissingRows(Map.of(tally.group(), tally), key -> true).forEach(this::addQueuesWithoutOffset);
             GroupLagBody body = new GroupLagBody(
                     tally.summary(lag.series(tally.group())),
                     page.items().stream().map(QueueItem::toPosition).toList(),

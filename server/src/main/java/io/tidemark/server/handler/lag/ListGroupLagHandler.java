@@ -134,14 +134,19 @@ public final class ListGroupLagHandler implements RequestHandler {
                 if (header.idleMillis() > 0 && offsets.movedSeconds() != 0) {
                     trackedSinceMillis = Math.min(trackedSinceMillis, 1_000 * offsets.movedSeconds());
                 }
-                if (scope.covers(row) && (header.topic().isEmpty() || RowKey.isOfTopic(row, header.topic()))) {
+                if (covers(row)) {
                     String group = RowKey.group(row);
                     if (matches(group)) {
                         tallies.computeIfAbsent(group, GroupTally::new).add(view.row(row, offsets));
                     }
                 }
             });
+            view.addMissingRows(tallies, this::covers);
             return tallies.values();
+        }
+
+        private boolean covers(String row) {
+            return scope.covers(row) && (header.topic().isEmpty() || RowKey.isOfTopic(row, header.topic()));
         }
     }
 }

@@ -4,6 +4,7 @@ import static io.tidemark.server.lag.PositionLag.orNull;
 
 import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.protocol.lag.GroupLagBody;
+import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.server.lag.LagStanding;
 import io.tidemark.server.lag.PositionLag;
@@ -18,12 +19,15 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
     static final int NO_OFFSET = -1;
 
     LagStanding standing() {
-        return new LagStanding(lag.status(), row.isUnknown(), row.expired(queueId) > 0);
+        LagCause cause = lag.cause();
+        return new LagStanding(
+                lag.status(), row.isUnknown(), row.expired(queueId) > 0 || (cause != null && cause.isAbandoned()));
     }
 
     GroupLagBody.Position toPosition() {
         boolean hasOffset = i != NO_OFFSET;
         QueueDetails.Client client = lag.lag() == 0 ? null : row.details().client(queueId);
+        LagCause cause = lag.cause();
         return new GroupLagBody.Position(
                 RowKey.broker(row.key()),
                 RowKey.topic(row.key()),
@@ -42,6 +46,8 @@ record QueueItem(RowLag row, int i, int queueId, PositionLag lag) {
                 row.isUnknown() ? null : orNull(row.details().group().consumers()),
                 orNull(row.expired(queueId)),
                 client == null || client.id().isEmpty() ? null : client.id(),
-                client == null || client.address().isEmpty() ? null : client.address());
+                client == null || client.address().isEmpty() ? null : client.address(),
+                cause == null ? null : cause.token(),
+                lag.stranded() == 0 ? null : lag.stranded());
     }
 }

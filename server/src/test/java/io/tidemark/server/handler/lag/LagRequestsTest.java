@@ -15,12 +15,14 @@ import io.tidemark.core.protocol.lag.GroupLagBody;
 import io.tidemark.core.protocol.lag.GroupLagListBody;
 import io.tidemark.core.protocol.lag.GroupLagSummary;
 import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagCause;
 import io.tidemark.core.protocol.lag.QueueDetails;
 import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.QueueReportBody.Queue;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
+import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
 import java.io.IOException;
@@ -251,5 +253,98 @@ class LagRequestsTest {
         assertThat(group.computeTotalDiff()).isEqualTo(10);
         assertThat(group.computeInflightTotalDiff()).isZero();
         assertThat(all.getTotalDiff()).isEqualTo(90);
+    }
+
+    /** Reports one backlog in orders with its cause, and describes its group. */
+    private GroupLagBody withCause(String group, long activeMillis, Backlog backlog, long code, long readable)
+            throws Exception {
+        List<QueueDetails.Cause> causes = List.of(new QueueDetails.Cause(backlog.queueId(), code));
+        QueueDetails details = new QueueDetails(
+                false,
+                Map.of("orders", readable),
+                Map.of(),
+                Map.of(),
+                Map.of("orders@" + group, causes, "not a row", causes));
+        Map<String, LaggingRow> rows = Map.of("orders@" + group, new LaggingRow(activeMillis, List.of(backlog)));
+        succeeded(broker.call(
+                RequestCode.REPORT_QUEUES,
+                new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
+                new QueueReportBody(false, REPORT.topics(), rows, details).encode()));
+        return describe("consumerGroup=" + group);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, 20000, 30000, STALLED, mixed-subscriptions",
+        "2, 20000, 30000, STALLED, duplicate-client-ids",
+        "3, 90000, 90000, STALLED, never-read",
+        "1, 15000, 30000, OK,",
+        "1, 20000, 25000, OK,",
+        "99, 90000, 90000, OK,",
+        "5, -1, 30000, IDLE, unsubscribed"
+    })
+    void aQueueWithoutAnOffsetStallsOnlyForAKnownCause(
+            int code, long active, long waiting, GroupStatus status, String cause) throws Exception {
+        Backlog backlog = new Backlog(1, 0, false, false, 1, waiting, 0, 0);
+
+        assertThat(withCause("current", active, backlog, code, 2).queuesWithoutOffset())
+                .singleElement()
+                .extracting("status", "cause")
+                .containsExactly(status, cause);
+    }
+
+    @Test
+    void mixedSubscriptionsStallAGroupThatHasNoOffsetOnThatBroker() throws Exception {
+        GroupLagBody body = withCause("unreported", 60_000, waiting(0, 0), LagCause.MIXED_SUBSCRIPTIONS.code(), 1);
+
+        assertThat(body.queuesWithoutOffset())
+                .singleElement()
+                .extracting("broker", "status")
+                .containsExactly(REPORTING, GroupStatus.STALLED);
+        assertThat(list("status=stalled").groups())
+                .singleElement()
+                .extracting("group", "topics", "lag", "causes")
+                .containsExactly("unreported", 1, 100L, Map.of("mixed-subscriptions", List.of("orders")));
+        assertThat(list("status=stalled topic=bills").groups()).isEmpty();
+    }
+
+    @Test
+    void aDroppedTopicKeepsItsLagButDoesNotStopItsGroup() throws Exception {
+        GroupLagBody body = withCause("stuck", QueueReportBody.NONE, waiting(1, 90), LagCause.UNSUBSCRIBED.code(), 2);
+
+        assertThat(body.summary())
+                .extracting("status", "lag", "causes")
+                .containsExactly(GroupStatus.IDLE, 10L, Map.of("unsubscribed", List.of("orders")));
+        assertThat(list("sort=worst").groups().get(0).group()).isEqualTo("stuck");
+    }
+
+    @Test
+    void aResetWaitsWhileItIsHeldAndConsumersRun() throws Exception {
+        served.store.changeAndWait(TableChange.reset(
+                List.of(position(REPORTING, "orders", "stuck", 1, 91), position(REPORTING, "orders", "gone", 0, 21))));
+
+        assertThat(describe("consumerGroup=stuck").summary().causes()).containsOnlyKeys("reset-waiting");
+        assertThat(describe("consumerGroup=gone").summary().causes()).isNull();
+    }
+
+    @Test
+    void aResetWithoutAHoldWaitsWhileTheBrokerReportsIt() throws Exception {
+        assertThat(withCause("stuck", 60_000, waiting(1, 90), LagCause.RESET_WAITING.code(), 2)
+                        .positions())
+                .last()
+                .extracting("status", "cause")
+                .containsExactly(GroupStatus.STALLED, "reset-waiting");
+    }
+
+    @Test
+    void theUnreadMessagesOfARemovedQueueAreCountedApartFromLag() throws Exception {
+        assertThat(withCause("current", 60_000, waiting(1, 0), LagCause.REMOVED_QUEUE.code(), 1)
+                        .summary())
+                .extracting("lag", "stranded")
+                .containsExactly(0L, 100L);
+        assertThat(describe("consumerGroup=stuck").positions())
+                .last()
+                .extracting("lag", "stranded", "cause")
+                .containsExactly(0L, 10L, "removed-queue");
     }
 }

@@ -1,0 +1,71 @@
+package io.tidemark.cli.group;
+
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.plan.ChangePlan;
+import io.tidemark.client.PositionLag;
+import io.tidemark.core.offset.RowKey;
+import io.tidemark.core.protocol.lag.GroupStatus;
+import io.tidemark.core.protocol.lag.LagCause;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The sentences that explain why a group's messages wait, and give the remedy: once per cause and topic. */
+record CauseNotes(Terminal terminal, Servers servers) {
+    private record Finding(LagCause cause, String topic) {}
+
+    /** Returns a position's cause. An older node names none, but a hold shows that a reset waits. */
+    static Optional<String> cause(PositionLag position) {
+        boolean waits = position.held()
+                && position.status() == GroupStatus.STALLED
+                && position.unknownFor().isEmpty();
+        return position.cause().or(() -> waits ? Optional.of(LagCause.RESET_WAITING.token()) : Optional.empty());
+    }
+
+    void explain(List<PositionLag> positions) {
+        Map<Finding, List<PositionLag>> findings = new LinkedHashMap<>();
+        for (PositionLag position : positions) {
+            String topic = RowKey.topic(position.key().row());
+            cause(position)
+                    .map(LagCause::ofToken)
+                    .ifPresent(cause -> findings.computeIfAbsent(new Finding(cause, topic), first -> new ArrayList<>())
+                            .add(position));
+        }
+        findings.forEach((finding, queues) -> terminal.say(text(finding.cause(), finding.topic(), queues)));
+    }
+
+    private String text(LagCause cause, String topic, List<PositionLag> queues) {
+        PositionLag first = queues.get(0);
+        String group = RowKey.group(first.key().row());
+        String named = GroupNotes.queue(first) + (queues.size() > 1 ? " and " + (queues.size() - 1) + " more" : "");
+        return switch (cause) {
+            case MIXED_SUBSCRIPTIONS ->
+                "Only some of the group's consumers subscribe to " + topic
+                        + ", but RocketMQ divides its queues among all. Messages wait in " + named
+                        + ". Give all consumers the same subscriptions, or use one group per topic.";
+            case DUPLICATE_CLIENT_IDS ->
+                "Some of the group's consumers have the same client id, so they take the same queues."
+                        + " Messages wait in " + named + ". Give each consumer its own instanceName.";
+            case NEVER_READ ->
+                "No consumer has committed an offset in " + named
+                        + ". Check the consumers' allocation strategy, and look for a blocked listener.";
+            case RESET_WAITING ->
+                "A reset is waiting in " + named + ": the consumer" + GroupNotes.consumer(first)
+                        + " has not continued from offset " + first.offset()
+                        + ". If this lasts 30 s, restart that consumer. Another reset could drop a healthy message.";
+            case UNSUBSCRIBED ->
+                "The group no longer subscribes to " + topic + ". If that is intended, plan removing its positions: "
+                        + servers.command("offsets", "delete", "--group", group, "--topic", topic, "--all-brokers");
+            case REMOVED_QUEUE ->
+                "The group has " + ChangePlan.count(stranded(queues), "unread message") + " in removed queues (" + named
+                        + "), which lag does not count. Raise the topic's readQueueNums until they are consumed.";
+        };
+    }
+
+    private static long stranded(List<PositionLag> queues) {
+        return queues.stream().mapToLong(queue -> queue.stranded().orElse(0L)).sum();
+    }
+}
