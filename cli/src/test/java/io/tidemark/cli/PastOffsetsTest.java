@@ -182,4 +182,36 @@ class PastOffsetsTest {
         assertThat(result.exitCode()).isEqualTo(ExitCode.USAGE);
         assertThat(result.err()).contains(problem);
     }
+
+    private void removedOnBrokerB(String kind, String reason) {
+        recorded(true);
+        List<EventsBody.Change> changes = List.of(new EventsBody.Change("broker-b", "orders", "audit", 0, 30, -1));
+        List<EventsBody.Event> events =
+                List.of(new EventsBody.Event(60, TIME + 60_000, kind, "", "", reason, 7, 0, 1, changes));
+        node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(events, TIME, true, "").encode());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"59", "2026-01-01T00:00:59Z"})
+    void aPointBeforeATopicsDeletionIsRejectedForThatTopicOnThatBroker(String point) {
+        removedOnBrokerB("REWIND", "topic deleted at the broker");
+        String reset = "offsets reset --group billing --all-topics --execute --as-of " + point;
+        String cause = "the topic orders was deleted on broker-b at 2026-01-01T00:01:00Z (revision 60)";
+
+        assertThat(command(reset + " --broker broker-b").exitCode()).isEqualTo(ExitCode.FAILED);
+        assertThat(command(reset).err()).contains("Rejected: " + cause);
+        assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 200L, 300L);
+        assertThat(command("offsets get --group billing --as-of " + point).err())
+                .contains("Warning: " + cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"REWIND, topic deleted at the broker, 60", "DELETE, group deleted at the broker, 59", "REWIND, '', 59"})
+    void anEarlierDeletionOrAnotherRemovalRejectsNothing(String kind, String reason, long revision) {
+        removedOnBrokerB(kind, reason);
+
+        command("offsets reset --group billing --all-topics --execute --as-of " + revision);
+
+        assertThat(node.table().values()).containsExactlyInAnyOrder(10L, 20L, 300L);
+    }
 }

@@ -187,4 +187,32 @@ class QueueTargetsTest {
         assertThat(result.exitCode()).isEqualTo(ExitCode.FAILED);
         return result.err();
     }
+
+    @ParameterizedTest
+    @CsvSource({"--to-latest, 4, 901", "--to-earliest --broker broker-b, 2, 11", "--by-duration 1h --queue 1, 2, 501"})
+    void aNewGroupNeedsOnlyItsTopic(String options, int created, long offset) {
+        String owner = broker.address().toString();
+        node.lists(
+                new Broker(TableNode.BROKER, true, true, owner, 1, false, 40, 0, 0, 0),
+                new Broker("broker-b", false, true, owner, 1, false, 41, 0, 0, 0));
+
+        CommandRun result = command("offsets reset --group fresh --topic orders --execute " + options);
+
+        assertThat(result.exitCode()).as(result.err()).isZero();
+        assertThat(node.size()).isEqualTo(2 + created);
+        assertThat(node.offset("broker-b", "orders", "fresh", 1)).isEqualTo(offset);
+    }
+
+    @Test
+    void aNewGroupLearnsOfAMisspeltTopicAndOfADetachedBroker() {
+        claimed(broker.address().toString(), true);
+        CommandRun result = command("offsets reset --group fresh --topic ordres --to-latest");
+        assertThat(result.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+        assertThat(result.err()).contains("no attached broker has any such queue");
+
+        claimed(broker.address().toString(), false);
+        assertThat(command("offsets reset --group fresh --topic orders --to-latest")
+                        .err())
+                .contains("broker-b is detached and left out");
+    }
 }

@@ -207,4 +207,14 @@ class UndoCommandTest {
                         .err())
                 .contains("To undo: tidemark undo 101 --server '" + servers + "'\n");
     }
+
+    @Test
+    void aChangeFromBeforeItsTopicWasDeletedIsNotUndone() {
+        recordedInTwoBatches(true);
+        List<Event> later = List.of(event(60, "REWIND", List.of(change(0, 10, -1))));
+        node.serves(RequestCode.READ_HISTORY, request -> new EventsBody(later, TIME, true, "").encode());
+
+        assertThat(command("undo 52 --execute").err()).contains("Rejected: the topic orders was deleted");
+        assertThat(node.requests(RequestCode.RESTORE_OFFSETS)).isZero();
+    }
 }

@@ -3,10 +3,12 @@ package io.tidemark.cli.bookmark;
 import io.tidemark.cli.connect.Servers;
 import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.history.DeletedTopics;
 import io.tidemark.cli.output.OutputOption;
 import io.tidemark.cli.output.RowPrinter;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.PositionChoice;
+import io.tidemark.client.Bookmark;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.offset.Position;
@@ -61,7 +63,10 @@ final class BookmarksListCommand implements Callable<Integer> {
                 BookmarkRows.print(terminal, output, SavedPositions.list(client, group));
             } else {
                 PositionChoice choice = new PositionChoice(group, Optional.empty(), Optional.empty(), Set.of());
-                print(SavedPositions.read(client, SavedPositions.find(client, name, group), choice));
+                Bookmark bookmark = SavedPositions.find(client, name, group);
+                List<Position> positions = SavedPositions.read(client, bookmark, choice);
+                DeletedTopics.since(client.history(), terminal, bookmark).warn(positions);
+                print(positions);
             }
         }
         return ExitCode.DONE;

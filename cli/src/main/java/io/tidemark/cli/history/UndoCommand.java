@@ -92,7 +92,10 @@ public final class UndoCommand implements Callable<Integer> {
                             change.before().orElse(null),
                             change.after().orElse(null)))
                     .toList());
-            List<PlannedMove> moves = new PresentOffsets(client, terminal).fromPresent(undo.inverse());
+            HistoryEvent first = operation.items().get(0);
+            List<PlannedMove> inverse = DeletedTopics.since(client.history(), terminal, first.time(), first.revision())
+                    .reject(undo.inverse(), PlannedMove::key);
+            List<PlannedMove> moves = new PresentOffsets(client, terminal).fromPresent(inverse);
             ChangePlan plan = ChangePlan.of(moves.stream()
                     .filter(move -> !skipMoved || !undo.movedSince(move))
                     .toList());

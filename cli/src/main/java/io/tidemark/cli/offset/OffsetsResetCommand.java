@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
                     + " Moves all queues of a topic, or only those in --queue; --all-topics covers all topics.",
             "Without --broker, --to-offset and --shift apply to the default broker, or else to the brokers that have a"
                     + " matching position. The other targets apply to all brokers. --to-datetime, --by-duration, --to-earliest and --to-latest ask the brokers,"
-                    + " which must be attached through the broker plug-in."
+                    + " which must be attached through the broker plug-in. They also create the positions of a group that is new to --topic."
         },
         footerHeading = "%nExample:%n",
         footer = {
@@ -111,7 +111,8 @@ final class OffsetsResetCommand implements Callable<Integer> {
             if (plan.isEmpty()) {
                 throw new CommandFailedException(
                         ExitCode.NOT_FOUND,
-                        "there is no such position. 'tidemark groups describe' lists a group's positions. To create positions, name them with --broker, --topic and --queue.");
+                        "there is no such position. 'tidemark groups describe' lists a group's positions. "
+                                + "To create positions, use --topic with --to-earliest or --to-latest, or name them with --broker, --topic and --queue.");
             }
             if (!allGroups && plan.moves().size() > CommitOffsetsBody.POSITIONS_MAX) {
                 throw new CommandFailedException(

@@ -92,6 +92,39 @@ final class QueueLookup {
         return positions;
     }
 
+    /** Returns the targets of a group that has no position in the chosen topic, on each chosen broker that has the topic. */
+    List<Position> resolveFirst(PositionChoice choice) throws CommandFailedException, IOException {
+        String topic = choice.topic().orElseThrow();
+        List<BrokerStatus> asked =
+                choice.broker().isPresent() ? List.of(attached(choice.broker().get())) : brokers.brokers();
+        for (BrokerStatus broker : asked) {
+            if (!broker.attached()) {
+                terminal.say("Warning: " + broker.name() + " is detached and left out. If it has " + topic
+                        + ", run the command again with --broker " + broker.name() + " once it is attached.");
+                continue;
+            }
+            String row = RowKey.of(
+                    broker.defaultBroker() ? "" : broker.name(),
+                    topic,
+                    choice.group().orElseThrow());
+            try (BrokerQueues connection = open(broker)) {
+                resolveRow(connection, row, Set.of(), choice);
+            } catch (TidemarkException e) {
+                throw lookupFailed(broker, e);
+            }
+        }
+        if (positions.isEmpty()) {
+            throw new CommandFailedException(
+                    ExitCode.NOT_FOUND,
+                    "the group has no position in " + topic + ", and "
+                            + (choice.broker().isPresent() ? "that broker has no" : "no attached broker has any")
+                            + " such queue. Check the names, and 'tidemark brokers list'.");
+        }
+        report();
+        positions.sort(Comparator.comparing(Position::key));
+        return positions;
+    }
+
     private void resolveRow(BrokerQueues connection, String row, Set<Integer> known, PositionChoice choice)
             throws TidemarkException {
         String topic = RowKey.topic(row);

@@ -6,6 +6,7 @@ import io.tidemark.cli.exit.CommandFailedException;
 import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.file.PositionFile;
 import io.tidemark.cli.file.PositionFileReader;
+import io.tidemark.cli.history.DeletedTopics;
 import io.tidemark.cli.history.PastOffsets;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
@@ -73,7 +74,10 @@ final class ResetMoves {
 
     List<PlannedMove> toPast(PastOffsets past) throws TidemarkException, CommandFailedException {
         terminal.say("The targets are the last offsets recorded as of " + past.point() + ".");
-        return toSaved(names.onAnyBroker(servers, queues), past.positions());
+        return toSaved(
+                names.onAnyBroker(servers, queues),
+                past.positions(),
+                DeletedTopics.since(client.history(), terminal, past.point()));
     }
 
     private List<PlannedMove> toBookmark(String name) throws TidemarkException, CommandFailedException {
@@ -85,11 +89,13 @@ final class ResetMoves {
         return toSaved(
                 new PositionChoice(
                         choice.group().or(bookmark::group), choice.topic(), choice.broker(), choice.queues()),
-                saved);
+                saved,
+                DeletedTopics.since(client.history(), terminal, bookmark));
     }
 
     /** Plans a return to earlier offsets. A position without an earlier offset is reported and left as it is. */
-    private List<PlannedMove> toSaved(PositionChoice choice, List<Position> saved) throws TidemarkException {
+    private List<PlannedMove> toSaved(PositionChoice choice, List<Position> saved, DeletedTopics deleted)
+            throws TidemarkException, CommandFailedException {
         Set<PositionKey> known = saved.stream().map(Position::key).collect(Collectors.toSet());
         List<PositionKey> left = present.chosen(choice).stream()
                 .map(GroupPosition::key)
@@ -99,7 +105,7 @@ final class ResetMoves {
             terminal.say("Left out, because no offset is recorded for that point: "
                     + ChangePlan.count(left.size(), "position") + " (" + ChangePlan.names(left, LEFT_NAMED_MAX) + ").");
         }
-        return present.movesTo(saved);
+        return present.movesTo(deleted.reject(saved, Position::key));
     }
 
     private List<PlannedMove> inQueues(QueueTarget inQueue, BrokerAccess access)
@@ -111,8 +117,10 @@ final class ResetMoves {
                 : present.chosen(new PositionChoice(choice.group(), choice.topic(), choice.broker(), Set.of())).stream()
                         .map(GroupPosition::key)
                         .toList();
-        List<Position> wanted =
-                new QueueLookup(inQueue, client.listBrokers(), access, servers, terminal).resolve(keys, choice);
+        QueueLookup lookup = new QueueLookup(inQueue, client.listBrokers(), access, servers, terminal);
+        List<Position> wanted = keys.isEmpty() && choice.topic().isPresent()
+                ? lookup.resolveFirst(choice)
+                : lookup.resolve(keys, choice);
         if (!wanted.isEmpty()) {
             terminal.say("The target is " + inQueue.meaning() + ".");
         }
