@@ -54,11 +54,14 @@ public record LagScenario(String name, Distribution release, int javaMajor) impl
     private static final String TAGGED_TOPIC = "payments";
     private static final List<String> TAGS = List.of("paid", "paid", "refunded", "paid");
 
-    /** Returns the scenario for the newest and for the oldest release. */
+    /** Returns the lag scenarios for the newest and for the oldest release. */
     public static List<Scenario> all() {
         return List.of(
                 new LagScenario("lag", Distribution.V5_5, Runtime.version().feature()),
-                new LagScenario("lag-" + Distribution.V4_9.version(), Distribution.V4_9, 8));
+                new LagScenario("lag-" + Distribution.V4_9.version(), Distribution.V4_9, 8),
+                new CausesScenario(
+                        "lag-causes", Distribution.V5_5, Runtime.version().feature()),
+                new CausesScenario("lag-causes-" + Distribution.V4_9.version(), Distribution.V4_9, 8));
     }
 
     @Override
