@@ -9,6 +9,7 @@ import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.CommitOffsetsBody;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
 import io.tidemark.core.protocol.WatchBrokerRequestHeader;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -175,6 +176,17 @@ final class Calls {
                 1,
                 ReadOptions.linearizable(),
                 until -> requests.ask(Request.listBrokers(), NodeResponse::observingBrokers, until));
+    }
+
+    Call<List<BrokerVerdict>> checkBrokers() {
+        return read(
+                1,
+                ReadOptions.linearizable(),
+                until -> requests.ask(Request.checkBrokers(), NodeResponse::verdicts, until));
+    }
+
+    Call<Long> retireBrokerMembers(String name) {
+        return single(1, Request.retireBrokerMembers(name), NodeResponse::revision);
     }
 
     Call<List<BrokerNotice>> listBrokerNotices() {

@@ -21,6 +21,8 @@ import io.tidemark.core.protocol.QueryOffsetsResponseBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.ResponseCode;
 import io.tidemark.core.protocol.SnapshotPartHeader;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.VerdictListBody;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,6 +149,11 @@ final class NodeResponse {
         return new BrokerList(
                 body.supported(),
                 body.brokers().stream().map(NodeResponse::brokerStatus).toList());
+    }
+
+    List<BrokerVerdict> verdicts() throws TidemarkException {
+        requireSuccess();
+        return VerdictListBody.decode(command.body()).brokers();
     }
 
     /** Returns the brokers that are observing. A node that does not know the request has none. */

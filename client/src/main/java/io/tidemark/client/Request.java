@@ -224,6 +224,14 @@ final class Request {
         return read(RequestCode.LIST_BROKERS, ExtFields.EMPTY);
     }
 
+    static Request checkBrokers() {
+        return read(RequestCode.CHECK_BROKERS, ExtFields.EMPTY);
+    }
+
+    static Request retireBrokerMembers(String name) {
+        return change(RequestCode.RETIRE_MEMBERS, ExtFields.of(FieldName.BROKER_NAME, name));
+    }
+
     static Request forgetBroker(String name) {
         return change(RequestCode.FORGET_BROKER, ExtFields.of(FieldName.BROKER_NAME, name));
     }

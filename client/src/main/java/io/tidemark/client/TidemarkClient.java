@@ -7,6 +7,7 @@ import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.AuthorHeader;
 import io.tidemark.core.protocol.ReadSnapshotRequestHeader;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -477,6 +478,36 @@ public final class TidemarkClient implements AutoCloseable {
     /** As {@link #listBrokerNotices}, without blocking. */
     public CompletableFuture<List<BrokerNotice>> listBrokerNoticesAsync() {
         return admission.start(calls::listBrokerNotices);
+    }
+
+    /**
+     * Returns whether each broker's next failover is protected, sorted by broker. Every account may call this. The verdicts
+     * come from reports that are up to 10 s old.
+     *
+     * @throws RefusedException if the node runs 0.3.0 or older
+     */
+    public List<BrokerVerdict> checkBrokers() throws TidemarkException {
+        return admission.await(calls.checkBrokers());
+    }
+
+    /** As {@link #checkBrokers}, without blocking. */
+    public CompletableFuture<List<BrokerVerdict>> checkBrokersAsync() {
+        return admission.start(calls::checkBrokers);
+    }
+
+    /**
+     * Removes a broker's stopped and vanished members from its verdict. A member that returns counts again. Safe to repeat.
+     *
+     * @param name the name that {@link #checkBrokers} returns
+     * @throws RefusedException if the node runs 0.3.0 or older
+     */
+    public void retireBrokerMembers(String name) throws TidemarkException {
+        Long unused = admission.await(calls.retireBrokerMembers(name));
+    }
+
+    /** As {@link #retireBrokerMembers}, without blocking. */
+    public CompletableFuture<Void> retireBrokerMembersAsync(String name) {
+        return admission.start(() -> calls.retireBrokerMembers(name)).thenAccept(revision -> {});
     }
 
     /**

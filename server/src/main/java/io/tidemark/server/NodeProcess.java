@@ -160,6 +160,7 @@ final class NodeProcess {
             metrics.watch(store, health::isReady, listener::connections);
             metrics.watchBrokers(store, new BrokerNames(settings.brokerName()));
             metrics.watchGroups(lag);
+            metrics.watchVerdicts(listener.brokerMembers());
             health.start(timer);
             StoreHost host = new StoreHost(
                     troubles,
@@ -174,6 +175,7 @@ final class NodeProcess {
             OpenStore open = openStore(settings, host);
             LOG.info("node={} is open", settings.store().nodeId());
             open.peers().ifPresent(lag::start);
+            open.peers().ifPresent(listener.brokerMembers()::start);
             startServing(open.store(), store, settings.brokerName());
 
             NodeExitCode code = ending.join();

@@ -2,6 +2,8 @@ package io.tidemark.broker.host;
 
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.lag.Reporter;
+import io.tidemark.broker.member.KnownPeers;
+import io.tidemark.broker.member.MemberReporter;
 import io.tidemark.broker.settings.PluginSettings;
 import io.tidemark.broker.sync.Replicator;
 import io.tidemark.broker.sync.ReplicatorThreads;
@@ -9,12 +11,16 @@ import io.tidemark.broker.sync.SystemEnvironment;
 import io.tidemark.broker.sync.port.Mode;
 import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.wire.ClusterGuard;
+import io.tidemark.broker.wire.MemberReport;
 import io.tidemark.broker.wire.Tidemark;
 import io.tidemark.broker.wire.TidemarkConnection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Paths;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -37,13 +43,31 @@ public final class Installation {
         try {
             PluginSettings settings = PluginSettings.load(brokerConf(controller), System.getProperties());
             if (settings == null) {
-                logger.info("tidemarkServers is not set, so the plug-in does nothing");
+                stayInactive(controller, logger);
             } else {
                 startOrBypass(controller, settings, logger);
             }
         } catch (RuntimeException e) {
             logger.error("the broker does not start: " + e.getMessage(), e);
             throw e;
+        }
+    }
+
+    private static void stayInactive(BrokerController controller, PluginLog logger) {
+        String cause = PluginSettings.explainMissingServers(brokerConf(controller), System.getProperties());
+        if (cause == null) {
+            logger.info("tidemarkServers is not set, so the plug-in does nothing");
+        } else {
+            logger.warn(cause);
+            showCause(controller, cause, logger);
+        }
+    }
+
+    private static void showCause(BrokerController controller, String cause, PluginLog logger) {
+        try {
+            RuntimeInfo.showInactive(controller, cause);
+        } catch (RuntimeException | LinkageError e) {
+            logger.error("cannot add tidemarkCause to brokerStatus", e);
         }
     }
 
@@ -70,7 +94,9 @@ public final class Installation {
             if (settings.strict()) {
                 throw new IllegalStateException(e.getMessage(), e);
             }
-            logger.error("the plug-in cannot start, so the broker runs as a stock broker: " + e, e);
+            String cause = "the plug-in cannot start, so the broker runs as a stock broker: " + e;
+            logger.error(cause, e);
+            showCause(controller, cause, logger);
         }
     }
 
@@ -97,6 +123,16 @@ public final class Installation {
         Replicator replicator = new Replicator(
                 broker, connections, settings.attachTimeoutMillis(), mode, new SystemEnvironment(logger), logger);
         Heartbeats heartbeats = new Heartbeats(logger);
+        MemberReporter member = new MemberReporter(
+                broker::address,
+                identity(mode, version),
+                replicator::forecast,
+                broker.replication(),
+                new KnownPeers(
+                        Paths.get(controller.getMessageStoreConfig().getStorePathRootDir(), "tidemark.peers"),
+                        logger::warn),
+                new TidemarkConnection(settings, brokerName, guard),
+                logger);
         LagTracker lag = new LagTracker(
                 broker.offsets()::rows,
                 new RocketMqQueues(controller, broker.log(), heartbeats),
@@ -108,10 +144,23 @@ public final class Installation {
         threads.start();
         new Reporter(lag, connections.get(), settings.servers().size(), replicator::token, logger)
                 .start(replicator::isStopped);
-        Runtime.getRuntime().addShutdownHook(new Thread(threads::close, "tidemark-shutdown"));
+        member.start(broker::isRunning, replicator::isStopped);
+        Runnable shutdown = () -> {
+            threads.close();
+            member.awaitGoodbye();
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(shutdown, "tidemark-shutdown"));
         logger.info("installed for brokerName=" + brokerName + " observe=" + settings.observes() + " strict="
                 + settings.strict() + " version="
                 + Installation.class.getPackage().getImplementationVersion());
+    }
+
+    private static MemberReport.Identity identity(Mode mode, RocketMqVersion version) {
+        return new MemberReport.Identity(
+                ThreadLocalRandom.current().nextLong(),
+                mode.name().toLowerCase(Locale.ROOT),
+                Objects.toString(Installation.class.getPackage().getImplementationVersion(), ""),
+                version.name());
     }
 
     private static void requireReachable(Supplier<Tidemark> connections, PluginSettings settings) {

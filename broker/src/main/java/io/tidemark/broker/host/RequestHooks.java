@@ -1,8 +1,5 @@
 package io.tidemark.broker.host;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import io.netty.channel.ChannelHandlerContext;
 import io.tidemark.broker.lag.LagTracker;
 import io.tidemark.broker.sync.DelayedRequest;
 import io.tidemark.broker.sync.Replicator;
@@ -11,15 +8,11 @@ import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutorService;
 import org.apache.rocketmq.broker.BrokerController;
 import org.apache.rocketmq.broker.client.ConsumerGroupInfo;
-import org.apache.rocketmq.remoting.RemotingServer;
-import org.apache.rocketmq.remoting.netty.NettyRequestProcessor;
 import org.apache.rocketmq.remoting.protocol.RemotingCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 final class RequestHooks {
     private static final int QUERY_CONSUMER_OFFSET = 14;
     private static final int UPDATE_CONSUMER_OFFSET = 15;
-    private static final int GET_BROKER_RUNTIME_INFO = 28;
     private static final int SEARCH_OFFSET_BY_TIMESTAMP = 29;
     private static final int GET_MAX_OFFSET = 30;
     private static final int HEART_BEAT = 34;
@@ -71,18 +63,13 @@ final class RequestHooks {
     /** Wraps the processors of both of the broker's ports. If it fails, it has wrapped none. */
     void install() {
         List<Runnable> registrations = new ArrayList<>();
-        Object fast = ReflectiveAccess.getIfPresent(controller, "getFastRemotingServer");
-        for (RemotingServer server : Arrays.asList(controller.getRemotingServer(), (RemotingServer)
-                (fast != null ? fast : ReflectiveAccess.field(controller, "fastRemotingServer")))) {
-            ReflectiveAccess.Call processors = ReflectiveAccess.method(server, "getProcessorPair", int.class);
-            Object fallback = ReflectiveAccess.field(server, "defaultRequestProcessorPair", "defaultRequestProcessor");
-            handlers().forEach((code, handler) -> {
-                Object stock = processors.invoke(code);
-                if (stock != null || code != POP_MESSAGE) {
-                    registrations.add(wrap(server, code, stock != null ? stock : fallback, handler));
+        handlers().forEach((code, handler) -> {
+            for (StockProcessor stock : StockProcessor.of(controller, code)) {
+                if (!stock.isFallback || code != POP_MESSAGE) {
+                    registrations.add(() -> wrap(stock, handler));
                 }
-            });
-        }
+            }
+        });
         registrations.forEach(Runnable::run);
     }
 
@@ -92,7 +79,7 @@ final class RequestHooks {
         handlers.put(UPDATE_CONSUMER_OFFSET, this::commit);
         handlers.put(POP_MESSAGE, this::pop);
         handlers.put(HEART_BEAT, this::heartbeat);
-        handlers.put(GET_BROKER_RUNTIME_INFO, this::runtimeInfo);
+        handlers.put(RuntimeInfo.REQUEST_CODE, this::runtimeInfo);
         handlers.put(SEARCH_OFFSET_BY_TIMESTAMP, admin::searchOffset);
         handlers.put(GET_MAX_OFFSET, admin::lookUp);
         handlers.put(GET_CONSUME_STATS, admin::consumeStats);
@@ -103,23 +90,9 @@ final class RequestHooks {
         return handlers;
     }
 
-    /** @param stock RocketMQ's pair of a processor and its executor */
-    private Runnable wrap(RemotingServer server, int code, Object stock, Exchange.Handler handler) {
-        NettyRequestProcessor processor = (NettyRequestProcessor) ReflectiveAccess.get(stock, "getObject1");
-        ExecutorService executor = (ExecutorService) ReflectiveAccess.get(stock, "getObject2");
-        NettyRequestProcessor wrapper = new NettyRequestProcessor() {
-            @Override
-            public @Nullable RemotingCommand processRequest(ChannelHandlerContext connection, RemotingCommand request)
-                    throws Exception {
-                return new Exchange(connection, request, processor, executor, replicator, logger).handle(handler);
-            }
-
-            @Override
-            public boolean rejectRequest() {
-                return processor.rejectRequest();
-            }
-        };
-        return () -> server.registerProcessor(code, wrapper, executor);
+    private void wrap(StockProcessor stock, Exchange.Handler handler) {
+        stock.wrap((connection, request) ->
+                new Exchange(connection, request, stock.processor, stock.executor, replicator, logger).handle(handler));
     }
 
     private @Nullable RemotingCommand query(Exchange exchange) throws Exception {
@@ -248,16 +221,7 @@ final class RequestHooks {
         return group != null && group.getChannelInfoTable().containsKey(exchange.connection.channel());
     }
 
-    /** Adds the plug-in's state to the response, whose body is {@code {"table":{"name":"value",...}}}. */
     private @Nullable RemotingCommand runtimeInfo(Exchange exchange) throws Exception {
-        RemotingCommand response = exchange.process();
-        if (response != null && Exchange.succeeded(response) && response.getBody() != null) {
-            StringBuilder start = new StringBuilder("\"table\":{");
-            replicator.statusFields().forEach((name, value) -> start.append('"' + name + "\":\"" + value + "\","));
-            String body = new String(response.getBody(), UTF_8);
-            response.setBody(
-                    body.replaceFirst("\"table\":\\{", start.toString()).getBytes(UTF_8));
-        }
-        return response;
+        return RuntimeInfo.with(replicator.statusFields(), exchange.process());
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.broker.host;
 
+import io.tidemark.broker.member.Replication;
 import io.tidemark.broker.sync.port.Broker;
 import io.tidemark.broker.sync.port.BrokerOffsets;
 import io.tidemark.broker.sync.port.DelayLevels;
@@ -132,6 +133,20 @@ final class RocketMqBroker implements Broker {
     @Override
     public String address() {
         return controller.getBrokerAddr();
+    }
+
+    /** Returns whether the broker has locked its store and bound its ports, and has not begun to stop. Thread-safe. */
+    boolean isRunning() {
+        return running.get();
+    }
+
+    Replication replication() {
+        Object member = log.dledgerState();
+        if (member != null) {
+            return new DledgerReplication(member);
+        }
+        Object service = ReflectiveAccess.getIfPresent(log.store(), "getHaService");
+        return service == null ? new NoReplication() : new HaReplication(service);
     }
 
     /** Returns whether an address is that of this broker, or of the master whose table it copies. Thread-safe. */

@@ -27,6 +27,10 @@ final class RocketMqVersion {
         return new RocketMqVersion(MQVersion.getVersionDesc(MQVersion.CURRENT_VERSION));
     }
 
+    String name() {
+        return name;
+    }
+
     /** Whether the broker sends a consumer that pulls beyond the end of a complete queue to its start, not to its end. */
     boolean restartsQueues() {
         return BEFORE_4_9_4.matcher(name).matches();

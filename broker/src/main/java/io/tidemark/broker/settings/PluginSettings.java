@@ -6,11 +6,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +67,18 @@ public final class PluginSettings {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         return settings;
+    }
+
+    /** Explains why {@link #load} returned null. Returns null if no key suggests that the plug-in was meant to run. */
+    public static @Nullable String explainMissingServers(Properties brokerConf, Properties system) {
+        Set<String> names = new TreeSet<>(brokerConf.stringPropertyNames());
+        names.addAll(system.stringPropertyNames());
+        names.removeIf(name -> Arrays.stream(Setting.values()).noneMatch(setting -> setting.resembles(name)));
+        return names.isEmpty()
+                ? null
+                : "tidemarkServers is not set, so the plug-in does nothing, although the settings have "
+                        + String.join(", ", names)
+                        + "; check the spelling, set tidemarkServers=HOST:PORT,... and restart the broker";
     }
 
     /**

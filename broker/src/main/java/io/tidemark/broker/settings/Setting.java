@@ -41,6 +41,11 @@ enum Setting {
                 .orElse(SERVERS);
     }
 
+    /** Returns whether a name is this setting's, apart from case, punctuation and up to two typing errors. */
+    boolean resembles(String name) {
+        return distance(name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", ""), key.toLowerCase(Locale.ROOT)) <= 2;
+    }
+
     /** Returns the Levenshtein distance. */
     private static int distance(String from, String to) {
         int[] edits = new int[to.length() + 1];

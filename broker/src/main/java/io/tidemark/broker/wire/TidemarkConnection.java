@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * request timeout plus a watch's {@code waitMillis}, and sends a write only once. After a failure that another node might
  * not have, the next call connects to the next server. Writes move to the leader when a follower responds to one.
  */
-public final class TidemarkConnection implements Tidemark {
+public final class TidemarkConnection implements Tidemark, MemberSink {
     static final int DESCRIBE_CLAIM = 11019;
     private static final int CLAIM_BROKER = 11020;
     private static final int WRITE_BROKER_OFFSETS = 11021;
@@ -26,6 +26,7 @@ public final class TidemarkConnection implements Tidemark {
     private static final int REPORT_QUEUES = 11041;
     private static final int NOTE_BROKER = 11050;
     private static final int FOLLOW_BROKER = 11051;
+    private static final int REPORT_MEMBER = 11052;
 
     private final Cluster cluster;
     private final String brokerName;
@@ -150,6 +151,13 @@ public final class TidemarkConnection implements Tidemark {
     public void report(long token, long sequence, QueueReport report) throws IOException {
         Request request = request(REPORT_QUEUES).field("token", token).field("sequence", sequence);
         cluster.call(request.body(report.encode()), 0, response -> response);
+    }
+
+    @Override
+    public long reportMember(MemberReport report) throws IOException {
+        // Nodes ignore a duplicate, so a silent node need not delay the report.
+        return cluster.read(
+                () -> request(REPORT_MEMBER).body(report.toBytes()), response -> response.number("retiredMillis"));
     }
 
     @Override

@@ -30,6 +30,20 @@ class PluginSettingsTest {
     Path directory;
 
     @Test
+    void keysWithoutServersAreNamedWithoutTheirValues() {
+        Properties conf = new Properties();
+        conf.setProperty("brokerName", "broker-a");
+        assertThat(PluginSettings.explainMissingServers(conf, new Properties())).isNull();
+
+        conf.setProperty("tidmarkServers", "n1:10911");
+        conf.setProperty("tidemarkSecretKey", "hunter2");
+        assertThat(PluginSettings.load(conf, new Properties())).isNull();
+        assertThat(PluginSettings.explainMissingServers(conf, new Properties()))
+                .contains("tidemarkSecretKey, tidmarkServers")
+                .doesNotContain("hunter2", "brokerName");
+    }
+
+    @Test
     void isAbsentWithoutAServer() throws IOException {
         assertThat(PluginSettings.load(properties("brokerName=a", "tidemarkStrict=true"), properties()))
                 .isNull();

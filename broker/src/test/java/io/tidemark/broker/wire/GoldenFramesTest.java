@@ -50,6 +50,34 @@ class GoldenFramesTest {
     }
 
     @Test
+    void reportsAMember() throws IOException {
+        respondWith("member-response");
+        MemberReport report = new MemberReport(
+                "10.0.0.2:10911",
+                new MemberReport.Identity(4242, "full", "1.2.3", "5.3.3"),
+                17,
+                false,
+                new Forecast(
+                        Forecast.Outcome.UNPROTECTED,
+                        "lagging",
+                        "It lags.",
+                        "Wait.",
+                        "slave",
+                        0,
+                        250,
+                        600,
+                        -1,
+                        List.of("caf\u00e9")),
+                "10.0.0.2:40000",
+                List.of(
+                        new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
+                        new MemberReport.Peer("10.0.0.3:40001", false, 70)));
+
+        assertThat(((MemberSink) tidemark).reportMember(report)).isEqualTo(-1);
+        assertSent("member-request");
+    }
+
+    @Test
     void describesAClaim() throws IOException {
         respondWith("describe-response");
 

@@ -5,7 +5,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** {@code tidemark brokers}, a group of commands. */
-@Command(name = "brokers", description = "Shows and forgets the brokers that use the broker plug-in.")
+@Command(name = "brokers", description = "Shows, checks and forgets the brokers that use the broker plug-in.")
 public final class BrokersCommand {
 
     private BrokersCommand() {}
@@ -14,7 +14,9 @@ public final class BrokersCommand {
     public static CommandLine line(Terminal terminal) {
         return new CommandLine(new BrokersCommand())
                 .addSubcommand(new BrokersListCommand(terminal))
+                .addSubcommand(new BrokersCheckCommand(terminal))
                 .addSubcommand(new BrokersHistoryCommand(terminal))
+                .addSubcommand(new BrokersRetireCommand(terminal))
                 .addSubcommand(new BrokersForgetCommand(terminal));
     }
 }

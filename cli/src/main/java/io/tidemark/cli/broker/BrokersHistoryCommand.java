@@ -16,6 +16,7 @@ import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,9 +27,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "history",
         description = {
-            "Shows a broker's claims and notices, newest first.",
-            "The reason of a notice is its kind and the beginning of its text. A claim has no reason."
-                    + " A 'brokers forget' has the operator's reason, if there was one."
+            "Shows a broker's claims, takeovers and notices, newest first.",
+            "The reason begins with the event: claim, forget, takeover, observed, or the kind of a notice."
+                    + " A takeover says from where to where the master moved, and how many repeats were avoided"
+                    + " or why the broker kept its own offsets."
         },
         footerHeading = "%nExample:%n",
         footer = "  tidemark brokers history broker-a")
@@ -72,7 +74,7 @@ final class BrokersHistoryCommand implements Callable<Integer> {
                         event.time().toString(),
                         new FreeText(event.account()),
                         new FreeText(event.address()),
-                        new FreeText(event.reason()));
+                        new FreeText(reason(event)));
             }
         }
         if (result.truncated()) {
@@ -84,6 +86,18 @@ final class BrokersHistoryCommand implements Callable<Integer> {
             terminal.say(Coverage.incomplete(result, "for this broker"));
         }
         return ExitCode.DONE;
+    }
+
+    /** Nodes of 0.3.0 and older do not name the event. Of theirs, only 'brokers forget' is part of an operation. */
+    private static String reason(HistoryEvent event) {
+        String reason = event.reason();
+        if (event.kind() != HistoryEvent.Kind.CLAIM) {
+            return reason.isEmpty() ? event.kind().name().toLowerCase(Locale.ROOT) : reason;
+        }
+        if (event.operation() != 0 && !reason.startsWith("forget: ")) {
+            return reason.isEmpty() ? "forget" : "forget: " + reason;
+        }
+        return reason.isEmpty() ? "claim" : reason;
     }
 
     private HistoryQuery query() throws CommandFailedException {

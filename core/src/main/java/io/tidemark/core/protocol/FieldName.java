@@ -117,6 +117,8 @@ public final class FieldName {
     public static final String FOLLOWER = "follower";
     /** {@code true} if a broker's note is only an event of its history. */
     public static final String INFORMATIONAL = "informational";
+
+    public static final String RETIRED_MILLIS = "retiredMillis";
     /** The cause and the remedy in a broker's notice. */
     public static final String TEXT = "text";
     /** The revision up to which a broker has applied the changes from its watch. */

@@ -204,5 +204,14 @@ public final class RequestCode {
      */
     public static final int FOLLOW_BROKER = 11_051;
 
+    /** Reports one master or slave of a broker; the request has {@code bname} and a {@code verdict.MemberReport}. */
+    public static final int REPORT_MEMBER = 11_052;
+
+    /** Returns whether each broker's next failover is protected; response {@code verdict.VerdictListBody}. */
+    public static final int CHECK_BROKERS = 11_053;
+
+    /** Stops expecting a broker's stopped and vanished members; the request has only {@code bname}. */
+    public static final int RETIRE_MEMBERS = 11_054;
+
     private RequestCode() {}
 }

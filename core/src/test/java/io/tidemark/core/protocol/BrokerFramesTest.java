@@ -3,6 +3,8 @@ package io.tidemark.core.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.core.protocol.RejectionsBody.Rejection;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdict;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -38,6 +40,30 @@ class BrokerFramesTest {
                     .map(line -> line.split(" ", 2))
                     .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
         }
+    }
+
+    @Test
+    void reportMember() {
+        MemberReport report = new MemberReport(
+                "10.0.0.2:10911",
+                4242,
+                17,
+                false,
+                "full",
+                "1.2.3",
+                "5.3.3",
+                new MemberReport.Forecast(
+                        Verdict.UNPROTECTED, "lagging", "It lags.", "Wait.", "slave", 0, 250, 600, -1, List.of("caf?")),
+                "10.0.0.2:40000",
+                List.of(
+                        new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
+                        new MemberReport.Peer("10.0.0.3:40001", false, 70)));
+
+        check(
+                "member-request",
+                RemotingCommand.request(
+                        RequestCode.REPORT_MEMBER, 9, ExtFields.of(FieldName.BROKER_NAME, BROKER), report.encode()));
+        assertThat(MemberReport.decode(report.encode())).isEqualTo(report);
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.tidemark.core.protocol.lag.QueueReportBody;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.fuzz.AllocationBound;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ class BodiesFuzzTest {
             new Kind<>(BodiesFuzzTest::decodeBrokerRequest, BrokerRowsBody::encode),
             new Kind<>(BrokerRowsBody::decodeResponse, BrokerRowsBody::encode),
             new Kind<>(RejectionsBody::decode, RejectionsBody::encode),
+            new Kind<>(MemberReport::decode, MemberReport::encode),
             new Kind<>(GroupListBody::decode, GroupListBody::encode),
             new Kind<>(NodeStatusBody::decode, NodeStatusBody::encode));
 
@@ -82,6 +85,30 @@ class BodiesFuzzTest {
                 new RejectionsBody(List.of(
                                 new RejectionsBody.Rejection(0, 70_000, "too high"),
                                 new RejectionsBody.Rejection(1, RejectionsBody.WHOLE_ROW, "too high")))
+                        .encode(),
+                new MemberReport(
+                                "10.0.0.2:10911",
+                                4242,
+                                17,
+                                false,
+                                "full",
+                                "1.2.3",
+                                "5.3.3",
+                                new MemberReport.Forecast(
+                                        Verdict.UNPROTECTED,
+                                        "lagging",
+                                        "It lags.",
+                                        "Wait.",
+                                        "slave",
+                                        0,
+                                        250,
+                                        600,
+                                        -1,
+                                        List.of("caf?")),
+                                "10.0.0.2:40000",
+                                List.of(
+                                        new MemberReport.Peer("10.0.0.1:10912", true, 9_000),
+                                        new MemberReport.Peer("10.0.0.3:40001", false, 70)))
                         .encode(),
                 new GroupListBody(List.of(new GroupListBody.Group("billing", 2, 16, 1, 1_000, 2_000))).encode(),
                 new NodeStatusBody(

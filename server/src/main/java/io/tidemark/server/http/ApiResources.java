@@ -3,6 +3,7 @@ package io.tidemark.server.http;
 import io.tidemark.core.protocol.BrokerListBody;
 import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.verdict.VerdictListBody;
 import io.tidemark.raft.OffsetStore;
 import io.tidemark.raft.StoreFigures;
 import io.tidemark.server.remoting.LocalRequests;
@@ -34,6 +35,8 @@ public final class ApiResources {
         return Map.<String, HttpResource>ofEntries(
                 Map.entry("/api/v1/cluster", new ClusterResource(store)),
                 Map.entry("/api/v1/brokers", resources::brokers),
+                Map.entry("/api/v1/brokers/history/", history::eventsOfBroker),
+                Map.entry("/api/v1/verdicts", resources::verdicts),
                 Map.entry("/api/v1/groups", groups::list),
                 Map.entry("/api/v1/groups/", groups::describe),
                 Map.entry("/api/v1/lag", lag::list),
@@ -55,6 +58,16 @@ public final class ApiResources {
                 ExtFields.EMPTY,
                 reply,
                 response -> BrokerListBody.decode(response.body()));
+    }
+
+    private void verdicts(HttpRequest request, HttpReply reply) throws IOException {
+        request.requireKnown();
+        responses.ask(
+                request.requester(),
+                RequestCode.CHECK_BROKERS,
+                ExtFields.EMPTY,
+                reply,
+                response -> VerdictListBody.decode(response.body()));
     }
 
     private record Snapshots(

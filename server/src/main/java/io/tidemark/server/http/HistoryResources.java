@@ -64,6 +64,14 @@ final class HistoryResources {
         askForEvents(request, request.extFields().build(), reply);
     }
 
+    void eventsOfBroker(HttpRequest request, HttpReply reply) throws IOException {
+        request.requireKnown(FieldName.SINCE_MILLIS, FieldName.UNTIL_MILLIS, FieldName.AFTER, FieldName.MAX);
+        askForEvents(
+                request,
+                request.extFields().add(FieldName.BROKER_NAME, request.name()).build(),
+                reply);
+    }
+
     private void askForEvents(HttpRequest request, ExtFields fields, HttpReply reply) throws IOException {
         responses.ask(request.requester(), RequestCode.READ_HISTORY, fields, reply, response -> {
             EventsBody body = EventsBody.decode(response.body());

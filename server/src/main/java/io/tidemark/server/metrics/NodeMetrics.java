@@ -9,6 +9,7 @@ import io.tidemark.server.http.HttpResource;
 import io.tidemark.server.lag.Lag;
 import io.tidemark.server.remoting.RequestObserver;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.verdict.BrokerMembers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -39,6 +40,9 @@ public final class NodeMetrics implements AutoCloseable {
 
     /** Null until {@link #watchBrokers} is called. */
     private @Nullable BrokerGauges brokers;
+
+    /** Null until {@link #watchVerdicts} is called. */
+    private @Nullable VerdictMeters verdicts;
 
     /** Has no name for the default broker until {@link #watchBrokers} is called. */
     private BrokerNames brokerNames = new BrokerNames("");
@@ -76,6 +80,11 @@ public final class NodeMetrics implements AutoCloseable {
     public synchronized void watchBrokers(OffsetStore store, BrokerNames names) {
         brokerNames = names;
         brokers = new BrokerGauges(registry, store, names);
+    }
+
+    /** Registers the meters of the brokers' verdicts and takeovers. Call once. */
+    public synchronized void watchVerdicts(BrokerMembers members) {
+        verdicts = new VerdictMeters(registry, members);
     }
 
     /** Adds the lag and status of consumer groups. Call once. */
@@ -133,6 +142,9 @@ public final class NodeMetrics implements AutoCloseable {
         }
         if (brokers != null) {
             brokers.refresh();
+        }
+        if (verdicts != null) {
+            verdicts.refresh();
         }
         return registry.scrape();
     }

@@ -21,6 +21,7 @@ import io.tidemark.server.routing.RequestHandlers;
 import io.tidemark.server.routing.RequestRouter;
 import io.tidemark.server.scan.TableScans;
 import io.tidemark.server.settings.ListenSettings;
+import io.tidemark.server.verdict.BrokerMembers;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public final class RemotingListener implements AutoCloseable {
     private final StalledBytes stalled;
     private final ClientLimits limits;
     private final ConnectionBound bound;
+    private final BrokerMembers members;
 
     /** The logs declared below. Each kind of warning is rate-limited separately. */
     private final List<RateLimitedLog> logs = new ArrayList<>();
@@ -90,8 +92,11 @@ public final class RemotingListener implements AutoCloseable {
         this.access = access;
         this.audit = new AuditLog(store);
         BrokerNames brokers = new BrokerNames(brokerName);
+        this.members = new BrokerMembers(store::claims, brokers);
         this.router = new RequestRouter(
-                RequestHandlers.of(store, lag, brokers, clientAddress, scans, access), access, new RequestAudit(audit));
+                RequestHandlers.of(store, lag, members, brokers, clientAddress, scans, access),
+                access,
+                new RequestAudit(audit));
         this.stalled = new StalledBytes(settings.stalledBytesMax());
         this.limits = new ClientLimits(settings.limits(), access, store, brokers, observer, limitLog, System::nanoTime);
         this.bound = new ConnectionBound(connectionsMax, limits, observer, surplusLog);
@@ -147,6 +152,11 @@ public final class RemotingListener implements AutoCloseable {
     /** Returns the bound address, including the port that the system chose if the setting was 0. */
     public InetSocketAddress address() {
         return (InetSocketAddress) acceptor.localAddress();
+    }
+
+    /** Returns what the brokers' members have reported. */
+    public BrokerMembers brokerMembers() {
+        return members;
     }
 
     /** Returns an entry point for requests that this process sends to its own handlers. */

@@ -16,6 +16,7 @@ import io.tidemark.server.handler.broker.BrokerWriteHandlers;
 import io.tidemark.server.handler.broker.ClaimHandlers;
 import io.tidemark.server.handler.broker.FollowBrokerHandler;
 import io.tidemark.server.handler.broker.ListBrokerOffsetsHandler;
+import io.tidemark.server.handler.broker.VerdictHandlers;
 import io.tidemark.server.handler.broker.WatchBrokerHandler;
 import io.tidemark.server.handler.group.BookmarkHandlers;
 import io.tidemark.server.handler.group.CloneGroupHandler;
@@ -49,6 +50,7 @@ import io.tidemark.server.lag.Lag;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.request.RequestHandler;
 import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.verdict.BrokerMembers;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -61,6 +63,7 @@ public final class RequestHandlers {
     public static Map<Integer, RequestHandler> of(
             OffsetStore store,
             Lag lag,
+            BrokerMembers members,
             BrokerNames brokers,
             String clientAddress,
             TableScans scans,
@@ -70,7 +73,8 @@ public final class RequestHandlers {
         handlers.putAll(changes(store, brokers, scans));
         handlers.putAll(history(store, brokers, scans, access));
         handlers.putAll(guardedCommits(store, brokers));
-        handlers.putAll(brokerPlugin(store, brokers, scans));
+        handlers.putAll(brokerPlugin(store, brokers, members, scans));
+        handlers.putAll(verdicts(new VerdictHandlers(store, brokers, members, scans, access)));
         handlers.putAll(lag(lag, brokers, scans));
         handlers.putAll(queriesOfTools(lag, brokers, clientAddress, scans));
         handlers.putAll(nameServer(store, brokers, clientAddress, scans));
@@ -137,8 +141,9 @@ public final class RequestHandlers {
                 entry(RequestCode.RELEASE_GROUP_CLAIM, claims::release));
     }
 
-    private static Map<Integer, RequestHandler> brokerPlugin(OffsetStore store, BrokerNames brokers, TableScans scans) {
-        ClaimHandlers claims = new ClaimHandlers(store, brokers);
+    private static Map<Integer, RequestHandler> brokerPlugin(
+            OffsetStore store, BrokerNames brokers, BrokerMembers members, TableScans scans) {
+        ClaimHandlers claims = new ClaimHandlers(store, brokers, members);
         BrokerWriteHandlers writes = new BrokerWriteHandlers(store, brokers);
         return Map.ofEntries(
                 entry(RequestCode.DESCRIBE_CLAIM, claims::describe),
@@ -149,6 +154,13 @@ public final class RequestHandlers {
                 entry(RequestCode.LIST_BROKER_OFFSETS, new ListBrokerOffsetsHandler(store, brokers, scans)),
                 entry(RequestCode.FOLLOW_BROKER, new FollowBrokerHandler(store, brokers, scans.bodyBytesMax())),
                 entry(RequestCode.WATCH_BROKER, new WatchBrokerHandler(store, brokers, scans.bodyBytesMax())));
+    }
+
+    private static Map<Integer, RequestHandler> verdicts(VerdictHandlers verdicts) {
+        return Map.ofEntries(
+                entry(RequestCode.REPORT_MEMBER, verdicts::report),
+                entry(RequestCode.CHECK_BROKERS, verdicts::check),
+                entry(RequestCode.RETIRE_MEMBERS, verdicts::retire));
     }
 
     private static Map<Integer, RequestHandler> lag(Lag lag, BrokerNames brokers, TableScans scans) {

@@ -80,6 +80,7 @@ public enum ServedRequest {
     FORM_CLUSTER(RequestCode.FORM_CLUSTER, ADMIN, ServedRequest::everything),
     UPGRADE_CLUSTER(RequestCode.UPGRADE_CLUSTER, ADMIN, ServedRequest::everything),
     FORGET_BROKER(RequestCode.FORGET_BROKER, ADMIN, ServedRequest::everything),
+    RETIRE_MEMBERS(RequestCode.RETIRE_MEMBERS, ADMIN, ServedRequest::everything),
     TRANSFER_LEADERSHIP(RequestCode.TRANSFER_LEADERSHIP, ADMIN, ServedRequest::everything),
 
     // The broker plug-in's requests. An account's brokers entry allows them without ADMIN.
@@ -91,6 +92,7 @@ public enum ServedRequest {
     LIST_BROKER_OFFSETS(RequestCode.LIST_BROKER_OFFSETS, ADMIN, ServedRequest::broker),
     WATCH_BROKER(RequestCode.WATCH_BROKER, ADMIN, ServedRequest::broker),
     FOLLOW_BROKER(RequestCode.FOLLOW_BROKER, ADMIN, ServedRequest::broker),
+    REPORT_MEMBER(RequestCode.REPORT_MEMBER, ADMIN, ServedRequest::broker),
     REPORT_QUEUES(RequestCode.REPORT_QUEUES, ADMIN, ServedRequest::broker),
 
     READ_HISTORY(RequestCode.READ_HISTORY, GET, ServedRequest::history),
@@ -114,6 +116,7 @@ public enum ServedRequest {
     NODE_STATUS(RequestCode.NODE_STATUS),
     FORMAT_LEVELS(RequestCode.FORMAT_LEVELS),
     LIST_BROKERS(RequestCode.LIST_BROKERS),
+    CHECK_BROKERS(RequestCode.CHECK_BROKERS),
     GET_BROKER_CLUSTER_INFO(RequestCode.GET_BROKER_CLUSTER_INFO),
     GET_ROUTEINFO_BY_TOPIC(RequestCode.GET_ROUTEINFO_BY_TOPIC),
     GET_TOPIC_CONFIG(RequestCode.GET_TOPIC_CONFIG),
@@ -220,6 +223,7 @@ public enum ServedRequest {
                     LIST_BROKER_OFFSETS,
                     READ_SNAPSHOT,
                     LIST_BROKERS,
+                    CHECK_BROKERS,
                     READ_HISTORY,
                     READ_AS_OF,
                     READ_OPERATION,
@@ -252,6 +256,7 @@ public enum ServedRequest {
                     LIST_BROKER_OFFSETS,
                     WATCH_BROKER,
                     FOLLOW_BROKER,
+                    REPORT_MEMBER,
                     REPORT_QUEUES -> false;
             default -> permission == ADMIN;
         };

@@ -173,6 +173,7 @@ class HttpAuthenticationTest {
         }
         assertForbidden("/api/v1/lag", BILLING, "GET for *@*");
         assertForbidden("/api/v1/bookmarks", BILLING, "GET for *@*");
+        assertForbidden("/api/v1/brokers/history/broker-a", BILLING, "GET for *@*");
     }
 
     @Test

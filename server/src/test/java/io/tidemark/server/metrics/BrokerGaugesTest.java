@@ -7,6 +7,7 @@ import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.verdict.BrokerMembers;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,6 +29,24 @@ class BrokerGaugesTest {
     void close() {
         metrics.close();
         store.close();
+    }
+
+    @Test
+    void verdictsAndTakeoversHaveSeriesUntilTheBrokerIsForgotten() {
+        BrokerMembers members = new BrokerMembers(store::claims, new BrokerNames("broker-a"));
+        metrics.watchVerdicts(members);
+        members.noted("broker-b", "resumed (event=promotion from=m:1 to=s:1 avoided=40 outcome=protected)");
+        for (int scrape = 0; scrape < 2; scrape++) {
+            assertThat(metrics.scrape().lines())
+                    .contains(
+                            "tidemark_broker_protected{broker=\"broker-b\"} 0.0",
+                            "tidemark_broker_takeovers_total{broker=\"broker-b\",outcome=\"protected\"} 1.0",
+                            "tidemark_broker_takeovers_total{broker=\"broker-b\",outcome=\"kept\"} 0.0",
+                            "tidemark_broker_repeats_avoided_total{broker=\"broker-b\"} 40.0");
+        }
+
+        store.changeAndWait(TableChange.forget("broker-b"));
+        assertThat(metrics.scrape()).doesNotContain("broker-b");
     }
 
     @Test

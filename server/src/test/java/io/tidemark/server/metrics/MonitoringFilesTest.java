@@ -13,6 +13,8 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.lag.LagSample;
 import io.tidemark.server.remoting.FakeOffsetStore;
 import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.verdict.BrokerMembers;
+import io.tidemark.server.verdict.MemberReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +80,9 @@ class MonitoringFilesTest {
             store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.LINEAGE));
             store.changeAndWait(TableChange.claim("", 0, new Claimant(0, "10.0.0.7:10911", 1, false)));
             store.changeAndWait(TableChange.note("", "failed", "text"));
+            BrokerMembers members = new BrokerMembers(store::claims, new BrokerNames(""));
+            members.report("", new MemberReports().master(2));
+            metrics.watchVerdicts(members);
             LagSample groups = new LagSample(Map.of(GroupStatus.OK, 1L), 0, List.of(), List.of(), 1);
             exported = found(TYPE, metrics.scrape() + GroupMetrics.text(groups, new BrokerNames("")));
         }

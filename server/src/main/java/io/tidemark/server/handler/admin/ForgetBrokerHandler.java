@@ -1,6 +1,5 @@
 package io.tidemark.server.handler.admin;
 
-import io.tidemark.core.offset.ChangeKind;
 import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
@@ -38,6 +37,8 @@ public final class ForgetBrokerHandler implements RequestHandler {
         } catch (InvalidPositionException e) {
             throw WireNames.invalid(e);
         }
-        store.change(forget.by(Authors.of(ChangeKind.CLAIM, request, exchange)), new ChangeResponder(exchange));
+        store.change(
+                forget.by(Authors.ofBrokerEvent("forget", "an operator removed the claim", request, exchange)),
+                new ChangeResponder(exchange));
     }
 }

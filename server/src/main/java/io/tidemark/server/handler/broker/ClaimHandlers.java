@@ -10,7 +10,9 @@ import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.NoteBrokerRequestHeader;
 import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.raft.ChangeListener;
 import io.tidemark.raft.OffsetStore;
+import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.request.Authors;
@@ -19,19 +21,24 @@ import io.tidemark.server.request.NameFields;
 import io.tidemark.server.request.ReadResponder;
 import io.tidemark.server.request.RequestExchange;
 import io.tidemark.server.request.WriteResponder;
+import io.tidemark.server.verdict.BrokerMembers;
+import io.tidemark.server.verdict.Takeover;
 import java.util.Optional;
 
 /** Handles {@code DESCRIBE_CLAIM}, {@code CLAIM_BROKER} and {@code NOTE_BROKER}. */
 public final class ClaimHandlers {
 
-    private static final String ELLIPSIS = "...";
+    /** The part of a takeover's reason that is kept for its sentence, however long its addresses are. */
+    private static final int SENTENCE_LENGTH_MIN = 60;
 
     private final OffsetStore store;
     private final BrokerNames brokers;
+    private final BrokerMembers members;
 
-    public ClaimHandlers(OffsetStore store, BrokerNames brokers) {
+    public ClaimHandlers(OffsetStore store, BrokerNames brokers, BrokerMembers members) {
         this.store = store;
         this.brokers = brokers;
+        this.members = members;
     }
 
     /** Returns a broker's claim, or the token 0 if it has none. */
@@ -49,9 +56,11 @@ public final class ClaimHandlers {
         String broker = NameFields.requireBroker(request.extFields(), brokers);
         ClaimBrokerRequestHeader header = ClaimBrokerRequestHeader.from(request.extFields());
         Claimant claimant = new Claimant(header.epoch(), header.owner(), header.session(), header.acting());
+        String description = header.owner() + " is the " + (header.acting() ? "acting master" : "master")
+                + (header.epoch() == 0 ? "" : " in epoch " + header.epoch());
         store.change(
                 TableChange.claim(broker, header.previousToken(), claimant)
-                        .by(Authors.of(ChangeKind.CLAIM, request, exchange)),
+                        .by(Authors.ofBrokerEvent("claim", description, request, exchange)),
                 new WriteResponder(exchange));
     }
 
@@ -64,15 +73,35 @@ public final class ClaimHandlers {
         TableChange note = header.informational()
                 ? TableChange.informationalNote(broker, header.kind(), header.text())
                 : TableChange.note(broker, header.kind(), header.text());
-        store.change(note.by(author), new WriteResponder(exchange));
+        WriteResponder responder = new WriteResponder(exchange);
+        store.change(note.by(author), new ChangeListener() {
+            @Override
+            public void changed(long revision, int positions) {
+                if (header.informational()) {
+                    members.noted(broker, header.text());
+                }
+                responder.changed(revision, positions);
+            }
+
+            @Override
+            public void failed(StoreFailure failure) {
+                responder.failed(failure);
+            }
+        });
     }
 
-    /** Returns as much of a notice as fits in the reason of an event. */
+    /** Returns as much of a notice as fits in the reason of an event. A takeover keeps its main facts, which come last. */
     private static String reason(NoteBrokerRequestHeader header) {
         String reason = header.kind() + ": " + header.text();
-        return reason.length() <= Author.TEXT_LENGTH_MAX
-                ? reason
-                : reason.substring(0, Author.TEXT_LENGTH_MAX - ELLIPSIS.length()) + ELLIPSIS;
+        Optional<Takeover> takeover = Takeover.parse(reason);
+        if (takeover.isPresent() && reason.length() > Author.TEXT_LENGTH_MAX) {
+            String facts = " (" + takeover.get().facts() + ")";
+            reason = Authors.shortened(
+                            takeover.get().sentence(),
+                            Math.max(SENTENCE_LENGTH_MIN, Author.TEXT_LENGTH_MAX - facts.length()))
+                    + facts;
+        }
+        return Authors.shortened(reason, Author.TEXT_LENGTH_MAX);
     }
 
     static ClaimResponseHeader header(long revision, Optional<Claim> found) {

@@ -17,12 +17,20 @@ import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Position;
 import io.tidemark.core.offset.PositionKey;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.RequestCode;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.MemberReport;
 import io.tidemark.raft.TableChange;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.server.access.AccessControl;
 import io.tidemark.server.audit.AuditLog;
+import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.CapturedLog;
 import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.server.verdict.MemberReports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +79,36 @@ class BrokerListRequestsTest {
         served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "10.0.0.7:10911", 1, false)));
         served.store.changeAndWait(TableChange.claim("broker-b", 0, new Claimant(0, "10.0.0.8:10911", 2, true)));
+    }
+
+    @Test
+    void everyAccountMayCheckButNotReportOrRetire() throws Exception {
+        claimTwoBrokers();
+        ExtFields name = ExtFields.of(FieldName.BROKER_NAME, "broker-a");
+        byte[] report = new MemberReports()
+                .master(2, new MemberReport.Peer("s:40", false, 60_000))
+                .encode();
+        BrokerSession master = new BrokerSession(served, "broker-a", "ops");
+        assertThat(master.call(RequestCode.REPORT_MEMBER, name, report)
+                        .extFields()
+                        .get(FieldName.RETIRED_MILLIS))
+                .isEqualTo("-1");
+        assertThat(BrokerSession.errorOf(master.call(RequestCode.REPORT_MEMBER, name, new byte[1])))
+                .isEqualTo(ErrorKind.INVALID_FIELD);
+        assertThat(BrokerSession.errorOf(
+                        new BrokerSession(served, "broker-a", "billing").call(RequestCode.REPORT_MEMBER, name, report)))
+                .isEqualTo(ErrorKind.NO_PERMISSION);
+
+        try (TidemarkClient billing = client("billing")) {
+            assertThatThrownBy(() -> billing.retireBrokerMembers("broker-a")).isInstanceOf(NoPermissionException.class);
+            assertThat(billing.checkBrokers().get(0))
+                    .extracting(BrokerVerdict::kind, BrokerVerdict::skippedGroups)
+                    .containsExactly("vanished", List.of());
+        }
+        ops.retireBrokerMembers("broker-a");
+        assertThat(ops.checkBrokers().get(0))
+                .extracting(BrokerVerdict::judgedBy, BrokerVerdict::skippedGroups)
+                .containsExactly("restart", List.of("a.b"));
     }
 
     @Test

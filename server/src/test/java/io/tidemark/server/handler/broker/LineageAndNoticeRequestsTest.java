@@ -20,10 +20,12 @@ import io.tidemark.raft.TableChange;
 import io.tidemark.server.access.Caller;
 import io.tidemark.server.remoting.BrokerSession;
 import io.tidemark.server.remoting.ServedStore;
+import io.tidemark.server.verdict.Takeovers;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -105,6 +107,33 @@ class LineageAndNoticeRequestsTest {
 
         assertThat(served.store.claims()).isEqualTo(before);
         assertThat(served.store.lastAuthor()).extracting(Author::reason).isEqualTo("observed: saved 7");
+    }
+
+    @Test
+    void eachEventsReasonNamesItAndALongTakeoverKeepsItsFacts() throws Exception {
+        raiseTo(FormatLevel.LINEAGE);
+        succeeded(master.claim(master.currentClaim().token(), 9, 5));
+        assertThat(served.store.lastAuthor())
+                .extracting(Author::reason)
+                .asString()
+                .matches("claim: .+ is the master in epoch 9");
+
+        String facts = " (event=promotion from=m:1 to=s:1 avoided=40 outcome=kept";
+        NoteBrokerRequestHeader note =
+                new NoteBrokerRequestHeader("broker-b", "takeover", "x".repeat(300) + facts + " delayed=0)", true);
+        succeeded(master.call(RequestCode.NOTE_BROKER, note.toFields(), new byte[0]));
+        assertThat(served.store.lastAuthor())
+                .extracting(Author::reason)
+                .asString()
+                .startsWith("takeover: x")
+                .endsWith("..." + facts + ")");
+        assertThat(served.listener.brokerMembers().takeovers())
+                .containsEntry("broker-b", new Takeovers(Map.of("kept", 1L), 40));
+
+        succeeded(master.call(RequestCode.FORGET_BROKER, ExtFields.of(FieldName.BROKER_NAME, "broker-b"), new byte[0]));
+        assertThat(served.store.lastAuthor())
+                .extracting(Author::reason)
+                .isEqualTo("forget: an operator removed the claim");
     }
 
     private static String base64(String row) {

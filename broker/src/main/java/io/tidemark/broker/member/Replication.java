@@ -1,0 +1,12 @@
+package io.tidemark.broker.member;
+
+import java.util.Map;
+
+/** RocketMQ's replication connections, as this member sees them. */
+public interface Replication {
+    /** Returns a slave's own end of its connection to the master, as host:port; "" if there is none. */
+    String link();
+
+    /** Returns the other ends of the connections, each with a number that changes whenever that end sends something. */
+    Map<String, Long> peers();
+}

@@ -1,0 +1,111 @@
+package io.tidemark.broker.wire;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** One member's report, as described in docs/reference/verdict-protocol.md. Immutable. */
+public final class MemberReport {
+    /** The most peers, and the most groups, in a report. */
+    public static final int ELEMENTS_MAX = 16;
+
+    private static final int VERSION = 1;
+    private static final int NAME_LENGTH_MAX = 255;
+    private static final int SENTENCE_LENGTH_MAX = 1_000;
+    private static final Pattern UNPRINTABLE = Pattern.compile("[^ -~]");
+
+    /** What stays the same while a process runs. */
+    public static final class Identity {
+        private final long session;
+        private final String mode;
+        private final String pluginVersion;
+        private final String rocketMqVersion;
+
+        /** @param session a random number */
+        public Identity(long session, String mode, String pluginVersion, String rocketMqVersion) {
+            this.session = session;
+            this.mode = mode;
+            this.pluginVersion = pluginVersion;
+            this.rocketMqVersion = rocketMqVersion;
+        }
+    }
+
+    /** The other end of a replication connection. */
+    public static final class Peer {
+        public final String link;
+        public final boolean connected;
+
+        /** For how long it has been connected or lost. */
+        public final long sinceMillis;
+
+        public Peer(String link, boolean connected, long sinceMillis) {
+            this.link = link;
+            this.connected = connected;
+            this.sinceMillis = sinceMillis;
+        }
+    }
+
+    private final ByteWriter out = new ByteWriter();
+
+    /** Encodes a report. Texts and lists are cut to what nodes accept. */
+    public MemberReport(
+            String address,
+            Identity identity,
+            long sequence,
+            boolean stopping,
+            Forecast forecast,
+            String link,
+            List<Peer> peers) {
+        out.varint(VERSION);
+        name(address);
+        out.varint(identity.session);
+        out.varint(sequence);
+        out.varint(stopping ? 1 : 0);
+        name(identity.mode);
+        name(identity.pluginVersion);
+        name(identity.rocketMqVersion);
+        write(forecast);
+        name(link);
+        list(peers, peer -> {
+            name(peer.link);
+            out.varint(peer.connected ? 1 : 0);
+            out.varint(peer.sinceMillis);
+        });
+    }
+
+    public byte[] toBytes() {
+        return out.toBytes();
+    }
+
+    private void write(Forecast forecast) {
+        out.varint(
+                forecast.outcome == Forecast.Outcome.PROTECTED
+                        ? 0
+                        : forecast.outcome == Forecast.Outcome.UNPROTECTED ? 1 : 2);
+        name(forecast.kind);
+        text(forecast.cause, SENTENCE_LENGTH_MAX);
+        text(forecast.remedy, SENTENCE_LENGTH_MAX);
+        name(forecast.role);
+        out.varint(forecast.token);
+        out.varint(Math.max(0, forecast.behindMillis + 1));
+        out.varint(Math.max(0, forecast.repeatsWithout + 1));
+        out.varint(Math.max(0, forecast.repeatsWith + 1));
+        list(forecast.skippedGroups, this::name);
+    }
+
+    private <T> void list(List<T> elements, Consumer<T> writer) {
+        int count = Math.min(elements.size(), ELEMENTS_MAX);
+        out.varint(count);
+        elements.subList(0, count).forEach(writer);
+    }
+
+    private void name(String name) {
+        text(name, NAME_LENGTH_MAX);
+    }
+
+    private void text(String text, int lengthMax) {
+        out.text(UNPRINTABLE
+                .matcher(text.substring(0, Math.min(text.length(), lengthMax)))
+                .replaceAll("?"));
+    }
+}

@@ -1,0 +1,137 @@
+package io.tidemark.cli.broker;
+
+import io.tidemark.cli.connect.Servers;
+import io.tidemark.cli.exit.CommandFailedException;
+import io.tidemark.cli.exit.ExitCode;
+import io.tidemark.cli.output.FreeText;
+import io.tidemark.cli.output.OutputOption;
+import io.tidemark.cli.output.Terminal;
+import io.tidemark.cli.time.Durations;
+import io.tidemark.client.BusyException;
+import io.tidemark.client.TidemarkClient;
+import io.tidemark.client.TidemarkException;
+import io.tidemark.client.UnavailableException;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Verdict;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code tidemark brokers check}. */
+@Command(
+        name = "check",
+        description = {
+            "Shows whether each broker's next failover is protected.",
+            "The verdict is PROTECTED, UNPROTECTED or UNKNOWN, with a cause and a remedy."
+                    + " The exit code is 0 if all brokers are protected, 5 if there is no such broker, and otherwise 1."
+        },
+        footerHeading = "%nExample:%n",
+        footer = "  tidemark brokers check broker-a --wait 2m")
+final class BrokersCheckCommand implements Callable<Integer> {
+    private static final long POLL_MILLIS = 500;
+
+    private final Terminal terminal;
+
+    @Mixin
+    private final Servers servers = new Servers();
+
+    @Parameters(paramLabel = "NAME", arity = "0..1", description = "The broker's name. Default: all brokers.")
+    private @Nullable String name;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "DURATION",
+            converter = Durations.Converter.class,
+            description =
+                    "Wait up to this long for PROTECTED, such as 90s. Only reports that arrive after the command has started count.")
+    private Duration wait = Duration.ZERO;
+
+    @Mixin
+    private final OutputOption output = new OutputOption();
+
+    BrokersCheckCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws TidemarkException, CommandFailedException, IOException, InterruptedException {
+        List<BrokerVerdict> brokers;
+        try (TidemarkClient client = servers.client()) {
+            brokers = wait.isZero() ? read(client) : await(client);
+        }
+        VerdictRows.print(terminal, output, brokers);
+        if (brokers.isEmpty()) {
+            throw name == null
+                    ? new CommandFailedException(
+                            ExitCode.NOT_FOUND,
+                            "no broker has attached or reported. 'tidemark brokers list' says what to do.")
+                    : notFound(name);
+        }
+        return areProtected(brokers) ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    static CommandFailedException notFound(String name) {
+        return new CommandFailedException(
+                ExitCode.NOT_FOUND, "there is no broker " + name + ". 'tidemark brokers check' shows the brokers.");
+    }
+
+    /**
+     * Polls until every member has confirmed its protection, because the last report of a process that was just killed
+     * still looks healthy. Only that confirmation can exceed the wait, and at most until the report expires.
+     */
+    private List<BrokerVerdict> await(TidemarkClient client) throws TidemarkException, InterruptedException {
+        long startNanos = System.nanoTime();
+        Set<String> shown = new HashSet<>();
+        while (true) {
+            long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+            boolean isOver = elapsedMillis >= wait.toMillis();
+            List<String> obstacles;
+            try {
+                List<BrokerVerdict> brokers = read(client);
+                if (areProtected(brokers) ? areNewerThan(brokers, elapsedMillis) : isOver) {
+                    return brokers;
+                }
+                obstacles = brokers.stream()
+                        .filter(broker -> broker.verdict() != Verdict.PROTECTED)
+                        .map(broker -> broker.broker() + " is " + broker.verdict() + " (" + broker.kind() + ")")
+                        .toList();
+            } catch (UnavailableException | BusyException e) {
+                if (System.nanoTime() - startNanos >= wait.toNanos()) {
+                    throw e;
+                }
+                obstacles = List.of("Tidemark is unavailable");
+            }
+            for (String obstacle : obstacles) {
+                if (shown.add(obstacle)) {
+                    terminal.say("Waiting: " + new FreeText(obstacle) + ".");
+                }
+            }
+            Thread.sleep(POLL_MILLIS);
+        }
+    }
+
+    private List<BrokerVerdict> read(TidemarkClient client) throws TidemarkException {
+        return client.checkBrokers().stream()
+                .filter(broker -> name == null || broker.broker().equals(name))
+                .toList();
+    }
+
+    private static boolean areProtected(List<BrokerVerdict> brokers) {
+        return !brokers.isEmpty() && brokers.stream().allMatch(broker -> broker.verdict() == Verdict.PROTECTED);
+    }
+
+    private static boolean areNewerThan(List<BrokerVerdict> brokers, long ageMillis) {
+        return brokers.stream()
+                .flatMap(broker -> broker.members().stream())
+                .allMatch(member -> member.reportAgeMillis() < ageMillis);
+    }
+}

@@ -1,0 +1,191 @@
+package io.tidemark.core.protocol.verdict;
+
+import io.tidemark.core.protocol.BodyReader;
+import io.tidemark.core.protocol.BodyWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * The body of {@code REPORT_MEMBER}: one master's or slave's state. docs/reference/verdict-protocol.md has the layout.
+ *
+ * @param address the address at which clients reach the member; identifies it within its broker
+ * @param session a random number that identifies the process
+ * @param sequence a number above that of the session's earlier reports
+ * @param stopping whether this is the last report before a clean stop
+ * @param mode "full", "strict" or "observe"
+ * @param link a slave's end of its replication connection, or "" if it has none
+ * @param peers the other ends of the member's replication connections, including those that it has lost
+ */
+public record MemberReport(
+        String address,
+        long session,
+        long sequence,
+        boolean stopping,
+        String mode,
+        String pluginVersion,
+        String rocketMqVersion,
+        Forecast forecast,
+        String link,
+        List<Peer> peers) {
+    public static final int BYTES_MAX = 16 << 10;
+
+    private static final int VERSION = 1;
+    private static final int NAME_LENGTH_MAX = 255;
+    private static final int SENTENCE_LENGTH_MAX = 1_000;
+    private static final int ELEMENTS_MAX = 16;
+
+    /** In the order of their codes. */
+    private static final List<Verdict> OUTCOMES = List.of(Verdict.PROTECTED, Verdict.UNPROTECTED, Verdict.UNKNOWN);
+
+    /** Kinds become the values of a metric's label. */
+    private static final Pattern KIND = Pattern.compile("[a-z0-9-]{0,32}");
+
+    public MemberReport {
+        peers = List.copyOf(peers);
+    }
+
+    /**
+     * The result of the member's dry run of its own promotion or restart. An unknown number is -1.
+     *
+     * @param role "master", "slave", "acting-master" or "starting"
+     * @param token the token of the claim that the member holds, or 0
+     * @see BrokerVerdict
+     */
+    public record Forecast(
+            Verdict outcome,
+            String kind,
+            String cause,
+            String remedy,
+            String role,
+            long token,
+            long behindMillis,
+            long repeatsWithout,
+            long repeatsWith,
+            List<String> skippedGroups) {
+        public Forecast {
+            skippedGroups = List.copyOf(skippedGroups);
+        }
+
+        boolean isOfMaster() {
+            return role.equals("master") || role.equals("acting-master");
+        }
+    }
+
+    /**
+     * The other end of a replication connection.
+     *
+     * @param link its address as the member sees it
+     * @param sinceMillis for how long it has been connected or lost
+     */
+    public record Peer(String link, boolean connected, long sinceMillis) {}
+
+    /** Returns a copy without the peers that were lost at least this long before the report. */
+    public MemberReport withoutPeersLostFor(long millis) {
+        List<Peer> rest = peers.stream()
+                .filter(peer -> peer.connected() || peer.sinceMillis() < millis)
+                .toList();
+        return new MemberReport(
+                address, session, sequence, stopping, mode, pluginVersion, rocketMqVersion, forecast, link, rest);
+    }
+
+    public byte[] encode() {
+        BodyWriter out = new BodyWriter(256);
+        out.version(VERSION);
+        out.text(address);
+        out.varint(session);
+        out.varint(sequence);
+        out.uint8(stopping ? 1 : 0);
+        List.of(mode, pluginVersion, rocketMqVersion).forEach(out::text);
+        out.varint(OUTCOMES.indexOf(forecast.outcome()));
+        List.of(forecast.kind(), forecast.cause(), forecast.remedy(), forecast.role())
+                .forEach(out::text);
+        out.varint(forecast.token());
+        out.varint(forecast.behindMillis() + 1);
+        out.varint(forecast.repeatsWithout() + 1);
+        out.varint(forecast.repeatsWith() + 1);
+        out.varint(forecast.skippedGroups().size());
+        forecast.skippedGroups().forEach(out::text);
+        out.text(link);
+        out.varint(peers.size());
+        for (Peer peer : peers) {
+            out.text(peer.link());
+            out.uint8(peer.connected() ? 1 : 0);
+            out.varint(peer.sinceMillis());
+        }
+        return out.toBytes();
+    }
+
+    /**
+     * Decodes a body. Ignores bytes after the last field, so that later plug-ins can add fields.
+     *
+     * @throws InvalidFieldException if the body is malformed
+     */
+    public static MemberReport decode(byte[] bytes) {
+        if (bytes.length > BYTES_MAX) {
+            throw BodyReader.corruption("bytes=" + bytes.length + ", expected at most " + BYTES_MAX);
+        }
+        BodyReader in = new BodyReader(bytes);
+        in.version(VERSION);
+        return new MemberReport(
+                name(in, "address"),
+                in.varint(),
+                number(in, "sequence"),
+                in.flags(1) != 0,
+                name(in, "mode"),
+                name(in, "pluginVersion"),
+                name(in, "rocketMqVersion"),
+                readForecast(in),
+                name(in, "link"),
+                list(in, "peers", () -> new Peer(name(in, "peer"), in.flags(1) != 0, number(in, "sinceMillis"))));
+    }
+
+    private static Forecast readForecast(BodyReader in) {
+        Verdict outcome = OUTCOMES.get(in.index("outcome", OUTCOMES.size()));
+        String kind = in.text();
+        if (!KIND.matcher(kind).matches()) {
+            throw BodyReader.corruption("invalid kind, expected at most 32 characters of a-z, 0-9 and '-'");
+        }
+        return new Forecast(
+                outcome,
+                kind,
+                text(in, "cause", SENTENCE_LENGTH_MAX),
+                text(in, "remedy", SENTENCE_LENGTH_MAX),
+                name(in, "role"),
+                number(in, "token"),
+                number(in, "behindMillis") - 1,
+                number(in, "repeatsWithout") - 1,
+                number(in, "repeatsWith") - 1,
+                list(in, "skippedGroups", () -> name(in, "group")));
+    }
+
+    private static <T> List<T> list(BodyReader in, String what, Supplier<T> element) {
+        List<T> elements = new ArrayList<>();
+        for (int left = in.index(what, ELEMENTS_MAX + 1); left > 0; left--) {
+            elements.add(element.get());
+        }
+        return elements;
+    }
+
+    private static long number(BodyReader in, String what) {
+        long value = in.varint();
+        if (value < 0) {
+            throw BodyReader.corruption(what + "=" + Long.toUnsignedString(value) + ", expected at most 63 bits");
+        }
+        return value;
+    }
+
+    private static String name(BodyReader in, String what) {
+        return text(in, what, NAME_LENGTH_MAX);
+    }
+
+    private static String text(BodyReader in, String what, int lengthMax) {
+        String text = in.text();
+        if (text.length() > lengthMax || text.chars().anyMatch(c -> c < ' ' || c > '~')) {
+            throw BodyReader.corruption(
+                    "invalid " + what + ", expected at most " + lengthMax + " printable ASCII characters");
+        }
+        return text;
+    }
+}

@@ -1,0 +1,97 @@
+package io.tidemark.server.handler.broker;
+
+import io.tidemark.core.access.Permission;
+import io.tidemark.core.offset.OffsetRow;
+import io.tidemark.core.protocol.AnswerHeader;
+import io.tidemark.core.protocol.Consistency;
+import io.tidemark.core.protocol.ErrorKind;
+import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.FieldName;
+import io.tidemark.core.protocol.RemotingCommand;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.VerdictListBody;
+import io.tidemark.raft.OffsetStore;
+import io.tidemark.server.access.AccessControl;
+import io.tidemark.server.access.Need;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.NameFields;
+import io.tidemark.server.request.ReadResponder;
+import io.tidemark.server.request.RequestExchange;
+import io.tidemark.server.scan.ScanResponder;
+import io.tidemark.server.scan.TableScan;
+import io.tidemark.server.scan.TableScans;
+import io.tidemark.server.verdict.BrokerMembers;
+import java.util.List;
+
+/**
+ * Handles {@code REPORT_MEMBER}, {@code CHECK_BROKERS} and {@code RETIRE_MEMBERS}. Each begins with a linearizable read.
+ * A node that is cut off cannot relay, and the failed read sends the client to another node.
+ */
+public final class VerdictHandlers {
+    private final OffsetStore store;
+    private final BrokerNames brokers;
+    private final BrokerMembers members;
+    private final TableScans scans;
+    private final AccessControl access;
+
+    public VerdictHandlers(
+            OffsetStore store, BrokerNames brokers, BrokerMembers members, TableScans scans, AccessControl access) {
+        this.store = store;
+        this.brokers = brokers;
+        this.members = members;
+        this.scans = scans;
+        this.access = access;
+    }
+
+    /** Keeps a member's report. It needs no token, because slaves and fenced masters report too. */
+    public void report(RemotingCommand request, RequestExchange exchange) {
+        String broker = NameFields.requireBroker(request.extFields(), brokers);
+        MemberReport report = MemberReport.decode(request.body());
+        store.readClaim(broker, new ReadResponder<>(exchange, (revision, claim) -> {
+            if (members.report(broker, report)) {
+                exchange.succeed(ExtFields.builder()
+                        .add(FieldName.RETIRED_MILLIS, members.retiredMillis(broker))
+                        .build());
+            } else {
+                exchange.fail(
+                        ErrorKind.NO_SPACE,
+                        "this broker or cluster has too many members; run 'tidemark brokers retire' for those that are gone");
+            }
+        }));
+    }
+
+    /** Drops a broker's stopped and vanished members. */
+    public void retire(RemotingCommand request, RequestExchange exchange) {
+        String broker = NameFields.requireBroker(request.extFields(), brokers);
+        store.readClaim(broker, new ReadResponder<>(exchange, (revision, claim) -> {
+            members.retire(broker);
+            exchange.succeed(AnswerHeader.success(revision).toFields());
+        }));
+    }
+
+    /** Returns all verdicts. The list can take megabytes, so it runs as a scan. */
+    public void check(RemotingCommand request, RequestExchange exchange) {
+        boolean named = access.allows(exchange.caller(), () -> List.of(new Need(Permission.GET, "", "")));
+        scans.submit(exchange, Consistency.LINEARIZABLE, new TableScan() {
+            @Override
+            public boolean looksAtEveryRow() {
+                return false;
+            }
+
+            @Override
+            public void row(String row, OffsetRow offsets) {
+                throw new IllegalStateException("the verdicts need no rows, but were passed row=" + row);
+            }
+
+            @Override
+            public void respond(ScanResponder responder) {
+                List<BrokerVerdict> verdicts = members.verdicts().stream()
+                        .map(verdict -> named ? verdict : verdict.withoutGroups())
+                        .toList();
+                responder.succeed(
+                        AnswerHeader.success(responder.revision()).toFields(), new VerdictListBody(verdicts).encode());
+            }
+        });
+    }
+}

@@ -1,0 +1,226 @@
+package io.tidemark.server.verdict;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.core.offset.Claim;
+import io.tidemark.core.protocol.BodyReader;
+import io.tidemark.core.protocol.BodyWriter;
+import io.tidemark.core.protocol.BrokerListBody;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdicts;
+import io.tidemark.raft.PeerMessages;
+import io.tidemark.server.request.BrokerNames;
+import io.tidemark.server.request.BrokerStates;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A node's knowledge of all brokers' members. Every update is relayed to the other nodes, so that any node can give the
+ * verdicts. Thread-safe; never waits for the network or the disk. A parameter {@code broker} is the name in the table.
+ */
+public final class BrokerMembers {
+    private static final Logger LOG = LoggerFactory.getLogger(BrokerMembers.class);
+
+    // A message on these channels has the broker's name, followed by a report, nothing, or a note's text.
+    private static final String REPORTS = "member-reports";
+    private static final String RETIREMENTS = "member-retirements";
+    private static final String TAKEOVERS = "takeovers";
+
+    private static final Duration RELAY_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Enough for about 7,000 healthy members. */
+    static final long BYTES_MAX = 8 << 20;
+
+    private final Supplier<List<Claim>> claims;
+    private final BrokerNames names;
+    private final LongSupplier monotonicMillis;
+
+    /** Null until {@link #start}. */
+    private volatile @Nullable PeerMessages peers;
+
+    // Guarded by this.
+    private final Map<String, Roster> rosters = new HashMap<>();
+    private final Map<String, Takeovers> takeovers = new HashMap<>();
+    private long expiredAtMillis;
+
+    /** Invariant: the sum over {@link #rosters}. */
+    private long bytes;
+
+    public BrokerMembers(Supplier<List<Claim>> claims, BrokerNames names) {
+        this(claims, names, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    BrokerMembers(Supplier<List<Claim>> claims, BrokerNames names, LongSupplier monotonicMillis) {
+        this.claims = claims;
+        this.names = names;
+        this.monotonicMillis = monotonicMillis;
+        this.expiredAtMillis = monotonicMillis.getAsLong();
+    }
+
+    /** Starts to exchange updates with the other nodes. Call once, when the store is open. */
+    public void start(PeerMessages nodes) {
+        serve(nodes, REPORTS, (broker, body) -> {
+            if (!keep(broker, MemberReport.decode(body), body.length)) {
+                LOG.debug("no capacity for a relayed member report of broker='{}'", broker);
+            }
+        });
+        serve(nodes, RETIREMENTS, (broker, body) -> retireHere(broker));
+        serve(
+                nodes,
+                TAKEOVERS,
+                (broker, body) ->
+                        Takeover.parse(new String(body, UTF_8)).ifPresent(takeover -> count(broker, takeover)));
+        peers = nodes;
+    }
+
+    /** Accepts a member's report. Returns false if this node has no capacity for it. */
+    public boolean report(String broker, MemberReport report) {
+        byte[] body = report.encode();
+        boolean kept = keep(broker, report, body.length);
+        if (kept) {
+            relay(REPORTS, broker, body);
+        }
+        return kept;
+    }
+
+    /** Stops expecting a broker's stopped and vanished members. */
+    public void retire(String broker) {
+        retireHere(broker);
+        relay(RETIREMENTS, broker, new byte[0]);
+    }
+
+    /** Counts a note that the history has recorded, if it is about a takeover. */
+    public void noted(String broker, String text) {
+        Takeover.parse(text).ifPresent(takeover -> {
+            count(broker, takeover);
+            relay(TAKEOVERS, broker, text.getBytes(UTF_8));
+        });
+    }
+
+    /** Returns the time since the broker's last {@link #retire}, or -1. */
+    public synchronized long retiredMillis(String broker) {
+        Roster roster = rosters.get(broker);
+        return roster == null ? -1 : roster.retiredMillis(monotonicMillis.getAsLong());
+    }
+
+    /** Returns the totals of every broker that has a claim, by the name that clients see. */
+    public synchronized Map<String, Takeovers> takeovers() {
+        Map<String, Takeovers> totals = new HashMap<>();
+        claims.get()
+                .forEach(claim ->
+                        totals.put(names.told(claim.broker()), takeovers.getOrDefault(claim.broker(), Takeovers.NONE)));
+        return totals;
+    }
+
+    /** Returns the verdicts of the brokers that have a claim or a reporting member, sorted by name. */
+    public List<BrokerVerdict> verdicts() {
+        Map<String, Verdicts.Claim> claimed = new HashMap<>();
+        for (BrokerListBody.Broker state : BrokerStates.of(claims.get(), names, System.currentTimeMillis())) {
+            claimed.put(
+                    state.defaultBroker() ? "" : state.broker(),
+                    new Verdicts.Claim(state.token(), state.owner(), state.attached(), state.observing()));
+        }
+        Set<String> brokers = new HashSet<>(claimed.keySet());
+        synchronized (this) {
+            expire();
+            brokers.addAll(rosters.keySet());
+        }
+        return brokers.stream()
+                .map(broker -> verdict(broker, claimed.get(broker)))
+                .sorted(Comparator.comparing(BrokerVerdict::broker))
+                .toList();
+    }
+
+    private synchronized BrokerVerdict verdict(String broker, Verdicts.@Nullable Claim claim) {
+        Roster roster = rosters.getOrDefault(broker, new Roster());
+        long before = roster.bytes();
+        BrokerVerdict verdict = roster.verdict(names.told(broker), claim, monotonicMillis.getAsLong());
+        bytes += roster.bytes() - before;
+        return verdict;
+    }
+
+    private synchronized boolean keep(String broker, MemberReport report, int bodyBytes) {
+        long nowMillis = monotonicMillis.getAsLong();
+        if (nowMillis - expiredAtMillis >= Verdicts.FRESH_MILLIS) {
+            expire();
+        }
+        Roster roster = rosters.getOrDefault(broker, new Roster());
+        long before = roster.bytes();
+        boolean kept = roster.add(report, bodyBytes, BYTES_MAX - bytes, nowMillis);
+        bytes += roster.bytes() - before;
+        if (kept) {
+            rosters.put(broker, roster);
+        }
+        return kept;
+    }
+
+    private synchronized void retireHere(String broker) {
+        Roster roster = rosters.get(broker);
+        if (roster != null) {
+            roster.retire(monotonicMillis.getAsLong());
+            expire();
+        }
+    }
+
+    private synchronized void count(String broker, Takeover takeover) {
+        expire();
+        takeovers.put(broker, takeovers.getOrDefault(broker, Takeovers.NONE).plus(takeover));
+    }
+
+    /** Releases the brokers that have neither a claim nor a reporting member. */
+    private synchronized void expire() {
+        expiredAtMillis = monotonicMillis.getAsLong();
+        Set<String> claimed = claims.get().stream().map(Claim::broker).collect(Collectors.toSet());
+        rosters.entrySet()
+                .removeIf(entry ->
+                        !claimed.contains(entry.getKey()) && !entry.getValue().hasLiveMember(expiredAtMillis));
+        takeovers.keySet().removeIf(broker -> !claimed.contains(broker) && !rosters.containsKey(broker));
+        bytes = rosters.values().stream().mapToLong(Roster::bytes).sum();
+    }
+
+    private static void serve(PeerMessages nodes, String channel, BiConsumer<String, byte[]> receiver) {
+        nodes.serve(channel, message -> {
+            BodyReader in = new BodyReader(message);
+            String broker = in.text();
+            receiver.accept(broker, Arrays.copyOfRange(message, in.position(), message.length));
+            return CompletableFuture.completedFuture(new byte[0]);
+        });
+    }
+
+    private void relay(String channel, String broker, byte[] body) {
+        PeerMessages nodes = peers;
+        if (nodes == null) {
+            return;
+        }
+        BodyWriter name = new BodyWriter(broker.length() + 2);
+        name.text(broker);
+        byte[] header = name.toBytes();
+        byte[] message = ByteBuffer.allocate(header.length + body.length)
+                .put(header)
+                .put(body)
+                .array();
+        for (CompletableFuture<byte[]> response : nodes.askOthers(channel, message, RELAY_TIMEOUT)) {
+            var unused = response.exceptionally(cause -> {
+                LOG.debug("cannot relay a message on channel={}", channel, cause);
+                return new byte[0];
+            });
+        }
+    }
+}

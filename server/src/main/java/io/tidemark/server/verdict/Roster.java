@@ -1,0 +1,133 @@
+package io.tidemark.server.verdict;
+
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdicts;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** The latest report of each member of one broker. Times are from a monotonic clock. Not thread-safe. */
+final class Roster {
+    static final int MEMBERS_MAX = 16;
+
+    /** What a report counts for in addition to its body. */
+    static final int OVERHEAD_BYTES = 1_024;
+
+    /** By address, in the order of their first reports. */
+    private final Map<String, Seat> seats = new LinkedHashMap<>();
+
+    /** Since when reports have arrived without a gap. */
+    private long listeningSinceMillis;
+
+    private OptionalLong retiredAtMillis = OptionalLong.empty();
+
+    private static final class Seat {
+        final long joinedMillis;
+        MemberReport report;
+        long receivedMillis;
+        int bytes;
+        OptionalLong previousSession = OptionalLong.empty();
+
+        /** Whether this member has taken the place of one at another address. */
+        boolean isReplacement;
+
+        Seat(MemberReport report, long nowMillis) {
+            this.report = report;
+            this.joinedMillis = nowMillis;
+        }
+
+        boolean isLive(long nowMillis) {
+            return new Verdicts.Heard(report, nowMillis - receivedMillis).isLive();
+        }
+
+        boolean isFresh(long nowMillis) {
+            return nowMillis - receivedMillis < Verdicts.FRESH_MILLIS;
+        }
+
+        /** Reports that different nodes relay can overtake each other. */
+        boolean supersedes(MemberReport other) {
+            return other.session() == report.session()
+                    ? other.sequence() <= report.sequence()
+                    : previousSession.equals(OptionalLong.of(other.session()));
+        }
+    }
+
+    /**
+     * Keeps a report unless the member has a newer one.
+     *
+     * @return false if the broker has too many members, or the report needs more than {@code freeBytes} of further memory
+     */
+    boolean add(MemberReport report, int bodyBytes, long freeBytes, long nowMillis) {
+        dropReplaced(nowMillis);
+        Seat seat = seats.get(report.address());
+        if (seat != null && seat.isFresh(nowMillis) && seat.supersedes(report)) {
+            return true;
+        }
+        int bytes = OVERHEAD_BYTES + bodyBytes;
+        if (seat == null ? bytes > freeBytes || seats.size() == MEMBERS_MAX : bytes - seat.bytes > freeBytes) {
+            return false;
+        }
+        if (seats.values().stream().noneMatch(each -> each.isFresh(nowMillis))) {
+            listeningSinceMillis = nowMillis;
+        }
+        if (seat == null) {
+            seat = new Seat(report, nowMillis);
+            seats.put(report.address(), seat);
+        } else if (seat.report.session() != report.session()) {
+            seat.previousSession = OptionalLong.of(seat.report.session());
+        }
+        seat.report = report;
+        seat.receivedMillis = nowMillis;
+        seat.bytes = bytes;
+        return true;
+    }
+
+    /** A member that first reports after another's last report is that member at a new address, as with a pod. */
+    private void dropReplaced(long nowMillis) {
+        for (Seat old : List.copyOf(seats.values())) {
+            if (!old.isLive(nowMillis)) {
+                seats.values().stream()
+                        .filter(seat -> !seat.isReplacement && seat.joinedMillis > old.receivedMillis)
+                        .findFirst()
+                        .ifPresent(successor -> {
+                            successor.isReplacement = true;
+                            seats.remove(old.report.address());
+                        });
+            }
+        }
+    }
+
+    /** Drops the members that no longer report, and the peers that the others have lost until now. */
+    void retire(long nowMillis) {
+        seats.values().removeIf(seat -> !seat.isLive(nowMillis));
+        retiredAtMillis = OptionalLong.of(nowMillis);
+    }
+
+    /** Returns the time since the last {@link #retire}, or -1. */
+    long retiredMillis(long nowMillis) {
+        return retiredAtMillis.isPresent() ? nowMillis - retiredAtMillis.getAsLong() : -1;
+    }
+
+    boolean hasLiveMember(long nowMillis) {
+        return seats.values().stream().anyMatch(seat -> seat.isLive(nowMillis));
+    }
+
+    long bytes() {
+        return seats.values().stream().mapToLong(seat -> seat.bytes).sum();
+    }
+
+    BrokerVerdict verdict(String broker, Verdicts.@Nullable Claim claim, long nowMillis) {
+        dropReplaced(nowMillis);
+        List<Verdicts.Heard> reports = seats.values().stream()
+                .map(seat -> new Verdicts.Heard(
+                        retiredAtMillis.isPresent()
+                                ? seat.report.withoutPeersLostFor(seat.receivedMillis - retiredAtMillis.getAsLong())
+                                : seat.report,
+                        nowMillis - seat.receivedMillis))
+                .toList();
+        return Verdicts.of(broker, claim, reports, nowMillis - listeningSinceMillis >= Verdicts.FRESH_MILLIS);
+    }
+}

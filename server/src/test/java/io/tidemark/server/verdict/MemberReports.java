@@ -1,0 +1,36 @@
+package io.tidemark.server.verdict;
+
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdict;
+import java.util.List;
+
+/** Builds the reports of protected members, each newer than the one before. */
+public final class MemberReports {
+    private long sequence;
+
+    public MemberReport master(long token, MemberReport.Peer... peers) {
+        return report("m:1", 1, false, token, peers);
+    }
+
+    /** The slave's link is its address. */
+    public MemberReport slave(String address, long session, boolean stopping) {
+        return report(address, session, stopping, 0);
+    }
+
+    private MemberReport report(
+            String address, long session, boolean stopping, long token, MemberReport.Peer... peers) {
+        MemberReport.Forecast forecast = new MemberReport.Forecast(
+                Verdict.PROTECTED, "", "", "", token == 0 ? "slave" : "master", token, 250, 600, 4, List.of("a.b"));
+        return new MemberReport(
+                address,
+                session,
+                ++sequence,
+                stopping,
+                "full",
+                "1",
+                "5",
+                forecast,
+                token == 0 ? address : "",
+                List.of(peers));
+    }
+}
