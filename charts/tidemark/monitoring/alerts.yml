@@ -273,6 +273,23 @@ groups:
           description: 'The broker is down or cannot write to Tidemark; its broker.log says why. If it is retired, run "tidemark brokers forget".'
           runbook: docs/operating/alerts.md#tidemarkbrokerdetached
 
+      - alert: TidemarkBrokerUnprotected
+        # The cause is no label, so that a changing cause does not restart the wait. The wait covers a planned restart.
+        # no-reports: all of the broker's plug-ins are too old to report, as after an upgrade of only the nodes.
+        expr: >-
+          max by (job, namespace, broker) (
+          tidemark_broker_protected and on (job, namespace, instance) tidemark_ready == 1
+          unless on (job, namespace, instance, broker) (
+          tidemark_broker_observing == 1 or tidemark_broker_verdict{kind="no-reports"})) == 0
+          or on (job, namespace, broker) tidemark:held_broker_alerts{alertname="TidemarkBrokerUnprotected"}
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The next failover of broker {{ $labels.broker }} may not be protected by {{ $labels.job }}'
+          description: '"tidemark brokers check" names the member, the cause and the remedy.'
+          runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+
       - alert: TidemarkBrokerPositionsRejected
         expr: >-
           max by (job, namespace, broker) (

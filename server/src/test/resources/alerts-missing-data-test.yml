@@ -55,6 +55,8 @@ tests:
         values: '1000x14 stale _x29 9000000000x20'
       - series: 'tidemark_broker_attached{job="tidemark", namespace="a", instance="n1", broker="broker-a"}'
         values: '0x14 stale _x29 1x20'
+      - series: 'tidemark_broker_protected{job="tidemark", namespace="a", instance="n1", broker="broker-a"}'
+        values: '0x14 stale _x29 1x20'
       - series: 'tidemark_broker_skipped_positions{job="tidemark", namespace="a", instance="n1", broker="broker-a"}'
         values: '3x14 stale _x29 0x20'
       - series: 'tidemark_broker_notice_age_seconds{job="tidemark", namespace="a", instance="n1", broker="broker-a", kind="failed"}'
@@ -113,6 +115,7 @@ tests:
           - {labels: '{alertname="TidemarkLogDiskFull"}', value: 1}
           - {labels: '{alertname="TidemarkBrokerDetached"}', value: 1}
           - {labels: '{alertname="TidemarkBrokerPositionsRejected"}', value: 1}
+          - {labels: '{alertname="TidemarkBrokerUnprotected"}', value: 1}
           - {labels: '{alertname="TidemarkBrokerNotice"}', value: 1}
           - {labels: '{alertname="TidemarkGroupStalled"}', value: 1}
           - {labels: '{alertname="TidemarkGroupStopped"}', value: 1}

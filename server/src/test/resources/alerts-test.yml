@@ -259,6 +259,60 @@ tests:
               description: 'Only the broker stores those positions. Its broker.log names them and gives the reason.'
               runbook: docs/operating/alerts.md#tidemarkbrokerpositionsrejected
 
+  - name: a mistake on a slave fires until it is corrected; a planned restart, an observing site and old jars do not
+    interval: 1m
+    input_series:
+      - series: 'tidemark_ready{job="tidemark", instance="n1"}'
+        values: '1x14'
+      - series: 'tidemark_ready{job="tidemark", instance="n2"}'
+        values: '0x14'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n1", broker="silent-slave"}'
+        values: '0x12 1 1'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n2", broker="silent-slave"}'
+        values: '1x14'
+      - series: 'tidemark_broker_verdict{job="tidemark", instance="n1", broker="silent-slave", verdict="UNKNOWN", kind="stopped"}'
+        values: '1x4 stale'
+      - series: 'tidemark_broker_verdict{job="tidemark", instance="n1", broker="silent-slave", verdict="UNKNOWN", kind="silent-slave"}'
+        values: '_x5 1x7 stale'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n1", broker="observing-slave"}'
+        values: '0x12 1 1'
+      - series: 'tidemark_broker_observing{job="tidemark", instance="n1", broker="observing-slave"}'
+        values: '0x14'
+      - series: 'tidemark_broker_verdict{job="tidemark", instance="n1", broker="observing-slave", verdict="UNPROTECTED", kind="observing"}'
+        values: '1x12 stale'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n1", broker="restarted"}'
+        values: '1x2 0x8 1x2'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n1", broker="observing-site"}'
+        values: '0x14'
+      - series: 'tidemark_broker_observing{job="tidemark", instance="n1", broker="observing-site"}'
+        values: '1x14'
+      - series: 'tidemark_broker_protected{job="tidemark", instance="n1", broker="old-jars"}'
+        values: '0x14'
+      - series: 'tidemark_broker_observing{job="tidemark", instance="n1", broker="old-jars"}'
+        values: '0x14'
+      - series: 'tidemark_broker_verdict{job="tidemark", instance="n1", broker="old-jars", verdict="UNKNOWN", kind="no-reports"}'
+        values: '1x14'
+    alert_rule_test:
+      - alertname: TidemarkBrokerUnprotected
+        eval_time: 9m
+        exp_alerts: []
+      - alertname: TidemarkBrokerUnprotected
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: tidemark, broker: observing-slave}
+            exp_annotations:
+              summary: 'The next failover of broker observing-slave may not be protected by tidemark'
+              description: '"tidemark brokers check" names the member, the cause and the remedy.'
+              runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+          - exp_labels: {severity: warning, job: tidemark, broker: silent-slave}
+            exp_annotations:
+              summary: 'The next failover of broker silent-slave may not be protected by tidemark'
+              description: '"tidemark brokers check" names the member, the cause and the remedy.'
+              runbook: docs/operating/alerts.md#tidemarkbrokerunprotected
+      - alertname: TidemarkBrokerUnprotected
+        eval_time: 14m
+        exp_alerts: []
+
   - name: a notice fires for an hour, and the notice of a node that is cut off does not fire
     interval: 1m
     input_series:
