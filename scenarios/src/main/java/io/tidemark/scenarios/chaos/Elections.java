@@ -82,8 +82,7 @@ record Elections(Remoting remoting, Replication replication, Network network, Li
     }
 
     private JsonNode syncStateSet(Replication.Controller controller) throws IOException {
-        return remoting.callForJson(address(controller), RequestCode.CONTROLLER_GET_REPLICA_INFO, brokerName())
-                .path("syncStateSet");
+        return controller.syncStateSet(remoting, members.get(0).name());
     }
 
     private Map<String, String> brokerName() {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "playground",
         mixinStandardHelpOptions = true,
-        description = "Keeps three nodes, a broker with the plug-in and a few groups running, as scripts/quickstart "
+        description = "Keeps three nodes, two brokers with the plug-in and a few groups running, as scripts/quickstart "
                 + "--playground does.")
 final class PlaygroundCommand implements Callable<Integer> {
 

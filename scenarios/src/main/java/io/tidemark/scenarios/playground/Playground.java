@@ -1,10 +1,9 @@
 package io.tidemark.scenarios.playground;
 
 import io.tidemark.failover.cluster.ClusterNode;
+import io.tidemark.scenarios.replicated.Replication;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
-import io.tidemark.scenarios.rocketmq.Installation;
-import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
@@ -12,7 +11,7 @@ import java.io.PrintWriter;
 import java.time.Duration;
 
 /**
- * Three nodes, a broker with the plug-in, and the {@link Shop}, left running for a newcomer to explore. The user may kill
+ * Three nodes, a master and a slave with the plug-in, and the {@link Shop}, left running for a newcomer to explore. The user may kill
  * or pause any of the processes. They all end with this JVM.
  */
 public record Playground(Duration lifetime, PrintWriter out) implements Scenario {
@@ -24,39 +23,37 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
 
     @Override
     public String description() {
-        return "keeps three nodes, a broker with the plug-in and a few groups running";
+        return "keeps three nodes, two brokers with the plug-in and a few groups running";
     }
 
     @Override
     public void run(Stage stage) throws Exception {
+        Replication.Controller controller = Replication.Controller.onFreePort(false);
+        Distribution release = controller.release();
         stage.report()
-                .note("Fetching RocketMQ " + Distribution.V5_5.version()
-                        + "; starting its name server and three Tidemark nodes");
-        stage.start(3);
-        stage.report().note("Starting a broker with the plug-in, and its consumers");
-        Installation installation =
-                new Installation(stage.directory().resolve("broker"), Distribution.V5_5, JavaRuntime.current());
-        // RocketMQ's replication port has no bind setting, and would offer the messages on every interface.
-        installation.compile(Playground.class, "NoReplication", installation.conf());
-        installation.writeResource(
-                "META-INF/service/org.apache.rocketmq.store.ha.HAService", "com.example.NoReplication");
-        Broker broker = stage.own(new Broker(installation, "broker-a", stage.nameServer(), stage.remoting()));
-        broker.installPlugin();
-        broker.set("tidemarkServers", stage.tidemark().servers());
-        broker.start();
-        Shop shop = new Shop(stage, broker);
+                .note("Fetching RocketMQ " + release.version()
+                        + "; starting its name server, its controller and three Tidemark nodes");
+        stage.start(3, release, controller.nameServerSettings());
+        stage.report().note("Starting a master and a slave with the plug-in, and their consumers");
+        SupervisedPair brokers = new SupervisedPair(stage, controller, out);
+        Shop shop = new Shop(stage, brokers);
         shop.open();
-        out.print(guide(stage, broker));
+        out.print(guide(stage, ShellSetup.write(stage, release)));
         out.flush();
-        keepSending(shop);
+        keepSending(shop, brokers);
+        // The user's own faults can justify any notice.
+        for (Broker member : brokers.members()) {
+            member.pluginWarnings().forEach(warning -> stage.allow(warning.kind()));
+        }
         out.println("The playground's time is up. Ending all its processes.");
     }
 
-    private void keepSending(Shop shop) throws InterruptedException {
+    private void keepSending(Shop shop, SupervisedPair brokers) throws InterruptedException {
         long start = System.nanoTime();
         boolean failing = false;
         while (System.nanoTime() - start < lifetime.toNanos()) {
             try {
+                brokers.supervise();
                 shop.sendForOneSecond();
                 if (failing) {
                     out.println("The broker takes messages again.");
@@ -72,7 +69,7 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
         }
     }
 
-    private String guide(Stage stage, Broker broker) {
+    private String guide(Stage stage, String shellSetup) {
         ClusterNode leader = stage.tidemark().cluster().awaitLeader();
         ClusterNode follower = stage.tidemark().cluster().others(leader).get(0);
         return """
@@ -82,22 +79,31 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
                 Within a minute, the page shows that %2$s is healthy, %3$s is slow, %4$s is stuck on a
                 message, %5$s is stopped, and %6$s sends everything to its dead-letter queue.
 
-                Five things to try, in another terminal in this checkout:
+                In another terminal, get the commands tidemark and mqadmin. The page's commands then work there too.
 
-                   $ export TIDEMARK_SERVERS=%7$s
+                   $ %7$s
 
-                1. Find the stuck queue, and the consumer that has it.
-                   $ scripts/tidemark groups describe %4$s
+                1. Find the stuck queue and its consumer, and compare with RocketMQ's own view.
+                   $ tidemark groups describe %4$s
+                   $ mqadmin consumerProgress -g %4$s
                 2. Skip its message. Without --execute, a command only shows its plan.
-                   $ scripts/tidemark offsets reset --group %4$s --topic %8$s --queue %9$d --shift 1 --reason 'poison message' --execute
+                   $ tidemark offsets reset --group %4$s --topic %8$s --queue %9$d --shift 1 --reason 'poison message' --execute
                 3. Skip a whole backlog by mistake, and see who changed what. The reset prints its undo command; run that too.
-                   $ scripts/tidemark offsets reset --group %5$s --topic %8$s --to-latest --execute
-                   $ scripts/tidemark offsets history --since 1h
-                4. Kill Tidemark's leader, %10$s. Messages keep flowing, and another node leads.
+                   $ tidemark offsets reset --group %5$s --topic %8$s --to-latest --execute
+                   $ tidemark offsets history --since 1h
+                4. Check that a failover would be protected, and kill the master. The playground restarts it after %12$d s.
+                   $ tidemark brokers check --wait 1m
+                   $ kill -9 $(cat master.pid)
+                5. Once this terminal names the new master, see the repeats avoided. The protection returns with the slave.
+                   $ tidemark brokers history %15$s
+                   $ tidemark brokers check --wait 2m
+                6. Kill Tidemark's leader, %10$s. Messages keep flowing, and another node leads.
                    $ kill -9 %11$d
-                   $ scripts/tidemark cluster status
-                5. Pause the broker. After 20 s its groups are unknown, not healthy. Resume it with kill -CONT %12$d.
-                   $ kill -STOP %12$d
+                   $ tidemark cluster status
+                7. Pause both brokers. After 20 s their groups are unknown, not healthy.
+                   $ kill -STOP $(cat master.pid slave.pid)
+                8. Resume them.
+                   $ kill -CONT $(cat master.pid slave.pid)
 
                 Everything ends on Ctrl-C, or after %13$d min. The logs are in %14$s
                 """.formatted(
@@ -107,13 +113,14 @@ public record Playground(Duration lifetime, PrintWriter out) implements Scenario
                         Shop.STUCK,
                         Shop.STOPPED,
                         Shop.FAILING,
-                        stage.tidemark().servers(),
+                        shellSetup,
                         Shop.ORDERS,
                         Shop.POISONED_QUEUE,
                         leader.name(),
                         leader.pid(),
-                        broker.process().process().pid(),
+                        SupervisedPair.RESTART_DELAY.toSeconds(),
                         lifetime.toMinutes(),
-                        stage.directory());
+                        stage.directory(),
+                        SupervisedPair.NAME);
     }
 }

@@ -14,9 +14,9 @@ import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -29,6 +29,9 @@ public final class PlaygroundTour implements Scenario {
 
     private static final int PHONE_WIDTH = 390;
 
+    /** A command on a line of its own, or after a colon. */
+    private static final String SUGGESTION = "(?m)(?:^ *|: )((?:tidemark|mqadmin|sh bin/mqadmin) .*)";
+
     @Override
     public String name() {
         return "playground-tour";
@@ -36,7 +39,7 @@ public final class PlaygroundTour implements Scenario {
 
     @Override
     public String description() {
-        return "the playground: its page in Chromium, its five things to try, and Ctrl-C";
+        return "the playground: its page in Chromium, its things to try, and Ctrl-C";
     }
 
     @Override
@@ -53,18 +56,21 @@ public final class PlaygroundTour implements Scenario {
                         Machine.tree().resolve("scripts/scenarios").toString(),
                         "playground",
                         "--minutes=15",
-                        "--dir=" + stage.directory()));
+                        "--dir=" + stage.directory().resolve("a user's directory")));
         stage.<AutoCloseable>own(playground::stop);
         Awaitility.await("the playground prints its guide")
                 .atMost(ClusterNode.PATIENCE.multipliedBy(3))
                 .failFast(() -> !playground.process().isAlive())
                 .until(() -> String.join("\n", playground.printed()).contains("Ctrl-C"));
-        List<ProcessHandle> children = playground.process().descendants().toList();
-        stage.report().check("every port is on loopback", () -> requireLoopback(children));
+        stage.report()
+                .check(
+                        "every port is on loopback",
+                        () -> requireLoopback(playground.process().descendants().toList()));
         try (Browser browser = Browser.open()) {
-            new Visit(stage, browser, String.join("\n", playground.printed())).tryEverything();
+            new Visit(stage, browser, playground).tryEverything();
         }
-        stage.report().check("Ctrl-C ends all " + children.size() + " processes, the paused broker too", () -> {
+        List<ProcessHandle> children = playground.process().descendants().toList();
+        stage.report().check("Ctrl-C ends all " + children.size() + " processes, the paused brokers too", () -> {
             Signals.send("INT", playground.process());
             playground.awaitExit();
             Awaitility.await("the processes end")
@@ -85,10 +91,16 @@ public final class PlaygroundTour implements Scenario {
         }
     }
 
-    /** @param guide what the playground has printed */
-    private record Visit(Stage stage, Browser browser, String guide) {
+    private record Visit(Stage stage, Browser browser, JavaProcess playground) {
 
         void tryEverything() throws IOException, InterruptedException {
+            inspectGroups();
+            resetGroups();
+            failOver();
+            breakServers();
+        }
+
+        private void inspectGroups() throws IOException, InterruptedException {
             show("");
             Map<String, String> statuses =
                     Map.of(Shop.HEALTHY, "OK", Shop.SLOW, "LAGGING", Shop.STUCK, "STALLED", Shop.STOPPED, "STOPPED");
@@ -98,41 +110,102 @@ public final class PlaygroundTour implements Scenario {
             });
             saveScreenshots("groups");
             stage.report().check("1: the command line and the page name the stuck queue's consumer", () -> {
-                requireContains(runStep(1), "@" + Shop.STUCK + "-1");
+                String output = runStep(1);
+                requireContains(output, "@" + Shop.STUCK + "-1");
+                requireContains(output, "Diff Total");
+                pasteSuggestions(output);
                 show("#group=" + Shop.STUCK);
                 browser.awaitText("body", "@" + Shop.STUCK + "-1");
             });
             saveScreenshots("group");
+            stage.report().check("the page's commands for the stuck and the stopped group work", () -> {
+                String output = pasteFromPage("queryMsgByOffset");
+                requireContains(output, "#Consumer Properties#");
+                requireContains(output, "Queue Offset:");
+                show("#group=" + Shop.STOPPED);
+                requireContains(pasteFromPage("offsets delete"), "--execute");
+            });
+        }
+
+        private void resetGroups() throws InterruptedException {
             stage.report().check("2: the stuck group moves on", () -> {
-                runStep(2);
+                pasteSuggestions(runStep(2));
                 show("");
                 awaitStatus(Shop.STUCK, "OK");
             });
             stage.report().check("3: the history has both resets, and the undo brings the backlog back", () -> {
                 String output = runStep(3);
                 requireContains(output, "poison message");
-                shell("scripts/" + find("(tidemark undo \\d+)", output) + " --execute");
+                String undo = find("To undo: (.*)", output);
+                requireContains(shell(undo), "--execute");
+                shell(undo + " --execute");
                 awaitStatus(Shop.STOPPED, "STOPPED");
             });
-            stage.report().check("4: another node leads", () -> {
-                runStep(4);
+        }
+
+        private void failOver() throws IOException, InterruptedException {
+            stage.report().check("4: the broker is protected, and its slave takes over", () -> {
+                find("\\b(PROTECTED)", runStep(4));
+                playground.await("the playground names the new master", () -> guide().contains("The new master is"));
+            });
+            stage.report().check("5: the history has the promotion, and the protection returns", () -> {
+                String output = runStep(5);
+                requireContains(output, "outcome=protected");
+                requireContains(guide(), "Restarting " + SupervisedPair.NAME);
+                awaitStatus(Shop.HEALTHY, "OK");
+                show("#view=brokers");
+                browser.awaitText("#brokers", SupervisedPair.NAME);
+            });
+            saveScreenshots("brokers");
+        }
+
+        private void breakServers() throws IOException, InterruptedException {
+            stage.report().check("6: another node leads", () -> {
+                runStep(6);
                 Awaitility.await("a new leader")
                         .atMost(ClusterNode.PATIENCE)
-                        .until(() -> shell("scripts/tidemark cluster status || true"), out -> out.contains("LEADER"));
+                        .until(() -> shell("tidemark cluster status || true"), out -> out.contains("LEADER"));
                 show("#view=cluster");
-                browser.awaitText("body", "broker-a");
+                browser.awaitText("#cluster", "n1");
             });
             saveScreenshots("cluster");
-            stage.report().check("5: the groups of the paused broker are unknown", () -> {
-                runStep(5);
+            stage.report().check("7: the groups of the paused brokers are unknown", () -> {
+                runStep(7);
                 show("");
                 awaitRow(Shop.HEALTHY, "unknown");
             });
             saveScreenshots("unknown");
+            stage.report().check("8: the brokers resume", () -> {
+                runStep(8);
+                shell("tidemark brokers check --wait 80s");
+                awaitStatus(Shop.HEALTHY, "OK");
+            });
+            runStep(7); // Ctrl-C must also end a paused process.
+        }
+
+        private String guide() {
+            return String.join("\n", playground.printed());
+        }
+
+        /** Waits until the page's next steps contain a text, runs their commands, and returns the output. */
+        private String pasteFromPage(String expected) throws IOException, InterruptedException {
+            browser.awaitText("#steps", expected);
+            return shell(browser.evaluate(
+                            "return [...document.querySelectorAll('#steps ul code')].map(c => c.textContent).join('\\n')")
+                    .asText());
+        }
+
+        /** Runs the commands that another command has printed. There must be at least one. */
+        private void pasteSuggestions(String output) throws IOException, InterruptedException {
+            find(SUGGESTION, output);
+            for (MatchResult suggestion :
+                    Pattern.compile(SUGGESTION).matcher(output).results().toList()) {
+                shell(suggestion.group(1));
+            }
         }
 
         private void show(String fragment) throws IOException {
-            browser.show(URI.create(find("(http://\\S+/)", guide) + fragment));
+            browser.show(URI.create(find("(http://\\S+/)", guide()) + fragment));
         }
 
         private void awaitStatus(String group, String status) {
@@ -163,18 +236,19 @@ public final class PlaygroundTour implements Scenario {
 
         /** Runs the commands that the guide prints below a number, and returns their output. */
         private String runStep(int number) throws IOException, InterruptedException {
-            return shell(find("(?m)^" + number + "\\. .*\\n((?: +\\$ .*\\n)+)", guide)
+            return shell(find("(?m)^" + number + "\\. .*\\n((?: +\\$ .*\\n)+)", guide())
                     .replace("   $ ", ""));
         }
 
         private String shell(String commands) throws IOException, InterruptedException {
-            Path tree = Machine.tree();
-            String script = "cd \"$0\"\n" + find("\\$ (export .*)", guide) + "\n" + commands;
-            try (JavaProcess shell = JavaProcess.start(
-                    stage.directory().resolve("shell"), new ProcessBuilder("bash", "-ec", script, tree.toString()))) {
+            String script = find("\\$ (cd .*)", guide()) + "\n" + commands;
+            try (JavaProcess shell =
+                    JavaProcess.start(stage.directory().resolve("shell"), new ProcessBuilder("bash", "-ec", script))) {
                 int code = shell.awaitExit();
                 String output = String.join("\n", shell.printed());
                 requireEqual("the exit code of " + commands + output + "\n", code, 0);
+                // mqadmin exits with code 0 even if it fails.
+                requireEqual("mqadmin has failed in " + output, output.contains("SubCommandException"), false);
                 return output;
             }
         }

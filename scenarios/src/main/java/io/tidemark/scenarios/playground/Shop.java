@@ -41,12 +41,12 @@ final class Shop {
     private static final int SLOW_MILLIS = 800;
 
     private final Stage stage;
-    private final Broker broker;
+    private final SupervisedPair brokers;
     private long ordersSent;
 
-    Shop(Stage stage, Broker broker) {
+    Shop(Stage stage, SupervisedPair brokers) {
         this.stage = stage;
-        this.broker = broker;
+        this.brokers = brokers;
     }
 
     /** Creates the topics and groups, and starts the consumers in this process. They end with the stage. */
@@ -84,6 +84,7 @@ final class Shop {
 
     /** Sends one second's messages, and takes at least that long. */
     void sendForOneSecond() throws IOException, InterruptedException {
+        Broker broker = brokers.master();
         broker.admin().send(SIGNUPS, 0, Map.of(), "signup".getBytes(US_ASCII));
         for (int i = 0; i < ORDERS_PER_SECOND; i++) {
             broker.admin().send(ORDERS, (int) (ordersSent++ % QUEUES), Map.of(), "order".getBytes(US_ASCII));
@@ -96,10 +97,15 @@ final class Shop {
     }
 
     private void createTopic(String topic, int queues, List<String> groups) throws IOException {
-        broker.admin().createTopic(topic, queues);
+        for (Broker member : brokers.members()) {
+            member.admin().createTopic(topic, queues);
+            for (String group : groups) {
+                member.admin().createGroup(group);
+                member.admin().createTopic(MixAll.getRetryTopic(group), 1);
+            }
+        }
+        Broker broker = brokers.master();
         for (String group : groups) {
-            broker.admin().createGroup(group);
-            broker.admin().createTopic(MixAll.getRetryTopic(group), 1);
             for (int queueId = 0; queueId < queues; queueId++) {
                 broker.admin().commit(topic, group, queueId, 0);
             }
@@ -114,6 +120,7 @@ final class Shop {
         consumer.setInstanceName(group + "-1");
         consumer.setMqClientApiTimeout(20_000);
         consumer.setHeartbeatBrokerInterval(5_000);
+        consumer.setPollNameServerInterval(2_000);
         consumer.setConsumeThreadMin(QUEUES + 1);
         consumer.subscribe(topic, "*");
         return consumer;

@@ -2,10 +2,12 @@ package io.tidemark.scenarios.replicated;
 
 import static io.tidemark.scenarios.rocketmq.Installation.HOST;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.failover.cluster.FreePorts;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
+import io.tidemark.scenarios.rocketmq.Remoting;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import org.apache.rocketmq.remoting.protocol.RequestCode;
 
 /** A way to replicate a broker, with its settings. They leave the handling of offsets alone. */
 public sealed interface Replication {
@@ -78,18 +81,30 @@ public sealed interface Replication {
         @Override
         public List<Broker> installMembers(Side side) throws IOException {
             List<Broker> members = install(side, release, intervals, 2);
-            for (Broker member : members) {
-                member.set("enableControllerMode", true);
-                member.set("controllerAddr", HOST + ":" + port);
-                member.set("brokerId", -1);
-                member.set("brokerRole", "SLAVE");
-                if (intervals == Intervals.SHORT) {
-                    member.set("controllerHeartBeatTimeoutMills", 6_000);
-                    member.set("syncBrokerMetadataPeriod", 1_000);
-                    member.set("checkSyncStateSetPeriod", 1_000);
-                }
-            }
+            members.forEach(this::configure);
             return members;
+        }
+
+        /** Makes a broker that has not started yet a replica under this controller. */
+        public void configure(Broker member) {
+            member.set("enableControllerMode", true);
+            member.set("controllerAddr", HOST + ":" + port);
+            member.set("brokerId", -1);
+            member.set("brokerRole", "SLAVE");
+            if (intervals == Intervals.SHORT) {
+                member.set("controllerHeartBeatTimeoutMills", 6_000);
+                member.set("syncBrokerMetadataPeriod", 1_000);
+                member.set("checkSyncStateSetPeriod", 1_000);
+            }
+        }
+
+        /** Returns the ids of the replicas that the controller may elect. */
+        public JsonNode syncStateSet(Remoting remoting, String brokerName) throws IOException {
+            return remoting.callForJson(
+                            HOST + ":" + port,
+                            RequestCode.CONTROLLER_GET_REPLICA_INFO,
+                            Map.of("brokerName", brokerName))
+                    .path("syncStateSet");
         }
     }
 
