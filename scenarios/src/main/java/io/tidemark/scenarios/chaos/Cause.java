@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.chaos;
 
 import io.tidemark.scenarios.rocketmq.PluginWarning;
+import io.tidemark.scenarios.run.TakeoverRecord;
 import java.util.Set;
 
 /** A condition that the harness has brought about, with the warnings that are true under it. None allows a repeat. */
@@ -16,5 +17,13 @@ enum Cause {
             case NO_TIDEMARK_LEADER -> Set.of(PluginWarning.TIMED_OUT_LOAD, "late-load");
         };
         return kinds.contains(warning.kind());
+    }
+
+    boolean explains(TakeoverRecord record) {
+        String outcome = switch (this) {
+            case LOST_TAIL -> "kept";
+            case NO_TIDEMARK_LEADER -> "late";
+        };
+        return outcome.equals(record.outcome());
     }
 }

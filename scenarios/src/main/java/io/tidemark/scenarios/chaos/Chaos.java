@@ -1,15 +1,22 @@
 package io.tidemark.scenarios.chaos;
 
+import io.tidemark.client.TidemarkException;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.run.VerdictWatch;
 import io.tidemark.scenarios.traffic.Tally;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.Optional;
 import java.util.Set;
 
-/** One run of a plan. It continues after a violation, and ends early if the site does not recover. */
+/** One run of a plan. It continues after a violation, and ends early if the site does not return to PROTECTED. */
 public final class Chaos implements Scenario {
 
     private final Setup setup;
@@ -50,6 +57,7 @@ public final class Chaos implements Scenario {
         Clients clients = new Clients(stage, site);
         Broker first = site.awaitHealthy();
         clients.flow(first);
+        site.awaitProtected();
         Outcome start = clients.takeOutcome(first, Set.of());
         stage.report()
                 .require("the start: " + start.summary(), start.violations().isEmpty());
@@ -58,8 +66,8 @@ public final class Chaos implements Scenario {
             // The time of day leads to the fault in the servers' logs.
             String label = "%d. %s at %tT".formatted(passed + failed + 1, fault, LocalTime.now(ZoneId.systemDefault()));
             try {
-                record(stage, label, survive(fault, site, clients));
-            } catch (IOException | RuntimeException e) {
+                survive(stage, label, fault, site, clients);
+            } catch (IOException | TidemarkException | RuntimeException e) {
                 failed++;
                 throw new IOException(label + ": " + e.getMessage(), e);
             }
@@ -72,21 +80,37 @@ public final class Chaos implements Scenario {
                         tally.skipped() == 0);
     }
 
-    private static Outcome survive(Fault fault, Site site, Clients clients) throws IOException, InterruptedException {
+    private void survive(Stage stage, String label, Fault fault, Site site, Clients clients)
+            throws IOException, TidemarkException, InterruptedException {
         if (fault.quiet()) {
             clients.pauseProducer();
         }
-        Set<Cause> causes = new Injector(site, clients).inject(fault, site.awaitHealthy());
+        Broker previous = site.awaitHealthy();
+        JavaProcess previousProcess = previous.process();
+        BrokerVerdict before = site.verdicts().read();
+        if (before.verdict() != Verdict.PROTECTED) {
+            stage.report().target(label + ": the verdict left PROTECTED before the fault: " + before.cause(), false);
+            site.awaitProtected();
+        }
+        Set<Cause> causes = new Injector(site, clients).inject(fault, previous);
         site.nodes().awaitFollows(site.nodes().nodes());
         Broker master = site.awaitHealthy();
+        // Before the producer resumes, so that a quiet site must recover without messages.
+        Duration recovery = site.awaitProtected();
+        if (recovery.compareTo(VerdictWatch.FOLLOW_TARGET) > 0) {
+            stage.report().delay(label + ": the return to PROTECTED", recovery, VerdictWatch.FOLLOW_TARGET);
+        }
         clients.flow(master);
-        return clients.takeOutcome(master, causes);
+        Outcome outcome = clients.takeOutcome(master, causes);
+        Optional<String> newMaster =
+                master.process().equals(previousProcess) ? Optional.empty() : Optional.of(master.address());
+        record(stage, label, outcome, new Protection(newMaster, site.verdicts().takeRecords(), recovery, causes));
     }
 
-    private void record(Stage stage, String label, Outcome outcome) {
+    private void record(Stage stage, String label, Outcome outcome, Protection protection) {
         outcome.expectedWarnings().forEach(stage::allow);
-        boolean good = outcome.violations().isEmpty();
-        stage.report().require(label + ": " + outcome.summary(), good);
+        boolean good = outcome.violations().isEmpty() && protection.violations().isEmpty();
+        stage.report().require(label + ": " + outcome.summary() + "; " + protection.summary(), good);
         if (good) {
             passed++;
         } else {

@@ -14,9 +14,12 @@ import io.tidemark.scenarios.rocketmq.PluginWarning;
 import io.tidemark.scenarios.run.BrokerKind;
 import io.tidemark.scenarios.run.Side;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.run.VerdictWatch;
 import io.tidemark.scenarios.traffic.Traffic;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +38,7 @@ final class Site {
     private final Network network;
     private final Elections elections;
     private final ReplicaSet replicas;
+    private final VerdictWatch verdicts;
     private final Map<Broker, PowerSupply> power = new HashMap<>();
     private final Map<Broker, Integer> warningsTaken = new HashMap<>();
 
@@ -57,6 +61,7 @@ final class Site {
         }
         elections = new Elections(stage.remoting(), replication, network, members);
         replicas = new ReplicaSet(side, replication, members);
+        verdicts = new VerdictWatch(stage.tidemark(), members.get(0).name());
         if (!elects()) {
             // Not before the first start, which waits for a slave that connects by itself.
             network.relaySlave(members.get(0), members.get(1));
@@ -167,6 +172,17 @@ final class Site {
         replicas.awaitReplicated(master);
         awaitEligible(master);
         return master;
+    }
+
+    VerdictWatch verdicts() {
+        return verdicts;
+    }
+
+    /** Waits until new reports of all members give the verdict PROTECTED, and returns how long that took. */
+    Duration awaitProtected() {
+        Instant start = Instant.now();
+        verdicts.awaitProtected(members);
+        return Duration.between(start, Instant.now());
     }
 
     /** Returns the warnings that the brokers have logged since the last call. */
