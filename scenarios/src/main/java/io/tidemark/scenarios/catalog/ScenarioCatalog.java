@@ -10,6 +10,7 @@ import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.safety.DelayLevels;
 import io.tidemark.scenarios.safety.SafetyScenarios;
 import io.tidemark.scenarios.traffic.Protocol;
+import io.tidemark.scenarios.verdict.VerdictScenarios;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ public final class ScenarioCatalog {
         all.addAll(ReplicatedScenarios.all());
         all.addAll(SafetyScenarios.all());
         all.addAll(FailureScenarios.all());
+        all.addAll(VerdictScenarios.all());
         all.addAll(delayed());
         all.add(new Observe());
         return all;

@@ -1,0 +1,119 @@
+package io.tidemark.scenarios.duplicates;
+
+import io.tidemark.client.TidemarkException;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.scenarios.rocketmq.Broker;
+import io.tidemark.scenarios.run.BrokerKind;
+import io.tidemark.scenarios.run.Report;
+import io.tidemark.scenarios.run.Scenario;
+import io.tidemark.scenarios.run.Stage;
+import io.tidemark.scenarios.run.TakeoverRecord;
+import io.tidemark.scenarios.run.VerdictWatch;
+import io.tidemark.scenarios.traffic.Tally;
+import io.tidemark.scenarios.traffic.Traffic;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Compares the repeats that {@code brokers check} predicts with those of two real kills. The first successor runs in full
+ * mode. The second only observes, so its repeats are those without Tidemark.
+ */
+public record LiveFigure(Failure failure) implements Scenario {
+
+    private static final int TOLERANCE_MESSAGES = 20;
+    private static final int TOLERANCE_PERCENT = 20;
+
+    /** @param forecast the last verdict before the kill */
+    private record Kill(Broker master, Broker successor, BrokerVerdict forecast, int repeated) {}
+
+    @Override
+    public String name() {
+        return "figure-" + failure.argument();
+    }
+
+    @Override
+    public String description() {
+        return "the predicted repeats and the takeover record, in full and observe mode: " + failure.title();
+    }
+
+    @Override
+    public void run(Stage stage) throws Exception {
+        Deployment deployment = failure.start(stage).run(stage.side(BrokerKind.PLUGIN));
+        VerdictWatch verdicts =
+                new VerdictWatch(stage.tidemark(), deployment.repair().name());
+        Report report = stage.report();
+
+        Kill full = kill(report, deployment, verdicts, Verdict.PROTECTED);
+        compare(report, "repeats with Tidemark", full.forecast().repeatsWith(), full.repeated());
+        TakeoverRecord record = checkRecord(report, verdicts, full, "protected");
+        compare(
+                report,
+                "repeats avoided, by the record",
+                full.forecast().repeatsWithout() - full.forecast().repeatsWith(),
+                record.avoided());
+
+        // The killed broker is the next successor.
+        full.master().set("tidemarkMode", "observe");
+        if (full.master().isRunning()) {
+            full.master().stop();
+            full.master().start();
+        }
+        Kill observed = kill(report, deployment, verdicts, Verdict.UNPROTECTED);
+        compare(report, "repeats without Tidemark", observed.forecast().repeatsWithout(), observed.repeated());
+        checkRecord(report, verdicts, observed, "observed");
+    }
+
+    private static Kill kill(Report report, Deployment deployment, VerdictWatch verdicts, Verdict expected)
+            throws Exception {
+        Traffic traffic = deployment.traffic();
+        Broker master = deployment.repair();
+        traffic.start();
+        verdicts.await("the verdict is " + expected, verdict -> verdict.verdict() == expected);
+        verdicts.takeRecords();
+
+        // The figure grows with each message and drops at each save, so the kill directly follows the successor's
+        // report.
+        Instant due = deployment.awaitSave().plus(deployment.cycle().dividedBy(4));
+        BrokerVerdict forecast = verdicts.await(
+                "the successor reports",
+                verdict -> VerdictWatch.hasReportedSince(
+                        verdict.members().get(verdict.members().size() - 1), due));
+        traffic.killWith(master);
+        traffic.producer().stop();
+        Tally before = Tally.of(List.of(), traffic.consumer().journal().consumed());
+        report.require(
+                "the verdict at the kill is %s, with %d repeats without Tidemark and %d with it"
+                        .formatted(forecast.verdict(), forecast.repeatsWithout(), forecast.repeatsWith()),
+                forecast.verdict() == expected
+                        && forecast.repeatsWith() >= 0
+                        && forecast.repeatsWithout() > forecast.repeatsWith());
+
+        Broker successor = deployment.recover();
+        traffic.consumer().start();
+        Tally after = traffic.drain(successor);
+        traffic.consumer().kill();
+        report.require(after.skipped() + " messages were skipped", after.skipped() == 0);
+        return new Kill(master, successor, forecast, after.since(before).duplicates());
+    }
+
+    private static void compare(Report report, String what, long predicted, long actual) {
+        long tolerance = Math.max(TOLERANCE_MESSAGES, actual * TOLERANCE_PERCENT / 100);
+        report.target(
+                "%s: %d, predicted %d, target within %d".formatted(what, actual, predicted, tolerance),
+                Math.abs(predicted - actual) <= tolerance);
+    }
+
+    private static TakeoverRecord checkRecord(Report report, VerdictWatch verdicts, Kill kill, String outcome)
+            throws TidemarkException {
+        List<TakeoverRecord> records = verdicts.takeRecords();
+        Report.requireEqual("the number of takeover records in " + records, records.size(), 1);
+        TakeoverRecord record = records.get(0);
+        String event = kill.master().equals(kill.successor()) ? "restart" : "promotion";
+        report.require(
+                "the history has the takeover from %s to %s: %s".formatted(record.from(), record.to(), record),
+                record.equals(new TakeoverRecord(
+                        event, kill.master().address(), kill.successor().address(), record.avoided(), outcome)));
+        return record;
+    }
+}

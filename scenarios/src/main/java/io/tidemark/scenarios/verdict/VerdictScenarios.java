@@ -1,0 +1,28 @@
+package io.tidemark.scenarios.verdict;
+
+import io.tidemark.scenarios.duplicates.Failure;
+import io.tidemark.scenarios.duplicates.LiveFigure;
+import io.tidemark.scenarios.run.Scenario;
+import java.util.List;
+
+/** The list of the scenarios that show that {@code tidemark brokers check} is right. */
+public final class VerdictScenarios {
+
+    private VerdictScenarios() {}
+
+    /** Returns the scenarios in the order in which they run. */
+    public static List<Scenario> all() {
+        return List.of(
+                new SlaveMistakes(
+                        "verdict-mistakes",
+                        List.of(
+                                Mistake.WRONG_SECRET,
+                                Mistake.WRONG_PORTS,
+                                Mistake.OBSERVE_MODE,
+                                Mistake.JAR_FORGOTTEN,
+                                Mistake.MISSPELT_KEY)),
+                new SlaveMistakes("verdict-0.3.0", List.of(Mistake.OLD_JAR)),
+                new LiveFigure(Failure.CONTROLLER),
+                new LiveFigure(Failure.RESTART));
+    }
+}

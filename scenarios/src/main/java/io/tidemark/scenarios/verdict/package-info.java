@@ -1,0 +1,5 @@
+/** Scenarios that compare the verdict of {@code tidemark brokers check} with the real state of a site. */
+@NullMarked
+package io.tidemark.scenarios.verdict;
+
+import org.jspecify.annotations.NullMarked;
