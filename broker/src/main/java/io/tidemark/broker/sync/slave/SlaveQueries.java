@@ -209,8 +209,6 @@ final class SlaveQueries {
     /** Reports a new master, from which consumers start again. */
     void masterReturned() {
         unconfirmedRows.clear();
-
-        unchecked.clear();
     }
 
     /** Lets the waiting queries go on without Tidemark. */
