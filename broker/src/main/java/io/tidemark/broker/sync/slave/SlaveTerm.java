@@ -18,6 +18,7 @@ import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.sync.term.Term;
 import io.tidemark.broker.wire.Claim;
 import io.tidemark.broker.wire.FeedPage;
+import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
@@ -171,6 +172,12 @@ public final class SlaveTerm implements Term {
             status.cause = "";
             return IDLE_MILLIS;
         } catch (IOException e) {
+            if (e instanceof RejectedException && ((RejectedException) e).isFenced()) {
+                // A master has returned since the last poll. Tidemark is reachable, so queries must keep waiting for
+                // it.
+                polledNanos = context.nanos() - POLL_NANOS;
+                return IDLE_MILLIS;
+            }
             status.cause = String.valueOf(e.getMessage());
             queries.release();
             failWaiters(status.cause);
