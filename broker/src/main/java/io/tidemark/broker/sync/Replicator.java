@@ -69,6 +69,8 @@ public final class Replicator {
     private volatile boolean started;
 
     private volatile boolean stopped;
+    /** A new mark follows each save, so that a slave can tell a master's running table from one that was loaded without the plug-in. */
+    private volatile boolean justSaved;
 
     /** Accessed only by the thread that calls {@link #follow}. */
     private boolean prefetched;
@@ -350,7 +352,8 @@ public final class Replicator {
         long nanos = context.nanos();
         Term current = term;
         attachWait.check(current, stepFailed, nanos);
-        if (current instanceof MasterTerm && attachWait.isOver() && nanos - markedNanos >= MARK_NANOS) {
+        if (current instanceof MasterTerm && attachWait.isOver() && (justSaved || nanos - markedNanos >= MARK_NANOS)) {
+            justSaved = false;
             markedNanos = nanos;
             ((MasterTerm) current).advanceMark();
         }
@@ -494,6 +497,7 @@ public final class Replicator {
                     Term current = term;
                     if (current != null) {
                         current.saved();
+                        justSaved = true;
                     }
                 });
     }

@@ -210,6 +210,21 @@ class RealFailuresTest {
     }
 
     @Test
+    void aLateCopyBringsAResetOfAMasterThatHasLostItsJarJustAfterASave() {
+        consumeOn(CONTROLLER);
+        // The pause moves the marks away from the moments of the saves.
+        play(PAUSE.on(MASTER), PASS.with(11), RESUME.on(MASTER));
+        play(
+                PASS.with(100 - (int) simulation.world.millis / World.SLICE_MILLIS + 1),
+                CRASHES,
+                SET_JAR.with(2),
+                STARTS,
+                Event.Kind.RESET.with(50));
+        play(PAUSE.on(MASTER), ELECTION, RESUME.on(MASTER), REJOIN.on(MASTER), SEND);
+        assertResumesAt(50);
+    }
+
+    @Test
     void aStrictMasterDeliversFromItsStandbyStateWithoutTidemark() {
         consumeOn(new Setup(
                 Setup.Replication.CONTROLLER, 1, false, true, false, false, Setup.Nodes.CURRENT, true, Setup.Bug.NONE));
