@@ -57,6 +57,11 @@ public final class Witness {
      * @param restamped whether the row's stamp changed with it
      */
     public void changed(@Nullable Row before, Row after, boolean restamped) {
+        // The old key would keep a second copy of the name alive.
+        BitSet known = rows.remove(after.key());
+        if (known != null) {
+            rows.put(after.key(), known);
+        }
         for (int i = 0; i < after.size(); i++) {
             Long old = Rows.offset(before, after.queueId(i));
             if (old == null || old != after.offset(i)) {
