@@ -7,9 +7,6 @@ import java.util.Set;
 final class NoticeRules {
     private static final int REPORT_MILLIS = 4_000;
 
-    /** A slave may take this long to report for the first time, so a shorter stall is healthy. */
-    private static final int STALL_MILLIS = 5_000;
-
     private static final Set<Exemption> REPORTED = EnumSet.of(
             Exemption.TIDEMARK_UNREACHABLE,
             Exemption.CLAIM_NOT_EXPIRED,
@@ -45,7 +42,7 @@ final class NoticeRules {
         boolean forked =
                 duty.forked || duty.obstacle != null || (broker.isSlave() && world.oracle.protection.hasForked(broker));
         return switch (kind) {
-            case "stalled-slave" -> world.replicas.longestStallMillis() > STALL_MILLIS;
+            case "stalled-slave" -> world.replicas.hasJustStalled();
             case "short-log", "other-log" -> unrelated || duty.obstacle != null;
             case "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
             case "diverged" -> unrelated || forked;

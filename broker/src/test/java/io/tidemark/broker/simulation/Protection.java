@@ -55,6 +55,9 @@ final class Protection {
     /** The ids of the commits with which a consumer has moved beyond all earlier offsets. */
     final Set<Integer> advances = new HashSet<>();
 
+    /** The logical time at which a master last could keep its own offset of a position in doubt, which then counts as a reset. */
+    private final Map<Position, Integer> contestedAt = new HashMap<>();
+
     private int era = 1;
     private int masters;
 
@@ -107,7 +110,9 @@ final class Protection {
                 || broker.tables.ancestry.era != era
                 || file == null
                 || ((world.setup.copies() || !broker.isSlave())
-                        && (file.ancestry.mergedAt < 0 || file.ancestry.adopted))
+                        && (file.ancestry.mergedAt
+                                        < contestedAt.values().stream().reduce(0, Math::max)
+                                || file.ancestry.adopted))
                 || file.ancestry.era != era
                 || file.ancestry.relatedAt < declinedAt) {
             return false;
@@ -195,6 +200,10 @@ final class Protection {
         return exemption == null ? Move.later(known, stored.getOrDefault(position, Move.NONE)) : known;
     }
 
+    Move stored(Position position) {
+        return stored.getOrDefault(position, Move.NONE);
+    }
+
     /** Returns the move that a broker would owe without any exemption. */
     Move best(Duty duty, Position position) {
         return Move.later(duty.waived.getOrDefault(position, Move.NONE), stored.getOrDefault(position, Move.NONE));
@@ -216,6 +225,10 @@ final class Protection {
                 return Exemption.FORKED_TABLE;
             }
 
+            if (Math.max(ancestry.mergedAt, witnessed == null ? 0 : witnessed.id())
+                    < contestedAt.getOrDefault(queue, 0)) {
+                return Exemption.FORKED_TABLE;
+            }
             if (witnessed == null && !storedResets.containsAll(own.resets())) {
                 return Exemption.UNSENT_RESET;
             }
@@ -409,7 +422,12 @@ final class Protection {
         boolean unrelated = duty.obstacle == Exemption.UNRELATED_TABLE
                 || duty.obstacle == Exemption.UNCONFIRMED_COPY
                 || whyNotPublishing(master) != null;
-        stored.keySet().forEach(position -> duty.doubts.compute(position, (key, old) -> doubt(master, position)));
+        Position.ALL.forEach(position -> duty.doubts.compute(
+                position,
+                (key, old) -> master.tables.isBeyondQueue(position, master.store)
+                        ? Exemption.FORKED_TABLE
+                        : doubt(master, position)));
+        duty.doubts.keySet().forEach(position -> contestedAt.put(position, world.newId()));
         for (Position position : List.copyOf(stored.keySet())) {
             if (unrelated || duty.obstacle != null || master.observes || duty.doubts.containsKey(position)) {
                 duty.waived.put(position, stored.remove(position));
@@ -586,7 +604,12 @@ final class Protection {
     }
 
     /** Records that a copy from the previous master has replaced a master's rows. */
-    void copiedLate(SimulatedBroker master) {
+    void copiedLate(SimulatedBroker from, SimulatedBroker master) {
+        // RocketMQ has saved the copy before the plug-in could trust it.
+        Objects.requireNonNull(master.store.file).ancestry.era = Ancestry.UNCONFIRMED;
+        if (!from.duty.merged && master.tables.ancestry.era != Ancestry.FOREIGN) {
+            master.tables.ancestry.era = Ancestry.UNCONFIRMED;
+        }
         Duty duty = master.duty;
         duty.known.clear();
         duty.unsent.clear();

@@ -15,6 +15,11 @@ final class Replicas {
     /** The timeout of a slave's request for its master's offsets. */
     private static final int REQUEST_MILLIS = 3_000;
 
+    /** A slave may take this long to report for the first time, so a shorter stall is healthy. */
+    private static final int STALL_MILLIS = 5_000;
+    /** How long a master may take to see that a stall has ended. */
+    private static final int RECOVERY_MILLIS = 2_000;
+
     /** A request for offsets that waits for a paused master. */
     private record Request(SimulatedBroker from, SimulatedBroker to, long deadlineMillis) {}
 
@@ -24,6 +29,8 @@ final class Replicas {
 
     /** When a slave last did not receive its master's messages. */
     private long disturbedMillis = Long.MIN_VALUE;
+
+    private long longStallMillis = Long.MIN_VALUE;
 
     Replicas(World world) {
         this.world = world;
@@ -66,7 +73,11 @@ final class Replicas {
         return master.isMaster() && disturbedMillis >= world.millis - Protection.SEND_MILLIS;
     }
 
-    long longestStallMillis() {
+    boolean hasJustStalled() {
+        return longStallMillis >= world.millis - RECOVERY_MILLIS;
+    }
+
+    private long longestStallMillis() {
         return stalledMillis.values().stream().mapToLong(Long::longValue).max().orElse(0);
     }
 
@@ -93,6 +104,7 @@ final class Replicas {
                 replicate(master, slave);
             }
         }
+        longStallMillis = longestStallMillis() > STALL_MILLIS ? world.millis : longStallMillis;
         if (master != null && !keepUpWith(master) && (master.deposed || longestStallMillis() > 0)) {
             disturbedMillis = world.millis;
         }
@@ -176,7 +188,7 @@ final class Replicas {
                     && !waiting.to.paused) {
                 copyOffsets(broker, waiting.to);
                 world.oracle.stock.findStrays(waiting.to);
-                world.oracle.protection.copiedLate(waiting.to);
+                world.oracle.protection.copiedLate(broker, waiting.to);
                 world.oracle.protection.gaveLateCopy(broker);
             }
         }

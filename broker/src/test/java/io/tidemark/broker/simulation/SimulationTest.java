@@ -53,7 +53,8 @@ class SimulationTest {
     @ValueSource(
             longs = {
                 13_422, 13_493, 14_944, 15_243, 15_555, 17_917, 22_144, 25_966, 26_296, 28_329, 28_330, 34_202, 34_512,
-                40_369, 40_811, 40_957, 42_773
+                40_369, 40_811, 40_957, 42_773, 6_752, 15_644, 35_822, 43_742, 1_003_603, 1_007_457, 1_009_440,
+                1_019_501
             })
     void aRareSeedPasses(long seed) {
         assertThat(Script.of(seed, Setup.Bug.NONE).failure()).isEmpty();

@@ -140,7 +140,8 @@ final class StockComparison {
         if (!start.broker().store.continues(twin.logEnd())) {
             return Exemption.OFFSET_OUTLIVED_LOG;
         }
-        if (laterMoves(start).anyMatch(move -> move.rewinds() && move.offsetOrZero() <= start.own())) {
+        if (laterMoves(start).anyMatch(move -> move.rewinds() && move.offsetOrZero() <= start.own())
+                || world.oracle.resets.lacksDelete(start.position(), twin)) {
             return Exemption.TWIN_LOST_REWIND;
         }
         if (start.offset() != null && start.offset() > start.queue().size() && isStray(start)) {

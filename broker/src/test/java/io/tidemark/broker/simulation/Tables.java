@@ -2,6 +2,7 @@ package io.tidemark.broker.simulation;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,11 @@ final class Tables {
 
     Move twin(Position position) {
         return twin.getOrDefault(position, Move.NONE);
+    }
+
+    boolean isBeyondQueue(Position position, Store store) {
+        return Objects.requireNonNullElse(get(own, position), 0L)
+                > store.queue(position).size();
     }
 
     boolean twinHasOffsets() {

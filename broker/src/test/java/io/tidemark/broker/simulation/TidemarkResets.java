@@ -21,6 +21,9 @@ final class TidemarkResets {
         /** The lowest offset to which a master may have lowered the reset, because its queue ended there. */
         long lowest;
 
+        /** Whether a master may have written a lower offset in place of the reset. */
+        boolean lowered;
+
         boolean inDoubt;
 
         /** Whether a consumer has started at the offset, or the group has moved on. */
@@ -98,6 +101,7 @@ final class TidemarkResets {
             reset.lowest = unproven
                     ? 0
                     : Math.min(reset.lowest, broker.store.queue(reset.position).size());
+            reset.lowered |= !broker.isSlave() && reset.lowest < reset.move.offsetOrZero();
             reset.inDoubt |= !broker.isSlave() && (unproven || world.oracle.protection.handicap(broker) != null);
             // As on stock, a deleted row can come back with a failover.
             reset.inDoubt |= reset.move.offset() == null && !broker.isSlave() && !reset.master.equals(broker.host);
@@ -129,6 +133,12 @@ final class TidemarkResets {
                 .anyMatch(reset -> reset.move.offset() == null
                         && !reset.answered
                         && !move.resets().contains(reset.move.id()));
+    }
+
+    /** Whether a move lacks a delete. The twin gets one only with a consumer that finds no offset after it has arrived. */
+    boolean lacksDelete(Position position, Move move) {
+        return of(position).stream()
+                .anyMatch(reset -> reset.move.offset() == null && !move.resets().contains(reset.move.id()));
     }
 
     void stored(Position position, Move move) {
@@ -198,8 +208,9 @@ final class TidemarkResets {
                 reset.answered = true;
                 broker.tables.twin.put(position, broker.tables.twin(position).after(List.of(reset.move.id())));
             }
-            // As on stock, a delete does not outlast a later commit.
-            reset.inDoubt |= reset.move.offset() == null;
+            // As on stock, a delete does not outlast a later commit. Nor does a reset that a master has lowered to its
+            // queue's end.
+            reset.inDoubt |= reset.move.offset() == null || reset.lowered;
         }
     }
 
