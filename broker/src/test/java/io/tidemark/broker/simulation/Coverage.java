@@ -14,6 +14,8 @@ final class Coverage {
 
     /** The starts at which the second promise has demanded more than the twin gave. */
     long startsAheadOfTwin;
+    /** The starts on a broker that had forecast protection. */
+    long pledgedStarts;
 
     private final Map<Exemption, Long> exemptions = new EnumMap<>(Exemption.class);
 
@@ -23,6 +25,7 @@ final class Coverage {
 
     void add(Coverage other) {
         starts += other.starts;
+        pledgedStarts += other.pledgedStarts;
         protectedStarts += other.protectedStarts;
         startsAheadOfTwin += other.startsAheadOfTwin;
         other.exemptions.forEach((exemption, count) -> exemptions.merge(exemption, count, Long::sum));
@@ -36,10 +39,12 @@ final class Coverage {
     public String toString() {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT,
-                "protection was required at %.1f %% of %d consumer starts, and the twin fell short of it at %d%nexemptions:%n",
+                "protection was required at %.1f %% of %d consumer starts, and the twin fell short of it at %d%n"
+                        + "%d starts followed a forecast of protection%nexemptions:%n",
                 protectedPercent(),
                 starts,
-                startsAheadOfTwin));
+                startsAheadOfTwin,
+                pledgedStarts));
         for (Exemption exemption : Exemption.values()) {
             text.append("  promise %d  %-26s %9d%n"
                     .formatted(exemption.promise, exemption, exemptions.getOrDefault(exemption, 0L)));

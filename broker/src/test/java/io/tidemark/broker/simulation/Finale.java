@@ -43,6 +43,7 @@ final class Finale {
         consumeAll();
         play(Event.Kind.PASS.with(world.setup.transientPool() ? 28 : 4));
 
+        world.oracle.pledges.requireProtected();
         play(((failure & 1) == 0 ? Event.Kind.CRASH : Event.Kind.POWER_CUT).with(0));
         if ((failure & 2) != 0 && !world.slaveHosts.isEmpty()) {
             // Without a controller, an operator first has to restart the slave.

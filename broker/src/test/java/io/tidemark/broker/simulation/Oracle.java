@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Never worse than stock: {@link StockComparison}, {@link TidemarkResets} and {@link DelayOracle}.
  *   <li>Protected in every ordinary failure: {@link Protection}.
- *   <li>Never unprotected in silence: {@link NoticeRules}.
+ *   <li>Never unprotected in silence: {@link NoticeRules} and {@link Pledges}.
  * </ol>
  */
 final class Oracle {
@@ -24,6 +24,7 @@ final class Oracle {
     final TidemarkResets resets;
     final Protection protection;
     final NoticeRules notices;
+    final Pledges pledges;
     final DelayOracle delays;
 
     /** Whether all faults have been healed, so that no exemption from the second promise may be left. */
@@ -42,6 +43,7 @@ final class Oracle {
         this.resets = new TidemarkResets(world);
         this.protection = new Protection(world);
         this.notices = new NoticeRules(world);
+        this.pledges = new Pledges(world);
         this.delays = new DelayOracle(world);
     }
 
@@ -89,6 +91,7 @@ final class Oracle {
         } else {
             try {
                 stock.check(start);
+                pledges.check(start);
                 checkProtection(start, owed, exemption);
             } catch (Violation e) {
                 throw resets.explain(start, e);

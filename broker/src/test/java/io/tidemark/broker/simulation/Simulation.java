@@ -33,6 +33,7 @@ final class Simulation {
                 case OTHER -> world.otherHost;
             };
             if (host != null) {
+                world.oracle.pledges.before(event.kind(), host);
                 play(event, host);
             }
             world.throwIfFailed();

@@ -25,6 +25,8 @@ final class Violation extends RuntimeException {
         // Promise 3: never unprotected in silence.
         FALSE_NOTICE,
         MISSING_NOTICE,
+        /** A failover after PROTECTED was not protected, or a healed site is not PROTECTED. */
+        FALSE_FORECAST,
 
         /** A defect of the oracle: an exemption has outlasted the healing of all faults. */
         LASTING_EXEMPTION

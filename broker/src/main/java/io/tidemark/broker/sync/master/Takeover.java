@@ -32,14 +32,14 @@ final class Takeover {
         String facts = facts(evidence);
         String outcome = merge.objected ? "kept" : late ? "late" : "protected";
         String text = merge.objected
-                ? "kept its own offsets for " + merge.declined + " positions, because " + reason(evidence)
+                ? "did not take all of Tidemark's offsets, because " + reason(evidence)
                 : late ? "served its own offsets before it had loaded Tidemark's" : "resumed from Tidemark's offsets";
         return delayed -> {
             if (!facts.isEmpty()) {
                 context.notices.record(
                         "takeover",
                         text + " (" + facts + "avoided=" + (consumed + delayed) + " outcome=" + outcome + " consumed="
-                                + consumed + " delayed=" + delayed + ")");
+                                + consumed + " delayed=" + delayed + " declined=" + merge.declined + ")");
             }
         };
     }
@@ -62,13 +62,13 @@ final class Takeover {
     private static String reason(Evidence evidence) {
         switch (evidence.objection()) {
             case SHORT_LOG:
-                return "its log lacks messages that Tidemark's depend on";
+                return "its log lacks messages that they depend on";
             case OTHER_LOG:
-                return "Tidemark's refer to another message log";
+                return "they refer to another message log";
             case POP_RECORDS:
-                return "Tidemark's depend on the previous master's POP records";
+                return "they depend on the previous master's POP records";
             case REPLACED_FILE:
-                return "they were replaced, or written without the plug-in";
+                return "its own were replaced, or written without the plug-in";
             default:
                 return "nothing shows which copy was reset last";
         }

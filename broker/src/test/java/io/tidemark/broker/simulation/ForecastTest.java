@@ -1,0 +1,134 @@
+package io.tidemark.broker.simulation;
+
+import static io.tidemark.broker.simulation.Event.Kind.CONSUME;
+import static io.tidemark.broker.simulation.Event.Kind.CRASH;
+import static io.tidemark.broker.simulation.Event.Kind.CUT_OFF;
+import static io.tidemark.broker.simulation.Event.Kind.EDIT_FILE;
+import static io.tidemark.broker.simulation.Event.Kind.NEW_ADDRESS;
+import static io.tidemark.broker.simulation.Event.Kind.PASS;
+import static io.tidemark.broker.simulation.Event.Kind.PRODUCE;
+import static io.tidemark.broker.simulation.Event.Kind.PRODUCE_DELAYED;
+import static io.tidemark.broker.simulation.Event.Kind.PROMOTE;
+import static io.tidemark.broker.simulation.Event.Kind.SET_JAR;
+import static io.tidemark.broker.simulation.Event.Kind.SET_LINK;
+import static io.tidemark.broker.simulation.Event.Kind.START;
+import static io.tidemark.broker.simulation.Event.Kind.STOP;
+import static io.tidemark.broker.simulation.Event.Kind.TIDEMARK_DOWN;
+import static io.tidemark.broker.simulation.Event.Kind.TIDEMARK_UP;
+import static io.tidemark.broker.simulation.Event.Target.MASTER;
+import static io.tidemark.broker.simulation.Event.Target.SLAVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.broker.sync.Replicator;
+import io.tidemark.broker.wire.Forecast;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Compares what members forecast with what they record after the failure. The group reads two queues. */
+class ForecastTest {
+    private static final Setup CONTROLLER = Setup.PLAIN.with(Setup.Replication.CONTROLLER);
+    private static final Event SEND = PASS.with(4);
+    private static final Event WAIT = PASS.with(55);
+
+    private Simulation simulation = new Simulation(CONTROLLER, null);
+
+    /** Brings the group to 80 of 100, while the files and the slave's copy have 20. */
+    private void consumeOn(Setup setup) {
+        simulation = new Simulation(setup, null);
+        play(PRODUCE.with(100), CONSUME.with(80), WAIT, CONSUME.with(20), SEND);
+    }
+
+    private void play(Event... events) {
+        simulation.play(List.of(events));
+    }
+
+    private Replicator plugin(Event.Target target) {
+        Host host = target == MASTER ? simulation.world.masterHost : simulation.world.slaveHosts.get(0);
+        return Objects.requireNonNull(Objects.requireNonNull(host.broker).plugin);
+    }
+
+    private String forecast(Event.Target target) {
+        Forecast forecast = plugin(target).forecast();
+        return "%s/%s %d:%d".formatted(forecast.outcome, forecast.kind, forecast.repeatsWithout, forecast.repeatsWith);
+    }
+
+    private String record() {
+        return simulation.world.tidemark.observation;
+    }
+
+    @Test
+    void aNewSiteIsProtectedAndHasNoRecord() {
+        assertThat(forecast(MASTER)).startsWith("PROTECTED");
+        assertThat(forecast(SLAVE)).startsWith("PROTECTED");
+        assertThat(record()).isEmpty();
+    }
+
+    @Test
+    void aPromotionAvoidsWhatTheSlaveHasForecast() {
+        consumeOn(CONTROLLER);
+        assertThat(forecast(SLAVE)).isEqualTo("PROTECTED/ 120:0");
+        play(CRASH.on(MASTER), PROMOTE.with(0), WAIT);
+        assertThat(record()).contains("(event=promotion from=a-0:10911 to=b-0:10911 avoided=120 outcome=protected ");
+    }
+
+    @Test
+    void aRestartAtANewAddressAvoidsWhatTheMasterHasForecastAndItsDeliveries() {
+        consumeOn(Setup.PLAIN);
+        play(PRODUCE_DELAYED.with(7), PASS.with(15));
+        assertThat(forecast(MASTER)).isEqualTo("PROTECTED/ 120:0");
+        play(CRASH.on(MASTER), NEW_ADDRESS.on(MASTER), WAIT, START.on(MASTER), WAIT);
+        assertThat(record()).contains("(event=restart from=a-0:10911 to=a-1:10911 avoided=127 outcome=protected ");
+    }
+
+    @Test
+    void anObservingSlaveIsUnprotectedAndGivesTheGainOfTheFullMode() {
+        consumeOn(CONTROLLER.withoutCopies());
+        play(STOP.on(SLAVE), SET_JAR.with(3).on(SLAVE), START.on(SLAVE), WAIT);
+        assertThat(forecast(SLAVE)).isEqualTo("UNPROTECTED/observing 160:0");
+    }
+
+    @Test
+    void aStalledSlaveCountsTheProgressThatItCannotProveUntilItCatchesUp() {
+        consumeOn(CONTROLLER.withoutCopies());
+        play(SET_LINK.with(1), PRODUCE.with(5), CONSUME.with(0), WAIT);
+        assertThat(forecast(SLAVE)).isEqualTo("UNPROTECTED/lagging 200:40");
+        assertThat(plugin(SLAVE).forecast().behindMillis).isBetween(3_000L, 5_500L);
+        play(SET_LINK.with(0), SEND);
+        assertThat(forecast(SLAVE)).isEqualTo("PROTECTED/ 210:0");
+    }
+
+    @Test
+    void aSlaveThatCannotReachTidemarkWarnsAtOnceAndShowsTheCause() {
+        List<String> trace = new ArrayList<>();
+        simulation = new Simulation(CONTROLLER, trace);
+        assertThat(plugin(SLAVE).statusFields()).containsEntry("tidemarkCause", "none");
+        play(CUT_OFF.on(SLAVE), PASS.with(12));
+        assertThat(trace).anyMatch(line -> line.matches(".* b: WARN .*cause: timed out"));
+        assertThat(plugin(SLAVE).statusFields()).containsEntry("tidemarkCause", "timed out");
+        play(WAIT);
+        assertThat(forecast(SLAVE)).startsWith("UNPROTECTED/unreachable");
+    }
+
+    @Test
+    void aSlaveOfAMasterWithoutTheJarIsUnprotected() {
+        consumeOn(CONTROLLER);
+        play(STOP.on(MASTER), SET_JAR.with(2), START.on(MASTER), WAIT);
+        assertThat(forecast(SLAVE)).startsWith("UNPROTECTED/replaced-file");
+    }
+
+    @Test
+    void theRecordSaysWhyABrokerKeptItsOffsets() {
+        consumeOn(Setup.PLAIN);
+        play(STOP.on(MASTER), EDIT_FILE.with(50), START.on(MASTER), WAIT);
+        assertThat(record()).contains("its own were replaced", "avoided=0 outcome=kept");
+    }
+
+    @Test
+    void theRecordSaysThatConsumersCameBeforeTheLoad() {
+        consumeOn(Setup.PLAIN);
+        play(TIDEMARK_DOWN.with(0), CRASH.on(MASTER), START.on(MASTER), CONSUME.with(50), TIDEMARK_UP.with(0), WAIT);
+        assertThat(record()).contains("avoided=0 outcome=late");
+    }
+}
