@@ -26,7 +26,7 @@ final class HeadStart {
 
     private volatile @Nullable Standby standby;
 
-    /** Whether the table has the offsets of the claim's silent holder. */
+    /** Whether nothing is left to load: the table has the offsets of the claim's silent holder, or Tidemark has none. */
     private volatile boolean complete;
 
     /** Whether a consumer has asked for an offset before the first merge. */
@@ -60,6 +60,11 @@ final class HeadStart {
 
     boolean isComplete() {
         return complete;
+    }
+
+    /** Reports that Tidemark has neither a claim nor a position of this broker. */
+    void foundNothing() {
+        complete = true;
     }
 
     boolean hasServedEarly() {

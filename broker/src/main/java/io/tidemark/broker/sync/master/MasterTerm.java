@@ -322,10 +322,9 @@ public final class MasterTerm implements Term {
         if (evidence.isOfOtherCluster() && !claimant.holds(claim)) {
             return leaveToOtherCluster(claim, evidence);
         }
-        if (context.observes
-                && claim.token == 0
-                && evidence.log == Decision.Log.UNCLAIMED
-                && !tidemark.list("").rows.isEmpty()) {
+        if (claim.token == 0 && tidemark.list("").rows.isEmpty()) {
+            headStart.foundNothing();
+        } else if (context.observes && claim.token == 0 && evidence.log == Decision.Log.UNCLAIMED) {
             context.notices.raise(Notice.FOREIGN_OFFSETS, "address=" + context.broker.address());
             return stayOut("Tidemark has positions of this broker from another source");
         }
