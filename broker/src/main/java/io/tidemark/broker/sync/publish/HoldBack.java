@@ -22,6 +22,9 @@ final class HoldBack {
      */
     private static final long NOTICE_NANOS = TimeUnit.SECONDS.toNanos(12);
 
+    /** A running master checks at least once a second. */
+    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(4);
+
     private enum Replica {
         /** There is no replica, or it has all that it was asked for. */
         CURRENT,
@@ -41,6 +44,8 @@ final class HoldBack {
 
     /** When the replica was last {@link Replica#CURRENT}. */
     private long currentNanos;
+
+    private long checkedNanos;
 
     /** A position that the replica lacks, and since when. Under traffic, it never has the newest one. */
     private long probePosition;
@@ -83,6 +88,9 @@ final class HoldBack {
             return;
         }
         long now = context.nanos();
+        // A pause of this broker, or an outage of Tidemark, says nothing about the replica.
+        currentNanos = now - checkedNanos >= PAUSE_NANOS ? now : currentNanos;
+        checkedNanos = now;
         boolean hasProbe = replicated >= probePosition;
         boolean keepsUp = replica == Replica.CURRENT || (hasProbe && now - probeNanos <= RECOVERED_NANOS);
         if (keepsUp || hasProbe) {
