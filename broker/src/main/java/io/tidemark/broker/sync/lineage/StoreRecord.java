@@ -4,9 +4,12 @@ import io.tidemark.broker.sync.port.PluginLog;
 import io.tidemark.broker.sync.port.SavedFile;
 import io.tidemark.broker.sync.port.StoreFiles;
 import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The plug-in's record of what the broker has saved in this store. It shows whether the offsets that the broker loaded are
@@ -16,10 +19,11 @@ import java.util.regex.Pattern;
  * the trust from every copy of the table, saved or not. Thread-safe; the methods that write wait for the disk.
  */
 public final class StoreRecord {
-    private static final String NUMBER = "=([0-9]{1,18})";
-    private static final Pattern TEXT =
-            Pattern.compile("version=1 id" + NUMBER + " saves" + NUMBER + " mark" + NUMBER + " file" + NUMBER
-                    + " backup" + NUMBER + " delayFile" + NUMBER + " delayBackup" + NUMBER + " deleted" + NUMBER);
+    private static final List<String> FIELDS =
+            Arrays.asList("id", "saves", "mark", "file", "backup", "delayFile", "delayBackup", "deleted");
+    private static final Pattern TEXT = Pattern.compile(FIELDS.stream()
+            .map(field -> " " + field + "=([0-9]{1,18})")
+            .collect(Collectors.joining("", "version=1", "")));
 
     /** Is recorded in place of a digest, and equals none. */
     private static final long NO_DIGEST = 999_999_999_999_999_999L;
@@ -57,8 +61,8 @@ public final class StoreRecord {
 
     private final Saves offsetFile;
     private final Saves delayFile;
-    /** The record on disk; "" before this process has written it. */
-    private String written = "";
+    /** The numbers of the record on disk; empty before this process has written it. */
+    private long[] written = {};
 
     private volatile boolean failing;
 
@@ -234,13 +238,23 @@ public final class StoreRecord {
     }
 
     private void write(long newSaves) throws IOException {
-        String text = "version=1 id=" + id + " saves=" + newSaves + " mark=" + savedMark + " file=" + offsetFile.last
-                + " backup=" + offsetFile.previous + " delayFile=" + (doubtsDelays ? NO_DIGEST : delayFile.last)
-                + " delayBackup=" + (doubtsDelays ? NO_DIGEST : delayFile.previous) + " deleted="
-                + topicDeletedPosition;
-        if (!text.equals(written)) {
-            files.writeRecord(text);
-            written = text;
+        long[] numbers = {
+            id,
+            newSaves,
+            savedMark,
+            offsetFile.last,
+            offsetFile.previous,
+            doubtsDelays ? NO_DIGEST : delayFile.last,
+            doubtsDelays ? NO_DIGEST : delayFile.previous,
+            topicDeletedPosition
+        };
+        if (!Arrays.equals(numbers, written)) {
+            StringBuilder text = new StringBuilder("version=1");
+            for (int i = 0; i < numbers.length; i++) {
+                text.append(' ').append(FIELDS.get(i)).append('=').append(numbers[i]);
+            }
+            files.writeRecord(text.toString());
+            written = numbers;
             saves = newSaves;
         }
     }
