@@ -215,7 +215,7 @@ public final class Merge {
                     difference == Difference.BEHIND && before != null ? before : 0);
         }
         boolean isMoved = isMoved(name, queueId);
-        report.outdated += difference.isTaken() ? 1 : 0;
+        report.outdated += proven != null || (isMoved && difference.isTaken()) ? 1 : 0;
         if (proven != null && !isMoved && !context.observes) {
             report.rewound += own != null && own > proven ? 1 : 0;
             renewIf(byOthers && difference == Difference.RESET, name);
