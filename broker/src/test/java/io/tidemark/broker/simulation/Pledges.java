@@ -1,11 +1,18 @@
 package io.tidemark.broker.simulation;
 
 import io.tidemark.broker.wire.Forecast;
+import io.tidemark.core.protocol.verdict.BrokerVerdict;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.Verdict;
+import io.tidemark.core.protocol.verdict.Verdicts;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -57,30 +64,67 @@ final class Pledges {
         } else if (master != null
                 && (kind == Event.Kind.PROMOTE || host.equals(master.host))
                 && world.millis - faultMillis >= NOTICE_MILLIS
-                && isProtected(master)) {
-            world.replicaSet().stream()
-                    .filter(member -> member.broker != null && isProtected(member.broker))
-                    .forEach(pledged::add);
+                && world.tidemark.nodes == Setup.Nodes.CURRENT) {
+            // Each member is judged as if it were the only successor, which checks more failovers than the whole
+            // broker's verdict would.
+            for (Host member : world.replicaSet()) {
+                if (isProtected(master, member.equals(master.host) ? List.of() : List.of(member))) {
+                    pledged.add(member);
+                }
+            }
             successor = master.duty.rank + 1;
             Position.ALL.forEach(position -> owed.put(position, world.oracle.protection.stored(position)));
         }
     }
 
-    /** A member that is paused or cut off sends no report, and a node knows which slaves are connected. */
-    private boolean isProtected(SimulatedBroker member) {
-        if (member.plugin == null
-                || member.paused
-                || member.deposed
-                || member.host.cutOff
-                || !world.tidemark.isUp()
-                || world.tidemark.nodes != Setup.Nodes.CURRENT
-                || (member.isSlave() && member.host.link == Host.Link.DOWN)) {
-            return false;
+    private boolean isProtected(SimulatedBroker master, List<Host> slaves) {
+        List<MemberReport.Peer> peers = slaves.stream()
+                .map(slave -> new MemberReport.Peer(slave.name, world.replicas.isConnected(slave, master), 0))
+                .toList();
+        List<Verdicts.Heard> reports = new ArrayList<>();
+        report(master.host, peers).ifPresent(reports::add);
+        slaves.forEach(slave -> report(slave, List.of()).ifPresent(reports::add));
+        BrokerVerdict verdict = Verdicts.of(
+                "broker-a",
+                new Verdicts.Claim(world.tidemark.token(), master.address(), true, master.observes),
+                reports,
+                true);
+        world.trace(() -> "the site forecasts " + verdict.verdict() + ": " + verdict.cause());
+        // A protected slave may be up to a second behind, and says so.
+        return verdict.verdict() == Verdict.PROTECTED
+                && verdict.members().stream().allMatch(member -> member.behindMillis() <= 0);
+    }
+
+    private Optional<Verdicts.Heard> report(Host host, List<MemberReport.Peer> peers) {
+        SimulatedBroker member = host.broker;
+        if (member == null || member.plugin == null || member.paused || host.cutOff || !world.tidemark.isUp()) {
+            return Optional.empty();
         }
-        Forecast forecast = member.plugin.forecast();
-        world.trace(() -> member.host.name + " forecasts " + forecast.outcome + " " + forecast.kind);
-        // A slave may be a second behind, and says so.
-        return forecast.outcome == Forecast.Outcome.PROTECTED && forecast.behindMillis <= 0;
+        Forecast own = member.plugin.forecast();
+        MemberReport.Forecast forecast = new MemberReport.Forecast(
+                world.setup.bug() == Setup.Bug.RISK_IGNORED ? Verdict.PROTECTED : Verdict.valueOf(own.outcome.name()),
+                own.kind,
+                own.cause,
+                own.remedy,
+                own.role,
+                own.token,
+                own.behindMillis,
+                own.repeatsWithout,
+                own.repeatsWith,
+                own.skippedGroups);
+        return Optional.of(new Verdicts.Heard(
+                new MemberReport(
+                        member.address(),
+                        1,
+                        1,
+                        false,
+                        member.observes ? "observe" : "full",
+                        "",
+                        "",
+                        forecast,
+                        host.name,
+                        peers),
+                0));
     }
 
     /** @throws Violation if a consumer repeats messages although its broker has forecast protection */
@@ -97,15 +141,12 @@ final class Pledges {
         }
     }
 
-    /** @throws Violation unless every member of a healed site forecasts protection */
+    /** @throws Violation unless the verdict of a healed site is PROTECTED */
     void requireProtected() {
         faultMillis = -NOTICE_MILLIS;
-        for (SimulatedBroker member : world.brokers()) {
-            if (world.tidemark.nodes == Setup.Nodes.CURRENT && !isProtected(member)) {
-                throw new Violation(
-                        Violation.Kind.FALSE_FORECAST,
-                        member.host.name + " is healed, but does not forecast protection");
-            }
+        if (world.tidemark.nodes == Setup.Nodes.CURRENT
+                && !isProtected(Objects.requireNonNull(world.masterHost.broker), world.slaveHosts)) {
+            throw new Violation(Violation.Kind.FALSE_FORECAST, "the site is healed, but its verdict is not PROTECTED");
         }
     }
 }

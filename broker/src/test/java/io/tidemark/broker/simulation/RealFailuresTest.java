@@ -28,6 +28,7 @@ import static io.tidemark.broker.simulation.Event.Target.MASTER;
 import static io.tidemark.broker.simulation.Event.Target.SLAVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -222,6 +223,16 @@ class RealFailuresTest {
                 Event.Kind.RESET.with(50));
         play(PAUSE.on(MASTER), ELECTION, RESUME.on(MASTER), REJOIN.on(MASTER), SEND);
         assertResumesAt(50);
+    }
+
+    @Test
+    void aSlowFirstClaimIsNoTimedOutLoad() {
+        List<String> trace = new ArrayList<>();
+        simulation = new Simulation(Setup.PLAIN, trace);
+        play(STOP.on(MASTER), WIPE_TIDEMARK.on(MASTER), Event.Kind.TIDEMARK_FROZEN.with(2), STARTS, PASS.with(25));
+        assertThat(trace).noneMatch(line -> line.contains("WARN"));
+        play(WAIT);
+        assertThat(trace).anyMatch(line -> line.contains("WARN tidemarkState=DETACHED"));
     }
 
     @Test

@@ -36,7 +36,7 @@ final class Replicas {
         this.world = world;
     }
 
-    private boolean isConnected(Host slave, SimulatedBroker master) {
+    boolean isConnected(Host slave, SimulatedBroker master) {
         return master.host.equals(world.masterHost)
                 && !master.deposed
                 && slave.broker != null

@@ -61,6 +61,8 @@ record Setup(
         RESET_DROPPED,
         /** A reset made in Tidemark reaches the table with half its offset. */
         RESET_MISPLACED,
+        /** Every member forecasts protection. */
+        RISK_IGNORED,
         /** No notice reaches Tidemark. */
         NOTICE_LOST
     }

@@ -132,6 +132,11 @@ final class SimulatedTidemark {
         return table.read(view -> view.offset(key(position)));
     }
 
+    long token() {
+        var claim = table.read(view -> view.claim(BROKER));
+        return claim == null ? 0 : claim.token();
+    }
+
     boolean isHeld(Position position) {
         return table.read(view -> view.held(key(position)));
     }

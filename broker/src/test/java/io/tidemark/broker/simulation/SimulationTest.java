@@ -43,6 +43,7 @@ class SimulationTest {
             case RESET_DROPPED, RESET_MISPLACED -> Set.of(Violation.Kind.RESET_NOT_FOLLOWED);
             // The broker reports its short log before any consumer starts.
             case PUBLISHED_BEFORE_FLUSHED -> Set.of(Violation.Kind.FALSE_NOTICE);
+            case RISK_IGNORED -> Set.of(Violation.Kind.FALSE_FORECAST);
             case NOTICE_LOST -> Set.of(Violation.Kind.MISSING_NOTICE);
             default -> Set.of(Violation.Kind.SKIPS, Violation.Kind.REPEATS, Violation.Kind.UNPROTECTED);
         };
@@ -53,7 +54,7 @@ class SimulationTest {
     @ValueSource(
             longs = {
                 13_422, 13_493, 14_944, 15_243, 15_555, 17_917, 22_144, 25_966, 26_296, 28_329, 28_330, 34_202, 34_512,
-                40_369, 40_811, 40_957, 42_773, 6_752, 15_644, 35_822, 43_742, 1_003_603, 1_007_457, 1_009_440,
+                40_369, 40_811, 40_957, 42_773, 6_752, 15_644, 33_587, 35_822, 43_742, 1_003_603, 1_007_457, 1_009_440,
                 1_019_501
             })
     void aRareSeedPasses(long seed) {
