@@ -76,7 +76,7 @@ final class Duty {
     /** When a slave last received a message. */
     long receivedMillis;
 
-    /** See {@link Protection#hasForked}; for a master, at any time before its merge. */
+    /** See {@link Doubts#hasForked}; for a master, at any time before its merge. */
     boolean forked;
 
     /** The loss of protection that a notice must report, and when it happened. */

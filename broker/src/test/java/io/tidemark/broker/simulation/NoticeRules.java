@@ -39,8 +39,9 @@ final class NoticeRules {
                 || world.oracle.protection.clashes()
                 || world.tidemark.nodes == Setup.Nodes.WITHOUT_LINEAGES
                 || (broker.isMaster() && !broker.host.equals(world.masterHost));
-        boolean forked =
-                duty.forked || duty.obstacle != null || (broker.isSlave() && world.oracle.protection.hasForked(broker));
+        boolean forked = duty.forked
+                || duty.obstacle != null
+                || (broker.isSlave() && world.oracle.protection.doubts.hasForked(broker));
         return switch (kind) {
             case "stalled-slave" -> world.replicas.hasJustStalled();
             case "short-log", "other-log" -> unrelated || duty.obstacle != null;

@@ -112,7 +112,7 @@ final class Oracle {
         boolean isLatest = owed.offset() != null
                 && movesAfter(start.position(), owed.id()).findAny().isEmpty();
         if (isLatest && start.own() > owed.offsetOrZero() && stock.needsAny(start, owed)) {
-            if (protection.precedes(start.broker())
+            if (protection.doubts.precedes(start.broker())
                     || (owed.id() > start.broker().duty.id && !start.broker().isSlave())) {
                 throw start.violation(Violation.Kind.UNPROTECTED, "needlessly skips offset " + owed.offset());
             }
@@ -150,7 +150,7 @@ final class Oracle {
         Move move = move(broker.tables, broker.store, start.position(), kind, offset);
         protection.moved(broker, start.position(), move);
         if (offset > start.own() && offset >= highestOffset(start.position())) {
-            protection.advances.add(move.id());
+            protection.slaves.advances.add(move.id());
         }
         return move;
     }

@@ -1,7 +1,6 @@
 package io.tidemark.broker.simulation;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,13 +23,10 @@ final class Protection {
     /** How long a broker may take to come back after an outage: a request's timeout and the pause before the next. */
     static final int RECONNECT_MILLIS = 4_000;
 
-    private static final int CLAIM_EXPIRY_MILLIS = 2_500;
+    static final int CLAIM_EXPIRY_MILLIS = 2_500;
     private static final int CLAIM_WATCH_MILLIS = 1_600;
-    private static final int MARK_MILLIS = 1_000;
+    static final int MARK_MILLIS = 1_000;
     private static final int LATE_COPY_MILLIS = 1_500;
-
-    /** A lineage has six branches, and each master adds up to two. */
-    private static final int MASTERS_IN_LINEAGE = 2;
 
     private record Holder(String address, boolean acting) {
         static Holder of(SimulatedBroker broker) {
@@ -38,13 +34,13 @@ final class Protection {
         }
     }
 
+    final Doubts doubts;
+    final SlaveDuties slaves;
+
     private final World world;
 
     /** The move that Tidemark must have of each position, unless it has a later one. */
-    private final Map<Position, Move> stored = new HashMap<>();
-
-    /** The ids of the resets at brokers that must have reached Tidemark. */
-    private final Set<Integer> storedResets = new HashSet<>();
+    final Map<Position, Move> stored = new HashMap<>();
 
     /** For each store whose broker may have written last, the longest log that its checkpoint can name. */
     private final Map<Store, Message> checkpoints = new HashMap<>();
@@ -52,14 +48,7 @@ final class Protection {
     /** For each address that may hold the claim, when its broker last could write. */
     private final Map<Holder, Long> holders = new HashMap<>();
 
-    /** The ids of the commits with which a consumer has moved beyond all earlier offsets. */
-    final Set<Integer> advances = new HashSet<>();
-
-    /** The logical time at which a master last could keep its own offset of a position in doubt, which then counts as a reset. */
-    private final Map<Position, Integer> contestedAt = new HashMap<>();
-
-    private int era = 1;
-    private int masters;
+    int era = 1;
 
     /** Whether a master has published its whole table in this era. */
     private boolean published;
@@ -70,14 +59,11 @@ final class Protection {
     /** When a master last could publish a checkpoint without any message. */
     private long emptyLogMillis;
 
-    /** The logical time at which a master last could overwrite offsets that its own do not descend from. */
-    private int forkedAt;
-
     /** When a master last could take the claim. */
-    private long claimedMillis;
+    long claimedMillis;
 
     /** The logical time at which a master last could decline all of Tidemark's offsets. */
-    private int declinedAt;
+    int declinedAt;
 
     private boolean mayLackClaim;
     private boolean clashes;
@@ -88,6 +74,15 @@ final class Protection {
 
     Protection(World world) {
         this.world = world;
+        this.doubts = new Doubts(world, this);
+        this.slaves = new SlaveDuties(world, this);
+    }
+
+    /** Whether a log must have Tidemark's checkpoint. */
+    boolean isProvenBy(Store store) {
+        return published
+                && checkpointHasMessage
+                && checkpoints.values().stream().allMatch(store::has);
     }
 
     boolean isPublished() {
@@ -111,13 +106,13 @@ final class Protection {
                 || file == null
                 || ((world.setup.copies() || !broker.isSlave())
                         && (file.ancestry.mergedAt
-                                        < contestedAt.values().stream().reduce(0, Math::max)
+                                        < doubts.contestedAt.values().stream().reduce(0, Math::max)
                                 || file.ancestry.adopted))
                 || file.ancestry.era != era
                 || file.ancestry.relatedAt < declinedAt) {
             return false;
         }
-        if (world.setup.copies() && Position.ALL.stream().anyMatch(position -> doubt(broker, position) != null)) {
+        if (world.setup.copies() && Position.ALL.stream().anyMatch(position -> doubts.of(broker, position) != null)) {
             return false;
         }
         return (broker.isSlave() && !world.setup.copies())
@@ -173,7 +168,7 @@ final class Protection {
         if (duty.waived.containsKey(position)) {
             return duty.obstacle != null ? duty.obstacle : duty.doubts.getOrDefault(position, Exemption.NAME_CLASH);
         }
-        Exemption doubt = doubt(broker, position);
+        Exemption doubt = doubts.of(broker, position);
         return duty.merged ? null : doubt != null ? doubt : whyNotLoaded(broker);
     }
 
@@ -209,61 +204,6 @@ final class Protection {
         return Move.later(duty.waived.getOrDefault(position, Move.NONE), stored.getOrDefault(position, Move.NONE));
     }
 
-    /** Returns why nothing may order the table's row and Tidemark's, or null. */
-    private @Nullable Exemption doubt(SimulatedBroker broker, Position position) {
-        Ancestry ancestry = broker.tables.ancestry;
-        for (Position queue : position.sharingStamp()) {
-            Move own = broker.tables.twin(queue);
-            Move witnessed = ancestry.witnessed.get(queue);
-            if (position.equals(Position.DELAYS)
-                    || (own.id() > broker.duty.id && !broker.isSlave() && hasLoaded(broker))) {
-                continue;
-            }
-            if (witnessed == null
-                    && (ancestry.adopted
-                            || (ancestry.mergedAt < 0 && own.offset() != null && stored.containsKey(queue)))) {
-                return Exemption.FORKED_TABLE;
-            }
-
-            if (Math.max(ancestry.mergedAt, witnessed == null ? 0 : witnessed.id())
-                    < contestedAt.getOrDefault(queue, 0)) {
-                return Exemption.FORKED_TABLE;
-            }
-            if (witnessed == null && !storedResets.containsAll(own.resets())) {
-                return Exemption.UNSENT_RESET;
-            }
-            if (!precedes(broker)
-                    && !(witnessed == null ? own : witnessed)
-                            .resets()
-                            .containsAll(stored.getOrDefault(queue, Move.NONE).resets())) {
-                return Exemption.CONCURRENT_RESET;
-            }
-        }
-        return null;
-    }
-
-    /** Whether Tidemark must know that it has all of the table with which a broker began its role. */
-    boolean precedes(SimulatedBroker broker) {
-        return broker.isSlave() ? precedes(broker.tables.ancestry) : broker.duty.precedes;
-    }
-
-    private boolean precedes(Ancestry table) {
-        Duty writer = table.writer;
-        return !table.adopted
-                && (writer == null
-                        || (writer.publishedMillis >= table.writtenMillis + MARK_MILLIS
-                                && masters - writer.rank <= MASTERS_IN_LINEAGE
-                                && table.mergedAt >= forkedAt));
-    }
-
-    /** Whether a broker's table and Tidemark's offsets may differ by more than the progress of one of them. */
-    boolean hasForked(SimulatedBroker broker) {
-        return broker.tables.ancestry.mergedAt < forkedAt
-                || (!precedes(broker) && world.oracle.hasSeenRewind())
-                || broker.tables.twin.values().stream()
-                        .anyMatch(move -> !storedResets.containsAll(move.resets()) || !broker.store.has(move.passed()));
-    }
-
     boolean isInContact(SimulatedBroker broker) {
         return world.millis >= broker.contactMillis && canReach(broker);
     }
@@ -277,9 +217,9 @@ final class Protection {
         Duty before = broker.duty;
         Duty duty = new Duty(world.newId(), world.millis);
         broker.duty = duty;
-        duty.precedes = precedes(broker.tables.ancestry);
+        duty.precedes = doubts.precedes(broker.tables.ancestry);
         if (!broker.isSlave()) {
-            duty.rank = ++masters;
+            duty.rank = ++doubts.masters;
             broker.tables.ancestry.written(duty, world.millis);
         }
         if (wasSlave) {
@@ -350,7 +290,7 @@ final class Protection {
     void store(Position position, Move move) {
         if (!world.oracle.resets.mayOverrule(position, move)) {
             stored.merge(position, move, Move::later);
-            storedResets.addAll(move.resets());
+            doubts.storedResets.addAll(move.resets());
             checkpointHasMessage |= move.passed() != null;
             world.oracle.resets.stored(position, move);
         }
@@ -367,7 +307,7 @@ final class Protection {
             return;
         }
         broker.tables.ancestry.written(duty, world.millis);
-        duty.forked |= !duty.merged && hasForked(broker);
+        duty.forked |= !duty.merged && doubts.hasForked(broker);
         if (!duty.merged && !isInContact(broker)) {
             duty.delay = Exemption.TIDEMARK_UNREACHABLE;
             duty.claimMillis = Math.max(duty.claimMillis, broker.contactMillis + CLAIM_EXPIRY_MILLIS);
@@ -393,7 +333,8 @@ final class Protection {
         if (!duty.merged) {
             claimedMillis = world.millis;
             declinedAt = duty.obstacle != null ? world.newId() : declinedAt;
-            forkedAt = duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : forkedAt;
+            doubts.forkedAt =
+                    duty.obstacle != null || duty.forked || handicap(broker) != null ? world.newId() : doubts.forkedAt;
         }
         holders.put(Holder.of(broker), world.millis);
         mayCheckpoint(broker);
@@ -426,8 +367,8 @@ final class Protection {
                 position,
                 (key, old) -> master.tables.isBeyondQueue(position, master.store)
                         ? Exemption.FORKED_TABLE
-                        : doubt(master, position)));
-        duty.doubts.keySet().forEach(position -> contestedAt.put(position, world.newId()));
+                        : doubts.of(master, position)));
+        duty.doubts.keySet().forEach(position -> doubts.contestedAt.put(position, world.newId()));
         for (Position position : List.copyOf(stored.keySet())) {
             if (unrelated || duty.obstacle != null || master.observes || duty.doubts.containsKey(position)) {
                 duty.waived.put(position, stored.remove(position));
@@ -456,7 +397,7 @@ final class Protection {
             return;
         }
         if (broker.isSlave()) {
-            follow(broker);
+            slaves.follow(broker);
         } else {
             publish(broker);
         }
@@ -520,89 +461,6 @@ final class Protection {
         }
     }
 
-    private void follow(SimulatedBroker slave) {
-        Duty duty = slave.duty;
-        // Only a message from the claim's holder shows a slave that the end of its log is that holder's.
-        boolean hasHoldersLog = duty.receivedMillis
-                > Math.max(claimedMillis, Math.max(duty.beganMillis, slave.contactMillis)) + MARK_MILLIS;
-        if (world.replicas.hasMaster() || !hasHoldersLog || duty.obstacle != null || slave.observes) {
-            duty.unsent.clear();
-        }
-        long sentMillis = world.millis - SEND_MILLIS;
-        while (!duty.unsent.isEmpty()
-                && Math.max(
-                                duty.unsent.get(0).millis(),
-                                Math.max(duty.steadyMillis, slave.contactMillis) + CLAIM_EXPIRY_MILLIS)
-                        <= sentMillis) {
-            Duty.Unsent sent = duty.unsent.remove(0);
-            if (!duty.unconfirmedRows.contains(sent.position().row())
-                    && !sent.move().rewinds()) {
-                store(sent.position(), sent.move());
-            }
-        }
-        boolean proven = published
-                && checkpointHasMessage
-                && checkpoints.values().stream().allMatch(slave.store::has);
-        if (!proven || duty.beganMillis > sentMillis || world.tidemark.nodes != Setup.Nodes.CURRENT) {
-            return;
-        }
-        SimulatedBroker master = world.masterHost.broker;
-        if (!world.setup.copies()
-                && master != null
-                && master.duty.inStepMillis >= world.millis - World.SLICE_MILLIS
-                && world.millis - duty.beganMillis >= RECONNECT_MILLIS) {
-            Ancestry ancestry = slave.tables.ancestry;
-            if (duty.obstacle != null) {
-                ancestry.adopted = true;
-                ancestry.witnessed.clear();
-            }
-            ancestry.era = era;
-            ancestry.relatedAt = Math.max(1, declinedAt);
-            duty.followsFrom =
-                    master.duty.id < duty.followsFrom && duty.followedMillis == world.millis - World.SLICE_MILLIS
-                            ? duty.followsFrom
-                            : world.newId();
-            duty.followedMillis = world.millis;
-            stored.forEach((position, move) -> {
-                if (move.id() > duty.followsFrom && advances.contains(move.id())) {
-                    ancestry.witnessed.put(position, move);
-                }
-            });
-        }
-        if (duty.obstacle == null) {
-            duty.standbyLogEnd = slave.store.last();
-            stored.forEach((position, move) -> {
-                if (duty.known.getOrDefault(position, Move.NONE).id() != move.id() && doubt(slave, position) == null) {
-                    duty.known.put(position, move);
-                }
-            });
-        }
-    }
-
-    /** Records that RocketMQ has changed a slave's log or table, which may void its standby state. */
-    void replicated(SimulatedBroker slave, boolean copied) {
-        Duty duty = slave.duty;
-        Ancestry ancestry = slave.tables.ancestry;
-        boolean confirmed = isInContact(slave)
-                && ancestry.writer != null
-                && ancestry.writer.inStepMillis >= world.millis - SEND_MILLIS;
-        if (copied && !confirmed && ancestry.era != Ancestry.FOREIGN) {
-            ancestry.era = Ancestry.UNCONFIRMED;
-        }
-        if (copied) {
-            Tables file = Objects.requireNonNull(slave.store.file);
-            file.savedByCopy = true;
-            // An observer may not save the copy again once it trusts it.
-            file.ancestry.era = slave.observes ? Ancestry.UNCONFIRMED : ancestry.era;
-        }
-        if (!slave.store.has(duty.standbyLogEnd)
-                || (copied && (slave.tables.ancestry.era != era || slave.tables.ancestry.relatedAt < declinedAt))) {
-            duty.known.clear();
-        } else if (copied) {
-            duty.known.keySet().removeIf(position -> doubt(slave, position) != null);
-        }
-    }
-
     /** Records that a copy from the previous master has replaced a master's rows. */
     void copiedLate(SimulatedBroker from, SimulatedBroker master) {
         // RocketMQ has saved the copy before the plug-in could trust it.
@@ -633,12 +491,6 @@ final class Protection {
         if (broker.duty.merged && !broker.observes && !broker.store.has(checkpoint)) {
             checkpoints.compute(broker.store, (store, lost) -> store.last());
         }
-    }
-
-    /** Records that a master has got resets from its predecessor's late copy. The predecessor has still not sent them. */
-    void gaveLateCopy(SimulatedBroker old) {
-        old.tables.ancestry.adopted |=
-                old.tables.twin.values().stream().anyMatch(move -> !storedResets.containsAll(move.resets()));
     }
 
     void backedUp() {

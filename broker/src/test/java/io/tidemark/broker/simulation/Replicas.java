@@ -138,7 +138,7 @@ final class Replicas {
             slave.store.truncate(common);
             slave.store.log.addAll(master.store.log.subList(common, master.store.readable));
             slave.store.readable = slave.store.log.size();
-            world.oracle.protection.replicated(slave, false);
+            world.oracle.protection.slaves.replicated(slave, false);
         }
     }
 
@@ -155,7 +155,7 @@ final class Replicas {
         slave.delays.save();
         if (world.setup.copies()) {
             copyOffsets(master, slave);
-            world.oracle.protection.replicated(slave, true);
+            world.oracle.protection.slaves.replicated(slave, true);
         }
     }
 
@@ -189,7 +189,7 @@ final class Replicas {
                 copyOffsets(broker, waiting.to);
                 world.oracle.stock.findStrays(waiting.to);
                 world.oracle.protection.copiedLate(broker, waiting.to);
-                world.oracle.protection.gaveLateCopy(broker);
+                world.oracle.protection.doubts.gaveLateCopy(broker);
             }
         }
     }
