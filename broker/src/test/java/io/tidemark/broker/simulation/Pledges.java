@@ -20,8 +20,6 @@ import java.util.Set;
  * it must have what Tidemark had then, whichever {@link Exemption} applies.
  */
 final class Pledges {
-    /** How long after a fault the forecasts may still ignore it. */
-    private static final int NOTICE_MILLIS = 8_000;
 
     private static final Set<Event.Kind> FAILURES =
             EnumSet.of(Event.Kind.STOP, Event.Kind.CRASH, Event.Kind.POWER_CUT, Event.Kind.PROMOTE);
@@ -38,13 +36,14 @@ final class Pledges {
             Event.Kind.BACK_UP_TIDEMARK,
             Event.Kind.START,
             Event.Kind.SET_CLOCK,
-            Event.Kind.NEW_ADDRESS);
+            Event.Kind.NEW_ADDRESS,
+            Event.Kind.REJOIN,
+            Event.Kind.TIDEMARK_UP);
 
     private final World world;
     private final Set<Host> pledged = new HashSet<>();
     private final Map<Position, Move> owed = new HashMap<>();
 
-    private long faultMillis = -NOTICE_MILLIS;
     /** The {@link Duty#rank} of the failed master's successor. */
     private int successor;
 
@@ -59,11 +58,9 @@ final class Pledges {
             return;
         }
         pledged.clear();
-        if (!FAILURES.contains(kind)) {
-            faultMillis = world.millis;
-        } else if (master != null
+        if (FAILURES.contains(kind)
+                && master != null
                 && (kind == Event.Kind.PROMOTE || host.equals(master.host))
-                && world.millis - faultMillis >= NOTICE_MILLIS
                 && world.tidemark.nodes == Setup.Nodes.CURRENT) {
             // Each member is judged as if it were the only successor, which checks more failovers than the whole
             // broker's verdict would.
@@ -97,7 +94,7 @@ final class Pledges {
 
     private Optional<Verdicts.Heard> report(Host host, List<MemberReport.Peer> peers) {
         SimulatedBroker member = host.broker;
-        if (member == null || member.plugin == null || member.paused || host.cutOff || !world.tidemark.isUp()) {
+        if (member == null || member.plugin == null || !world.oracle.protection.isInContact(member)) {
             return Optional.empty();
         }
         Forecast own = member.plugin.forecast();
@@ -143,7 +140,7 @@ final class Pledges {
 
     /** @throws Violation unless the verdict of a healed site is PROTECTED */
     void requireProtected() {
-        faultMillis = -NOTICE_MILLIS;
+
         if (world.tidemark.nodes == Setup.Nodes.CURRENT
                 && !isProtected(Objects.requireNonNull(world.masterHost.broker), world.slaveHosts)) {
             throw new Violation(Violation.Kind.FALSE_FORECAST, "the site is healed, but its verdict is not PROTECTED");

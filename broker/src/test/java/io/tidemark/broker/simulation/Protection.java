@@ -467,6 +467,7 @@ final class Protection {
         Objects.requireNonNull(master.store.file).ancestry.era = Ancestry.UNCONFIRMED;
         if (!from.duty.merged && master.tables.ancestry.era != Ancestry.FOREIGN) {
             master.tables.ancestry.era = Ancestry.UNCONFIRMED;
+            master.duty.obstacle = Exemption.UNCONFIRMED_COPY;
         }
         Duty duty = master.duty;
         duty.known.clear();
