@@ -98,7 +98,7 @@ public final class KnownPeers {
         for (Known successor : new ArrayList<>(known)) {
             if (successor.connected && !successor.isReplacement) {
                 known.stream()
-                        .filter(old -> !old.connected && old.heardMillis < successor.sinceMillis)
+                        .filter(old -> !old.connected && old.heardMillis <= successor.sinceMillis)
                         .min(Comparator.comparing(old -> !old.host().equals(successor.host())))
                         .ifPresent(old -> {
                             known.remove(old);

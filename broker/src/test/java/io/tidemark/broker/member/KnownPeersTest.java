@@ -55,6 +55,14 @@ class KnownPeersTest {
         assertThat(after(40, Map.of("b:1", 3L))).containsExactly("b:1", "a:1 lost");
     }
 
+    /** After a pause, a master reads the last bytes of the old connection while it accepts the new one. */
+    @Test
+    void aConnectionReplacesOneThatWasLastHeardInTheSamePoll() {
+        after(0, Map.of("a:1", 0L));
+        after(10, Map.of("a:1", 1L, "a:2", 1L));
+        assertThat(after(20, Map.of("a:2", 2L))).containsExactly("a:2");
+    }
+
     @Test
     void anUnwritableFileWarnsOnce() {
         peers = new KnownPeers(file.resolve("missing"), warnings::add);
