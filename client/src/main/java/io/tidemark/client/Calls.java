@@ -185,8 +185,8 @@ final class Calls {
                 until -> requests.ask(Request.checkBrokers(), NodeResponse::verdicts, until));
     }
 
-    Call<Long> retireBrokerMembers(String name) {
-        return single(1, Request.retireBrokerMembers(name), NodeResponse::revision);
+    Call<Long> retireBrokerMembers(String name, AuthorHeader author) {
+        return single(1, Request.retireBrokerMembers(name).by(author), NodeResponse::revision);
     }
 
     Call<List<BrokerNotice>> listBrokerNotices() {

@@ -117,6 +117,11 @@ public final class Operation {
         return admission.await(calls.forgetBroker(name, author));
     }
 
+    /** Retires a broker's lost members as {@link TidemarkClient#retireBrokerMembers} does. */
+    public void retireBrokerMembers(String name) throws TidemarkException {
+        Long unused = admission.await(calls.retireBrokerMembers(name, author));
+    }
+
     private AuthorHeader importing() {
         return new AuthorHeader(author.reason(), id(), true, 0);
     }

@@ -502,12 +502,14 @@ public final class TidemarkClient implements AutoCloseable {
      * @throws RefusedException if the node runs 0.3.0 or older
      */
     public void retireBrokerMembers(String name) throws TidemarkException {
-        Long unused = admission.await(calls.retireBrokerMembers(name));
+        Long unused = admission.await(calls.retireBrokerMembers(name, AuthorHeader.NONE));
     }
 
     /** As {@link #retireBrokerMembers}, without blocking. */
     public CompletableFuture<Void> retireBrokerMembersAsync(String name) {
-        return admission.start(() -> calls.retireBrokerMembers(name)).thenAccept(revision -> {});
+        return admission
+                .start(() -> calls.retireBrokerMembers(name, AuthorHeader.NONE))
+                .thenAccept(revision -> {});
     }
 
     /**

@@ -6,6 +6,7 @@ import io.tidemark.cli.exit.ExitCode;
 import io.tidemark.cli.output.Terminal;
 import io.tidemark.cli.plan.ChangePlan;
 import io.tidemark.cli.plan.PlanOptions;
+import io.tidemark.cli.plan.ReasonOption;
 import io.tidemark.client.TidemarkClient;
 import io.tidemark.client.TidemarkException;
 import io.tidemark.core.protocol.verdict.BrokerVerdict;
@@ -37,6 +38,9 @@ final class BrokersRetireCommand implements Callable<Integer> {
     @Mixin
     private final PlanOptions plans = new PlanOptions();
 
+    @Mixin
+    private final ReasonOption reason = new ReasonOption();
+
     BrokersRetireCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -58,7 +62,7 @@ final class BrokersRetireCommand implements Callable<Integer> {
             }
             // Also sent for an empty plan, because another node may have missed an earlier request.
             if (plans.approves(terminal)) {
-                client.retireBrokerMembers(name);
+                client.operation(reason.text()).retireBrokerMembers(name);
                 terminal.say("Retired " + ChangePlan.count(left.size(), "member") + " of " + name + ".");
             }
         }
