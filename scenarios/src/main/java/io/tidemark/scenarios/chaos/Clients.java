@@ -6,12 +6,14 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.run.Stage;
 import io.tidemark.scenarios.traffic.Tally;
 import io.tidemark.scenarios.traffic.Traffic;
+import io.tidemark.scenarios.traffic.Workload;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.apache.rocketmq.common.MixAll;
 import org.apache.rocketmq.common.message.MessageExt;
 
@@ -46,6 +48,9 @@ final class Clients {
     /** By queue, the offset below which the ledger has protected the messages. */
     private Map<Integer, Long> protectedOffsets = Map.of();
 
+    /** By queue, the ends that the last master had {@link #GRACE} before its fault. */
+    private Map<Integer, Long> settledEnds = Map.of();
+
     private long slowOffset = FIRST_COMMIT;
 
     /** Starts the consumer, and gives each group an offset. */
@@ -75,9 +80,26 @@ final class Clients {
      * Protects the commits that a broker has now, and kills the consumer after {@link #GRACE}. A consumer that survived a
      * failover would hide stale offsets, and would run past the end of a shorter log whatever the broker does.
      */
-    void leave(Broker broker) throws IOException, InterruptedException {
-        commit(broker, SLOW_GROUP, ++slowOffset);
-        Map<Integer, Long> committed = committed(broker);
+    void leave(Broker master) throws IOException, InterruptedException {
+        commit(master, SLOW_GROUP, ++slowOffset);
+        settledEnds = master.admin().ends(traffic.topic(), Traffic.QUEUES);
+        protect(master, committed(master));
+    }
+
+    /**
+     * As {@link #leave}, for a slave whose master is about to return. That master may write the delayed messages of its last
+     * {@link #GRACE} to the topic again, and no commit on the slave covers those new copies.
+     */
+    void leaveSlave(Broker slave) throws IOException, InterruptedException {
+        commit(slave, SLOW_GROUP, ++slowOffset);
+        Map<Integer, Long> committed = new TreeMap<>(committed(slave));
+        if (traffic.producer().workload() == Workload.DELAYED) {
+            committed.replaceAll((queueId, offset) -> Math.min(offset, settledEnds.getOrDefault(queueId, 0L)));
+        }
+        protect(slave, committed);
+    }
+
+    private void protect(Broker broker, Map<Integer, Long> committed) throws IOException, InterruptedException {
         List<Long> ids = idsBelow(broker, committed);
         site.awaitLogOf(broker);
         Thread.sleep(GRACE.toMillis());

@@ -144,7 +144,7 @@ record MasterFaults(Site site, Clients clients, Broker master) {
 
     private void consumeOnSlave(Broker slave) throws IOException, InterruptedException {
         clients.consume(slave);
-        clients.leave(slave);
+        clients.leaveSlave(slave);
     }
 
     private void restartFixedMaster() throws IOException {
