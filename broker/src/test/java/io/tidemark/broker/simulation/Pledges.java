@@ -98,14 +98,15 @@ final class Pledges {
             return Optional.empty();
         }
         Forecast own = member.plugin.forecast();
+        boolean lies = world.setup.bug() == Setup.Bug.RISK_IGNORED;
         MemberReport.Forecast forecast = new MemberReport.Forecast(
-                world.setup.bug() == Setup.Bug.RISK_IGNORED ? Verdict.PROTECTED : Verdict.valueOf(own.outcome.name()),
+                lies ? Verdict.PROTECTED : Verdict.valueOf(own.outcome.name()),
                 own.kind,
                 own.cause,
                 own.remedy,
                 own.role,
                 own.token,
-                own.behindMillis,
+                lies ? 0 : own.behindMillis,
                 own.repeatsWithout,
                 own.repeatsWith,
                 own.skippedGroups);
