@@ -56,6 +56,10 @@
         <!-- 4.1.138 to 4.1.140 lack the native jars that their netty-all depends on. -->
         <netty.version>4.1.137.Final</netty.version>
         <jackson.version>2.22.4</jackson.version>
+        <!-- The oldest versions that the client supports: those of Spring Boot 2.7.18. OldestLibrariesTest runs them. -->
+        <netty.oldest.version>4.1.101.Final</netty.oldest.version>
+        <jackson.oldest.version>2.13.5</jackson.oldest.version>
+        <slf4j.oldest.version>1.7.36</slf4j.oldest.version>
         <hessian.version>3.5.6</hessian.version>
         <!-- The version that generated jraft-core's classes. Later 3.25.x releases warn about them at every start. -->
         <protobuf.version>3.25.5</protobuf.version>

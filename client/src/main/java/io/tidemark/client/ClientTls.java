@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,8 +32,10 @@ final class ClientTls {
     private static final long CLOSE_NOTICE_MILLIS_MAX = 100;
 
     private final FileBacked<SslContext, PemException> context;
+    private final boolean hostNameVerification;
 
-    private ClientTls(FileBacked<SslContext, PemException> context) {
+    private ClientTls(FileBacked<SslContext, PemException> context, boolean hostNameVerification) {
+        this.hostNameVerification = hostNameVerification;
         this.context = context;
     }
 
@@ -42,7 +45,7 @@ final class ClientTls {
         options.authorities().ifPresent(files::add);
         options.own().ifPresent(own -> files.addAll(List.of(own.certificate(), own.key())));
         try {
-            return new ClientTls(FileBacked.read(files, () -> context(options)));
+            return new ClientTls(FileBacked.read(files, () -> context(options)), options.hostNameVerification());
         } catch (PemException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -51,8 +54,6 @@ final class ClientTls {
     private static SslContext context(TlsOptions options) throws PemException {
         SslContextBuilder builder =
                 SslContextBuilder.forClient().sslProvider(SslProvider.JDK).protocols(PROTOCOLS);
-        // Netty 4.1 does not verify host names by default.
-        builder.endpointIdentificationAlgorithm(options.hostNameVerification() ? "HTTPS" : null);
         if (options.authorities().isPresent()) {
             builder.trustManager(PemFile.read(options.authorities().get()).certificates());
         }
@@ -75,6 +76,11 @@ final class ClientTls {
             LOG.warn("{}. Continuing with the previously loaded TLS files", e.getMessage());
         }
         SslHandler handler = context.current().newHandler(allocator, server.host(), server.port());
+        // Set on the engine, because the builder of older Netty versions lacks this option. Netty 4.1 does not verify
+        // host names by default, and 4.2 does. Some JDKs ignore null here, so "" turns the check off.
+        SSLParameters parameters = handler.engine().getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm(hostNameVerification ? "HTTPS" : "");
+        handler.engine().setSSLParameters(parameters);
         handler.setHandshakeTimeoutMillis(0); // Connector's timeout covers the handshake
         handler.setCloseNotifyFlushTimeout(CLOSE_NOTICE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         return handler;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.PackageVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -27,16 +28,10 @@ final class JsonHeader {
     /** Maximum length of a member name. RocketMQ's longest has 36 characters. */
     private static final int NAME_CHARS_MAX = 512;
 
-    // Member names are untrusted. Interning is off so that clients cannot fill the JVM's string table. Name length is
-    // limited because Jackson caches about 12,000 names, which could otherwise take gigabytes.
-    private static final JsonFactory JSON = new JsonFactoryBuilder()
-            .configure(JsonFactory.Feature.INTERN_FIELD_NAMES, false)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(NESTING_DEPTH_MAX)
-                    .maxStringLength(RemotingFrameCodec.HEADER_BYTES_MAX)
-                    .maxNameLength(NAME_CHARS_MAX)
-                    .build())
-            .build();
+    /** Jackson 2.16 is the first to have all limits. Only an application that embeds the client can have an older one. */
+    private static final int JACKSON_MINOR_WITH_LIMITS = 16;
+
+    private static final JsonFactory JSON = factory();
 
     private static final byte[] CODE = ascii("{\"code\":");
     private static final byte[] EXT_FIELDS = ascii(",\"extFields\":{");
@@ -47,6 +42,23 @@ final class JsonHeader {
     private static final byte[] VERSION = ascii(",\"serializeTypeCurrentRPC\":\"JSON\",\"version\":");
 
     private JsonHeader() {}
+
+    /**
+     * Member names are untrusted. Interning is off so that clients cannot fill the JVM's string table. Name length is
+     * limited because Jackson caches about 12,000 names, which could otherwise take gigabytes.
+     */
+    private static JsonFactory factory() {
+        JsonFactoryBuilder builder = new JsonFactoryBuilder().disable(JsonFactory.Feature.INTERN_FIELD_NAMES);
+        if (PackageVersion.VERSION.getMinorVersion() < JACKSON_MINOR_WITH_LIMITS) {
+            return builder.disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+        }
+        return builder.streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(NESTING_DEPTH_MAX)
+                        .maxStringLength(RemotingFrameCodec.HEADER_BYTES_MAX)
+                        .maxNameLength(NAME_CHARS_MAX)
+                        .build())
+                .build();
+    }
 
     private static byte[] ascii(String text) {
         return text.getBytes(StandardCharsets.US_ASCII);
