@@ -41,6 +41,28 @@ class ClusterCommandTest {
     }
 
     @Test
+    void statusWithOneAddressQueriesTheOtherMembers() throws IOException {
+        try (TableNode other = new TableNode()) {
+            other.runsVersion("7.1.0");
+            node.knowsOtherAt(other.address());
+
+            assertThat(run("cluster status --server " + node.address()).rows().get(2))
+                    .endsWith(other.address() + " 2 100 0 00000000000000ff 7.1.0");
+        }
+    }
+
+    @Test
+    void statusWithOneAddressShowsAStoppedMemberAsDown() {
+        node.knowsOtherAt(NOBODY);
+
+        assertThat(run("cluster status --server " + node.address()).rows())
+                .hasSize(3)
+                .last()
+                .asString()
+                .startsWith("n2 DOWN " + NOBODY);
+    }
+
+    @Test
     void statusShowsADownNodeOnceWhenPeersKnowItsAddress() {
         node.knowsOtherAt(NOBODY);
         CommandRun result = run("cluster status --server " + node.address() + "," + NOBODY);

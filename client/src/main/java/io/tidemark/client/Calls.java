@@ -210,16 +210,16 @@ final class Calls {
     }
 
     Call<ClusterStatus> clusterStatus() {
-        return survey(ClusterReport::status);
+        return survey(false, ClusterReport::status);
     }
 
     Call<ClusterReport> clusterReport() {
-        return survey(report -> report);
+        return survey(true, report -> report);
     }
 
-    private <T> Call<T> survey(Function<ClusterReport, T> part) {
+    private <T> Call<T> survey(boolean allMembers, Function<ClusterReport, T> part) {
         return new Call<>(1, options.deadline(), false, until -> {
-            StatusSurvey survey = new StatusSurvey(route, loop);
+            StatusSurvey survey = new StatusSurvey(route, loop, allMembers);
             loop.execute(() -> survey.start(until));
             return survey.result().thenApply(part);
         });

@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * The status of a cluster's nodes, and the versions that they run.
  *
- * @param status the result of {@link TidemarkClient#clusterStatus}
+ * @param status the status of the configured servers and of all members that they name
  * @param versions each node's version, by {@link NodeReport#address}. Nodes that did not respond are absent, and so are
  *     nodes of the first release, which report no version
  */

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The status of a cluster's nodes, queried concurrently.
  *
- * @param nodes one report for each configured server, and for each other leader that they name
+ * @param nodes one report for each configured server, and for each other node that was queried
  * @param unheard the members without a response: they did not respond, or were not queried. {@link Member#client} has
  *     their address if the other nodes know it
  */

@@ -46,6 +46,9 @@ final class Route {
      */
     private final Map<ServerAddress, ServerLink> directLinks = new HashMap<>();
 
+    /** Members that only a {@link StatusSurvey} queries, also at most {@link #LINKS_MAX}. */
+    private final Map<ServerAddress, ServerLink> memberLinks = new HashMap<>();
+
     private Set<Runnable> waiting = new LinkedHashSet<>();
 
     private @Nullable RemotingChannel current;
@@ -141,6 +144,16 @@ final class Route {
     ServerLink linkTo(ServerAddress node) {
         ServerLink known = links.get(node);
         return known == null ? link(directLinks, node, "") : known;
+    }
+
+    /** Returns the link to a member that a node of this cluster has named, or null if too many servers are tracked. */
+    @Nullable
+    ServerLink linkToMember(ServerAddress member, String clusterId) {
+        ServerLink link = link(links.containsKey(member) ? links : memberLinks, member, clusterId);
+        if (link != null) {
+            link.namedBy(clusterId);
+        }
+        return link;
     }
 
     private @Nullable ServerLink link(Map<ServerAddress, ServerLink> among, ServerAddress address, String clusterId) {

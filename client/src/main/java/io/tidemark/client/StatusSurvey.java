@@ -2,10 +2,12 @@ package io.tidemark.client;
 
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.tidemark.core.protocol.HostPort;
 import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.protocol.NodeStatusBody.Member;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +19,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Requests the status of all servers concurrently, and of the leaders that they name. Accessed only by the network
- * thread.
+ * Requests the status of all servers concurrently, and of the leaders or all members that they name. Accessed only by
+ * the network thread.
  */
 final class StatusSurvey {
 
@@ -27,10 +29,13 @@ final class StatusSurvey {
     private final CompletableFuture<ClusterReport> result = new CompletableFuture<>();
     private final Map<ServerLink, NodeReport> reports = new LinkedHashMap<>();
     private final Map<ServerAddress, String> versions = new HashMap<>();
-    private int asked;
+    private final Set<ServerLink> pending = new HashSet<>();
+    private final boolean allMembers;
+    private boolean started;
     private long deadlineNanos;
 
-    StatusSurvey(Route route, EventLoop loop) {
+    StatusSurvey(Route route, EventLoop loop, boolean allMembers) {
+        this.allMembers = allMembers;
         this.route = route;
         this.loop = loop;
     }
@@ -40,10 +45,9 @@ final class StatusSurvey {
         this.deadlineNanos = deadlineNanos;
         ScheduledFuture<?> deadline = loop.schedule(this::end, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         CompletableFuture<ClusterReport> unused = result.whenComplete((status, failure) -> deadline.cancel(false));
-        // Start the count at 1, so that an immediate response cannot finish the survey early.
-        asked = 1;
         route.links().forEach(this::ask);
-        completed();
+        started = true; // only now, so that an immediate response cannot finish the survey early
+        endIfComplete();
     }
 
     /** Thread-safe. */
@@ -52,11 +56,11 @@ final class StatusSurvey {
     }
 
     private void ask(ServerLink link) {
-        NodeReport silent = new NodeReport(link.address(), Optional.empty(), "no response in time");
-        if (reports.putIfAbsent(link, silent) != null) {
+        if (reports.keySet().stream().anyMatch(asked -> asked.address().equals(link.address()))) {
             return;
         }
-        asked++;
+        reports.put(link, new NodeReport(link.address(), Optional.empty(), "no response in time"));
+        pending.add(link);
         CompletableFuture<LeaderSearch.Found> unused = LeaderSearch.ask(
                         link, Math.max(1, deadlineNanos - System.nanoTime()))
                 .whenComplete(FaultLog.logging((found, failure) -> {
@@ -70,8 +74,24 @@ final class StatusSurvey {
                             ask(leader);
                         }
                     }
-                    completed();
+                    if (found != null && allMembers) {
+                        askMembers(found.status());
+                    }
+                    pending.remove(link);
+                    endIfComplete();
                 }));
+    }
+
+    private void askMembers(NodeStatusBody status) {
+        for (Member member : status.members()) {
+            // Without a cluster id, a node of another cluster at the member's address could not be recognized.
+            if (!status.clusterId().isEmpty() && !isKnown(member.client())) {
+                HostPort.parse(member.client())
+                        .map(client ->
+                                route.linkToMember(new ServerAddress(client.host(), client.port()), status.clusterId()))
+                        .ifPresent(this::ask);
+            }
+        }
     }
 
     /** Returns whether a server has reported this client address; it may have been queried under another address. */
@@ -88,9 +108,8 @@ final class StatusSurvey {
         return new NodeReport(address, Optional.empty(), cause == null ? "" : String.valueOf(cause.getMessage()));
     }
 
-    private void completed() {
-        asked--;
-        if (asked == 0) {
+    private void endIfComplete() {
+        if (started && pending.stream().allMatch(this::isOtherNameOfGiven)) {
             end();
         }
     }

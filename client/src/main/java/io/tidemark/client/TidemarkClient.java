@@ -550,7 +550,7 @@ public final class TidemarkClient implements AutoCloseable {
         return admission.start(calls::clusterStatus);
     }
 
-    /** As {@link #clusterStatus}, with the version that each node runs. */
+    /** As {@link #clusterStatus}, but also queries all other members, and returns the version that each node runs. */
     public ClusterReport clusterReport() throws TidemarkException {
         return admission.await(calls.clusterReport());
     }

@@ -29,8 +29,9 @@ import picocli.CommandLine.Mixin;
         name = "status",
         description = {
             "Shows the nodes, the leader and active warnings (column TROUBLE).",
-            "Lists the nodes in --server, the leader that they report, and any other members (role "
-                    + "UNHEARD). Nodes with the same table hash at the same applied index hold the same offsets. "
+            "Queries the nodes in --server and all members that they report. A member whose client address is "
+                    + "unknown has the role UNHEARD. "
+                    + "Nodes with the same table hash at the same applied index hold the same offsets. "
                     + "Exits with code 3 if there is no leader."
         },
         footerHeading = "%nExample:%n",
@@ -63,7 +64,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
         try (RowPrinter rows = output.rows(terminal, columns())) {
             Set<String> shown = new HashSet<>();
             for (NodeReport node : cluster.nodes()) {
-                shown.add(print(rows, node, report));
+                print(rows, node, report, shown);
             }
             for (Member member : cluster.unheard()) {
                 if (!shown.contains(member.name())) {
@@ -90,8 +91,8 @@ final class ClusterStatusCommand implements Callable<Integer> {
         return leader.isPresent() ? ExitCode.DONE : ExitCode.UNAVAILABLE;
     }
 
-    /** Prints the row of a queried node and returns the name shown for it. */
-    private String print(RowPrinter rows, NodeReport node, ClusterReport report) throws IOException {
+    /** Prints the row of a queried node and adds its name to {@code shown}. */
+    private void print(RowPrinter rows, NodeReport node, ClusterReport report, Set<String> shown) throws IOException {
         ClusterStatus cluster = report.status();
         if (node.status().isEmpty()) {
             String address = node.address().toString();
@@ -100,8 +101,11 @@ final class ClusterStatusCommand implements Callable<Integer> {
                     .map(Member::name)
                     .findFirst()
                     .orElseGet(() -> servers.nameOf(node));
-            row(rows, null, List.of(node.failure()), name, "DOWN", address, null, null, null, null);
-            return name;
+            // A member may have been queried at both its given and its advertised address.
+            if (shown.add(name)) {
+                row(rows, null, List.of(node.failure()), name, "DOWN", address, null, null, null, null);
+            }
+            return;
         }
         NodeStatusBody status = node.status().get();
         row(
@@ -115,7 +119,7 @@ final class ClusterStatusCommand implements Callable<Integer> {
                 status.applied(),
                 status.positions(),
                 status.tableHash());
-        return status.name();
+        shown.add(status.name());
     }
 
     private List<String> columns() {

@@ -45,7 +45,7 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Mixin
     private final OutputOption output = new OutputOption();
 
-    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The node's name. Default: all nodes.")
+    @Parameters(arity = "0..1", paramLabel = "NODE", description = "The node's name.")
     private Optional<String> name = Optional.empty();
 
     @Option(
@@ -64,7 +64,10 @@ public final class SnapshotCommand implements Callable<Integer> {
     public Integer call() throws TidemarkException, CommandFailedException, IOException {
         int exitCode = ExitCode.DONE;
         try (TidemarkClient client = servers.client()) {
-            List<NodeReport> nodes = chosen(client.clusterStatus());
+            List<NodeReport> nodes = chosen(
+                    name.isEmpty()
+                            ? client.clusterStatus()
+                            : client.clusterReport().status());
             try (RowPrinter rows = output.rows(terminal, COLUMNS)) {
                 for (NodeReport node : nodes) {
                     exitCode = Math.max(exitCode, write(client, node, rows));
