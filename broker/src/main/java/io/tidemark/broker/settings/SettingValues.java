@@ -1,8 +1,11 @@
 package io.tidemark.broker.settings;
 
+import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.Paths;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Locale;
 import java.util.Properties;
 import java.util.TreeSet;
@@ -17,6 +20,9 @@ final class SettingValues {
 
     private static final Pattern OUTER_BLANKS = Pattern.compile("^" + BLANKS + "+|" + BLANKS + "+$");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"]*)\"|'([^']*)'");
+
+    /** Follows a blank, which no valid value but a path contains. A secret key may start with '#'. */
+    private static final Pattern COMMENT = Pattern.compile(BLANKS + "#|^#(?=\\s|$)");
 
     private final Properties brokerConf = new Properties();
     private final Properties system;
@@ -61,7 +67,20 @@ final class SettingValues {
 
     /** Returns the value, or "" if the setting is not set. */
     String text(Setting setting) {
-        return unwrap(system.getProperty(setting.property, brokerConf.getProperty(setting.key, "")));
+        return readings(setting).getLast();
+    }
+
+    /** Returns the whole value, and then the value up to each '#' that may start a comment, longest first. */
+    private Deque<String> readings(Setting setting) {
+        String value = trim(system.getProperty(setting.property, brokerConf.getProperty(setting.key, "")));
+        Deque<String> readings = new ArrayDeque<>();
+        Matcher quoted = QUOTED.matcher(value);
+        Matcher comment = COMMENT.matcher(value);
+        for (int from = quoted.lookingAt() ? quoted.end() : 0; comment.find(from); from = comment.end()) {
+            readings.addFirst(unwrap(value.substring(0, comment.start())));
+        }
+        readings.addFirst(unwrap(value));
+        return readings;
     }
 
     boolean has(Setting setting) {
@@ -91,9 +110,13 @@ final class SettingValues {
         return millis;
     }
 
+    /** Returns the path, or null if it is not set. A '#' in the name of an existing file starts no comment. */
     @Nullable
     Path path(Setting setting) {
-        String text = text(setting);
+        String text = readings(setting).stream()
+                .filter(name -> new File(name).exists())
+                .findFirst()
+                .orElse(text(setting));
         try {
             return text.isEmpty() ? null : Paths.get(text).toAbsolutePath();
         } catch (InvalidPathException e) {

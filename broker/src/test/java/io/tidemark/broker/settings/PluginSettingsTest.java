@@ -52,6 +52,30 @@ class PluginSettingsTest {
     }
 
     @Test
+    void ignoresACommentAfterAValue() throws IOException {
+        PluginSettings settings = load(
+                "tidemarkServers='n1:1' # the 'new' one",
+                "tidemarkStrict=TRUE\t#checked",
+                "tidemarkMode= # default",
+                "tidemarkAccount=brokers # ours",
+                "tidemarkSecretKey=#a#b # rotated");
+
+        assertThat(settings.servers()).containsExactly(createUnresolved("n1", 1));
+        assertThat(settings.strict()).isTrue();
+        assertThat(requireNonNull(settings.account()).readSecretKey()).isEqualTo("#a#b");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"key # 2, ''", "key#2, ''", "key, ' # rotated'", "key #2, ' # rotated'"})
+    void keepsAHashThatIsPartOfAFilesName(String name, String comment) throws IOException {
+        Path file = Files.write(directory.resolve(name), new byte[] {'s'});
+
+        PluginSettings settings = load(SERVERS, "tidemarkAccount=brokers", "tidemarkSecretKeyFile=" + file + comment);
+
+        assertThat(requireNonNull(settings.account()).readSecretKey()).isEqualTo("s");
+    }
+
+    @Test
     void hasDefaults() throws IOException {
         PluginSettings settings = load(SERVERS);
 
@@ -110,7 +134,7 @@ class PluginSettingsTest {
                     tidemarkServers=n1:65536          | 'n1:65536' is invalid
                     tidemarkServers=::1:10911         | IPv6 address in brackets
                     tidemarkServers=,                 | ',' is invalid
-                    tidemarkServers=n1:1 # production | Put comments on a line of their own
+                    tidemarkServers=n1:1#production   | Put comments on a line of their own
                     tidemarkMode=observer             | tidemarkMode: 'observer' is invalid, expected full or observe
                     tidemarkStrict=1                  | tidemarkStrict: '1' is invalid, expected true or false
                     tidemarkAttachTimeoutMillis=5s    | milliseconds from 0 to 600000

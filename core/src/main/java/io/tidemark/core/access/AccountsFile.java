@@ -43,6 +43,7 @@ final class AccountsFile {
 
     private static final Pattern SECRET_ENTRY = Pattern.compile("\\s*(" + NAME + ")\\." + SECRET_KEY + "\\s*=");
 
+    /** No valid value has a '#' after a blank, but a secret may start with one. */
     private static final Pattern INLINE_COMMENT = Pattern.compile("\\s#");
 
     private static final Pattern LIMIT = Pattern.compile("[0-9]{1,7}");
@@ -139,15 +140,12 @@ final class AccountsFile {
         int dot = endOfAccount(key);
         String name = key.substring(0, Math.max(0, dot));
         String what = key.substring(dot + 1);
-        String value = text.substring(equals + 1).strip();
+        String value = INLINE_COMMENT.split(text.substring(equals + 1).strip(), 2)[0].strip();
         Integer earlier = linesOfKeys.putIfAbsent(key, line);
         if (!NAME.matcher(name).matches()) {
             problem(line, EXPECTED + ", and ACCOUNT to be 1 to 64 letters, digits, '.', '_' or '-'");
         } else if (earlier != null) {
             problem(line, "duplicate key, first set at line " + earlier + "; remove one of them");
-        } else if (INLINE_COMMENT.matcher(value).find()) {
-            found(name, line);
-            problem(line, "a comment follows the value, expected it on a line of its own");
         } else if (what.equals(SECRET_KEY) || what.equals(PREVIOUS_SECRET_KEY)) {
             readSecret(line, name, what, value);
         } else if (what.indexOf('@') >= 0) {

@@ -167,12 +167,14 @@ class AccountsTest {
     }
 
     @Test
-    void namesACommentAfterAValueAndNulBytesAsTheCause() {
-        assertThat(rejected("a.secretKey=" + SECRET + " # rotated").problems())
-                .singleElement()
-                .asString()
-                .contains(":1: a comment follows the value")
-                .doesNotContain(SECRET);
+    void ignoresACommentAfterAValue() throws Exception {
+        Accounts accounts = read("a.secretKey=#" + SECRET + "#b # rotated\na.*@*=GET\t#monitor");
+
+        assertThat(accounts.hasSigned("a", signed("#" + SECRET + "#b"))).isTrue();
+    }
+
+    @Test
+    void namesNulBytesAsTheCause() {
         assertThat(rejected("\0".repeat(64))).hasMessageContaining("NUL bytes");
     }
 

@@ -61,14 +61,14 @@ final class Kinds {
         return new Kind<>(unit + ", " + least + " to " + most, text -> inRange(text, least, most));
     }
 
-    /** One of an enum's constants, in lower case. */
+    /** One of an enum's constants, in any case. */
     static <E extends Enum<E>> Kind<E> word(Class<E> words) {
         Map<String, E> byText = new LinkedHashMap<>();
         for (E word : words.getEnumConstants()) {
             byText.put(word.name().toLowerCase(Locale.ROOT), word);
         }
         return new Kind<>("one of " + String.join(", ", byText.keySet()), text -> {
-            E word = byText.get(text);
+            E word = byText.get(text.toLowerCase(Locale.ROOT));
             if (word == null) {
                 throw new IllegalArgumentException();
             }
@@ -113,8 +113,8 @@ final class Kinds {
     }
 
     private static boolean bool(String text) {
-        requireValue(text.equals("true") || text.equals("false"));
-        return text.equals("true");
+        requireValue(text.equalsIgnoreCase("true") || text.equalsIgnoreCase("false"));
+        return text.equalsIgnoreCase("true");
     }
 
     private static String broker(String text) {

@@ -57,6 +57,7 @@ record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> wa
         List<Entry> entries = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
         List<String> warnings = new ArrayList<>();
+        InlineComments comments = new InlineComments();
         int next = 0;
         while (next < lines.size()) {
             int line = next + 1;
@@ -69,7 +70,7 @@ record SettingsFile(List<Entry> entries, List<Problem> problems, List<String> wa
                 Properties one = new Properties();
                 one.load(new StringReader(logicalLine.toString()));
                 for (String key : one.stringPropertyNames()) {
-                    String value = one.getProperty(key).strip();
+                    String value = comments.remove(key, one.getProperty(key).strip());
                     if ((key + value).indexOf(TextFile.UNDECODABLE) >= 0) {
                         throw new SettingsException(
                                 List.of(place + ": is not UTF-8 text, expected a properties file in UTF-8"));

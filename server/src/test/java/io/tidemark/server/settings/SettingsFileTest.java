@@ -36,7 +36,9 @@ class SettingsFileTest {
                 "nodeId=\"n1\" | n1 | which are ignored",
                 "storePathRootDir='/srv/n1' | /srv/n1 | which are ignored",
                 "tls.server.keyPassword=\"hunter2\" | \"hunter2\" | part of the password",
-                "logPath=/log # fast disk | /log # fast disk | does not start a comment"
+                "tls.server.keyPassword=hunter2 # new | hunter2 # new | does not start a comment",
+                "logPath=/disk #2/log | /disk #2/log | does not start a comment",
+                "logPath='/a # b' # the 'fast' one | /a # b | which are ignored"
             })
     void warnsAboutQuotesAndCommentsInValues(String line, String value, String warning) throws Exception {
         SettingsFile file = read(line, "UTF-8");
@@ -61,6 +63,39 @@ class SettingsFileTest {
         } finally {
             Files.delete(quoted);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "nodeId=n1 # checked | n1", "listenPort=1\t#checked # twice | 1", "accountsPath= # none | ''",
+                "logPath=/log # fast disk | /log", "logPath=/log#2 | /log#2", "tls.raft.keyPassword=#a#b | #a#b"
+            })
+    void ignoresACommentAfterAValue(String line, String value) throws Exception {
+        SettingsFile file = read(line, "UTF-8");
+
+        assertThat(file.entries()).extracting(Entry::value).containsExactly(value);
+        assertThat(file.warnings()).isEmpty();
+    }
+
+    @Test
+    void keepsAHashThatIsPartOfAnExistingDirectory() throws Exception {
+        Path disk = Files.createDirectory(directory.resolve("disk # 2"));
+
+        assertThat(read("storePathRootDir=" + disk + "\nlogPath=" + disk + "/new/log # fast", "UTF-8")
+                        .entries())
+                .extracting(Entry::value)
+                .containsExactly(disk.toString(), disk + "/new/log");
+    }
+
+    @Test
+    void readsBooleansAndWordsInAnyCase() {
+        Keys keys = new Keys();
+
+        assertThat(keys.waitWhenEmpty.kind().value("FALSE")).isFalse();
+        assertThat(keys.sync.kind().value("True")).isTrue();
+        assertThat(keys.tlsServerMode.kind().value("Enforcing")).isEqualTo(TlsMode.ENFORCING);
     }
 
     @Test
