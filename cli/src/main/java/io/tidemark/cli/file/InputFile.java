@@ -74,7 +74,12 @@ record InputFile(Path path, boolean temporary) implements Closeable {
     boolean isJson() throws IOException {
         String head = head().stripLeading();
         if (head.isEmpty() && Files.size(path) < HEAD_CHARACTERS) {
-            throw new UnusableFileException(CorruptFile.problem(path, "the file is empty"));
+            // A crash can leave a broker's file empty. Any other input was more likely never written.
+            throw new UnusableFileException(
+                    String.valueOf(path.getFileName()).contains(".json")
+                            ? CorruptFile.problem(path, "the file is empty")
+                            : "it is empty, expected the header " + String.join(",", CsvPositions.COLUMNS)
+                                    + " or a consumerOffset.json; check the command that wrote it");
         }
         return JSON_START.matcher(head).lookingAt();
     }

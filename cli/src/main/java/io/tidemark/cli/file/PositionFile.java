@@ -30,7 +30,11 @@ public record PositionFile(
     /** Returns the notes and the invalid entries as lines for the user, each starting with the file's name. */
     public List<String> messages(Path path) {
         Path name = InputFile.name(path);
-        return Stream.concat(notes.stream().map(note -> name + ": " + note), rejected.lines(name).stream())
+        Stream<String> empty =
+                positions.isEmpty() && rejected.count() == 0 ? Stream.of("it has no positions") : Stream.empty();
+        return Stream.concat(
+                        Stream.concat(notes.stream(), empty).map(note -> name + ": " + note),
+                        rejected.lines(name).stream())
                 .toList();
     }
 }

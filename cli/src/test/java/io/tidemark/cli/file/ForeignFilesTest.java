@@ -139,9 +139,38 @@ class ForeignFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "\0\0\0\0\0\0\0\0", HEADER + ",t,g,0,12\0\0\0"})
     void reportsLostContentAsCorrupt(String text) {
-        assertThatThrownBy(() -> read(text))
+        assertThatThrownBy(() -> read("consumerOffset.json", text))
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("corrupt; use the .bak");
+        assertThatThrownBy(() -> read("offsets.CSV", text)).hasMessageNotContaining(".bak");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\r\n", "\ufeff"})
+    void reportsAnEmptyCsvAsEmpty(String text) {
+        assertThatThrownBy(() -> read("offsets.csv", text))
+                .hasMessageContaining("it is empty, expected the header " + HEADER.strip())
+                .hasMessageNotContaining("corrupt");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {HEADER, "{\"offsetTable\":{}}"})
+    void reportsAFileWithoutPositions(String text) throws Exception {
+        assertThat(read(text).messages(NAME)).containsExactly("f: it has no positions");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"dataVersion":{"counter":1},"offsetTable":{3:12,4:0}} | delayOffset.json
+            {"offsetTable":{"3":12}}                               | delayOffset.json
+            {"topicConfigTable":{}}                                | topics.json
+            {"subscriptionGroupTable":{}}                          | subscriptionGroup.json
+            {"filterDataByTopic":{}}                               | consumerFilter.json
+            """)
+    void namesAnotherFileOfTheBroker(String text, String name) {
+        assertThatThrownBy(() -> read(text))
+                .isInstanceOf(CommandFailedException.class)
+                .hasMessageContaining("it looks like a broker's " + name + ", expected consumerOffset.json");
     }
 
     @Test
@@ -185,6 +214,10 @@ class ForeignFilesTest {
 
     private PositionFile read(String text) throws IOException, CommandFailedException {
         return read(text.getBytes(UTF_8));
+    }
+
+    private PositionFile read(String name, String text) throws IOException, CommandFailedException {
+        return new PositionFileReader(OWN).read(Files.writeString(directory.resolve(name), text), "");
     }
 
     private PositionFile read(byte[] bytes) throws IOException, CommandFailedException {

@@ -218,6 +218,14 @@ final class OffsetJsonReader implements Closeable {
         return rejected(problem, json.currentTokenLocation(), null);
     }
 
+    /** Returns the error for an intact file of another kind, for which a .bak is no remedy. */
+    SnapshotFormatException otherFile(String name) {
+        return new SnapshotFormatException(
+                file,
+                "it looks like a broker's " + name + ", expected consumerOffset.json from the same directory",
+                "nothing was loaded from it");
+    }
+
     private SnapshotFormatException rejected(String problem, @Nullable JsonLocation place, @Nullable Throwable cause) {
         String where = place == null ? "" : "line=" + place.getLineNr() + " column=" + place.getColumnNr() + ": ";
         return new SnapshotFormatException(file, where + problem, advice, cause);

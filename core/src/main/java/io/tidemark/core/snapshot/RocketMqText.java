@@ -19,11 +19,20 @@ final class RocketMqText {
     /** Ends the rows of a 5.x broker's {@code BroadcastOffsetManager}. A broker's file never names a broker in a row. */
     private static final String BROADCAST_SUFFIX = "@broadcast";
 
+    /** The other files in a broker's config directory, by the member that identifies each. */
+    private static final Map<String, String> OTHER_FILES = Map.of(
+            "topicConfigTable", "topics.json",
+            "subscriptionGroupTable", "subscriptionGroup.json",
+            "filterDataByTopic", "consumerFilter.json");
+
     private final OffsetJsonReader json;
     private final BrokerOnlyRows broadcast = new BrokerOnlyRows("broadcast");
     private final BrokerOnlyRows lmq = new BrokerOnlyRows("LMQ");
     private final RefusedEntries rejected = new RefusedEntries();
     private boolean tableFound;
+
+    /** The file that a member suggests. It counts only if the file has no valid row. */
+    private @Nullable String otherFile;
 
     /** Rows by topic@group. A repeated row replaces the earlier one, as in RocketMQ. */
     private final Map<String, ImportedRow> rows = new LinkedHashMap<>();
@@ -34,6 +43,9 @@ final class RocketMqText {
 
     RocketMqOffsets read() throws IOException {
         json.readRoot(this::readMembers);
+        if (otherFile != null && rows.isEmpty()) {
+            throw json.otherFile(otherFile);
+        }
         if (!tableFound) {
             throw json.rejected("it has no member offsetTable");
         }
@@ -54,7 +66,10 @@ final class RocketMqText {
                 case "offsetTable" -> readTable();
                 case "lmqOffsetTable" -> readLmqTable();
                 case "tidemark" -> throw json.rejected("it was written by Tidemark, not by RocketMQ");
-                default -> json.skip();
+                default -> {
+                    otherFile = OTHER_FILES.getOrDefault(name, otherFile);
+                    json.skip();
+                }
             }
         }
     }
@@ -68,6 +83,9 @@ final class RocketMqText {
                 broadcast.add(name);
                 json.skip();
                 continue;
+            }
+            if (json.isLong() && QueueId.parse(name) != QueueId.NONE) {
+                otherFile = "delayOffset.json"; // its offsetTable maps delay levels to offsets
             }
             String problem = problemOfRow(name);
             if (problem == null) {
