@@ -1,5 +1,8 @@
 # See docs/operating/kubernetes.md.
 
+# For "condition: tidemark.enabled" in a parent chart. This chart does not read it.
+enabled: true
+
 image:
   # No image is published. Build the Dockerfile and push the image to your registry.
   repository: tidemark
@@ -11,6 +14,8 @@ image:
 
 # The number of nodes. Changing it later does not change the cluster's members.
 replicas: 3
+# The pods that a lower "replicas" may delete. List a pod only after "tidemark member remove".
+removedMembers: []
 
 # The name of the StatefulSet. It is part of each node's name and address, so it cannot change after installation.
 fullnameOverride: ""

@@ -5,9 +5,21 @@ kind: Pod
 metadata:
   name: broker-a
 spec:
+  # For Pod Security "restricted". 3000 is the user rocketmq of the broker's image.
+  securityContext:
+    runAsNonRoot: true
+    runAsUser: 3000
+    runAsGroup: 3000
+    fsGroup: 3000
+    seccompProfile:
+      type: RuntimeDefault
   initContainers:
     - name: tidemark-plugin
       image: tidemark:0.3.0
+      securityContext:
+        allowPrivilegeEscalation: false
+        capabilities:
+          drop: [ALL]
       command: [sh, -c, cp /opt/tidemark/plugins/tidemark-broker-*.jar /plugin/tidemark-broker.jar]
       volumeMounts:
         - name: tidemark-plugin
@@ -15,6 +27,10 @@ spec:
   containers:
     - name: broker
       image: apache/rocketmq:5.3.3
+      securityContext:
+        allowPrivilegeEscalation: false
+        capabilities:
+          drop: [ALL]
       args: [sh, mqbroker]
       env:
         - name: NAMESRV_ADDR

@@ -1,3 +1,4 @@
+{{- include "tidemark.requireMembersKept" . -}}
 {{- $secrets := include "tidemark.nodeSecrets" . -}}
 {{- $scheme := ternary "HTTP" "HTTPS" (empty .Values.tls.http.secretName) -}}
 apiVersion: apps/v1

@@ -1,15 +1,10 @@
 package io.tidemark.dist.container;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,38 +76,9 @@ class ChartNotesTest {
 
     /** Renders against a stand-in for Kubernetes's API, whose StatefulSet has this status. */
     private String notesOfUpgrade(String status) throws IOException {
-        Map<String, String> resources = Map.of(
-                "/version",
-                "{\"major\":\"1\",\"minor\":\"30\",\"gitVersion\":\"v1.30.0\"}",
-                "/api",
-                "{\"versions\":[]}",
-                "/apis",
-                """
-                {"groups":[{"name":"apps","versions":[{"groupVersion":"apps/v1","version":"v1"}]}]}""",
-                "/apis/apps/v1",
-                """
-                {"groupVersion":"apps/v1","resources":[{"name":"statefulsets","kind":"StatefulSet","namespaced":true}]}""",
-                "/apis/apps/v1/namespaces/default/statefulsets/tidemark",
-                "{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"status\":" + status + "}");
-        HttpServer api = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-        resources.forEach((path, json) -> api.createContext(path, exchange -> {
-            byte[] body = json.getBytes(UTF_8);
-            exchange.getResponseHeaders().add("Content-Type", "application/json");
-            exchange.sendResponseHeaders(200, body.length);
-            exchange.getResponseBody().write(body);
-            exchange.close();
-        }));
-        api.start();
-        try {
-            Path config = Files.writeString(directory.resolve("kubeconfig"), """
-                    current-context: test
-                    contexts: [{name: test, context: {cluster: test}}]
-                    clusters: [{name: test, cluster: {server: "http://127.0.0.1:%d"}}]
-                    """.formatted(
-                            api.getAddress().getPort()));
-            return notes("--is-upgrade", "--dry-run=server", "--disable-openapi-validation", "--kubeconfig=" + config);
-        } finally {
-            api.stop(0);
+        String nodes = "{\"apiVersion\":\"apps/v1\",\"kind\":\"StatefulSet\",\"status\":" + status + "}";
+        try (KubernetesApi api = new KubernetesApi(directory, nodes)) {
+            return notes(api.upgrade());
         }
     }
 }

@@ -7,8 +7,10 @@ import io.tidemark.failover.cluster.EndedProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,6 +84,49 @@ class ChartTest {
                 .singleElement()
                 .matches(service -> service.at("/spec/publishNotReadyAddresses").asBoolean());
         assertThat(release.only("Job").toString()).doesNotContain("helm.sh/hook", "ttlSecondsAfterFinished");
+    }
+
+    @Test
+    void aParentChartTurnsItOnAndOff(@TempDir Path parent) throws IOException {
+        Tools.run(
+                "cp",
+                "-R",
+                Release.CHART,
+                Files.createDirectory(parent.resolve("charts")).toString());
+        Files.writeString(parent.resolve("Chart.yaml"), """
+                apiVersion: v2
+                name: site
+                version: 1.0.0
+                dependencies: [{name: tidemark, version: "*", condition: tidemark.enabled}]
+                """);
+
+        assertThat(Release.renderChart(parent, "--set=tidemark.enabled=true,global.site=a")
+                        .only(NODES))
+                .isEqualTo(Release.render().only(NODES));
+        assertThat(Tools.run(Release.command(parent, "--set=tidemark.enabled=false")))
+                .isBlank();
+    }
+
+    /** The kubelet can verify runAsNonRoot only for a numeric user, and RocketMQ's image has a named one. */
+    @Test
+    void everyPodHasTheFieldsThatRestrictedPodSecurityRequires() throws IOException {
+        Release release = Release.render();
+        JsonNode broker = Tools.manifests(Files.readString(Path.of(Release.CHART, "examples/broker.yaml")))
+                .get(0);
+
+        for (JsonNode pod : List.of(release.pod(NODES), release.pod("Job"), broker.path("spec"))) {
+            assertThat(pod.at("/securityContext/runAsNonRoot").asBoolean()).isTrue();
+            assertThat(pod.at("/securityContext/runAsUser").asInt()).isPositive();
+            assertThat(pod.at("/securityContext/seccompProfile/type").asText()).isEqualTo("RuntimeDefault");
+            assertThat(pod.findParents("image")).isNotEmpty().allSatisfy(container -> {
+                assertThat(container
+                                .at("/securityContext/allowPrivilegeEscalation")
+                                .asBoolean(true))
+                        .isFalse();
+                assertThat(Tools.strings(container.at("/securityContext/capabilities/drop")))
+                        .containsExactly("ALL");
+            });
+        }
     }
 
     /** Kubernetes ignores minReadySeconds in the rollout of a StatefulSet whose pods start in parallel. */

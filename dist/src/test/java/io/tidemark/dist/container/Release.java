@@ -35,7 +35,7 @@ record Release(List<JsonNode> objects) {
         return command(Path.of(CHART), options);
     }
 
-    private static List<String> command(Path chart, String... options) {
+    static List<String> command(Path chart, String... options) {
         List<String> command =
                 new ArrayList<>(List.of("helm", "template", "tidemark", chart.toString(), "--namespace=default"));
         command.addAll(List.of(options));

@@ -1,0 +1,53 @@
+package io.tidemark.dist.container;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.tidemark.failover.cluster.EndedProgram;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Upgrades of a release with three nodes. */
+class ChartUpgradeTest {
+
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            replicas=1                             | would delete the pods tidemark-1, tidemark-2.
+            replicas=1,removedMembers={tidemark-2} | would delete the pods tidemark-1.
+            replicas=3,removedMembers={tidemark-2} | removedMembers lists tidemark-2
+            fullnameOverride=offsets               | would delete the StatefulSet tidemark
+            """)
+    void rejectsValuesThatDeleteMembers(String values, String message) throws IOException {
+        EndedProgram helm = upgrade(values);
+
+        assertThat(helm.code()).isNotZero();
+        assertThat(helm.said()).contains(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            logFormat=json                         | 3
+            replicas=5                             | 5
+            replicas=2,removedMembers={tidemark-2} | 2
+            """)
+    void acceptsValuesThatKeepAllMembers(String values, int replicas) throws IOException {
+        assertThat(upgrade(values).requireSuccess()).contains("replicas: " + replicas);
+    }
+
+    /** Renders only the StatefulSet, because the API has no other kind. */
+    private EndedProgram upgrade(String values) throws IOException {
+        Tools.assumeInstalled("helm");
+        Path chart = directory.resolve("chart");
+        Tools.run("cp", "-R", Release.CHART, chart.toString());
+        Tools.run("find", chart + "/templates", "-name", "*.yaml", "!", "-name", "statefulset.yaml", "-delete");
+        String nodes = Release.render().only("StatefulSet").toString();
+        try (KubernetesApi api = new KubernetesApi(directory, nodes)) {
+            return EndedProgram.of(Release.command(chart, api.upgrade("--set=" + values)));
+        }
+    }
+}
