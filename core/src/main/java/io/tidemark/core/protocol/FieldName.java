@@ -174,6 +174,9 @@ public final class FieldName {
     /** The status by which groups are filtered. */
     public static final String STATUS = "status";
 
+    /** In a lag request, how to treat items that miss messages. In the response, their number. */
+    public static final String LOSING = "losing";
+
     /** The order in which groups are listed. */
     public static final String SORT = "sort";
 

@@ -1,5 +1,6 @@
 package io.tidemark.server.http;
 
+import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.PageResponseHeader;
 import io.tidemark.core.protocol.RequestCode;
@@ -29,7 +30,8 @@ final class LagResources {
             List<GroupLagSummary> groups,
             Map<GroupStatus, Long> statuses,
             @Nullable String next,
-            long unknown) {}
+            long unknown,
+            long losing) {}
 
     private record Group(
             long timeMillis,
@@ -40,7 +42,8 @@ final class LagResources {
             Map<GroupStatus, Long> statuses,
             @Nullable String next,
             long unknown,
-            List<GroupLagBody.Position> queuesWithoutOffset) {}
+            List<GroupLagBody.Position> queuesWithoutOffset,
+            long losing) {}
 
     void list(HttpRequest request, HttpReply reply) throws IOException {
         request.requireKnown(
@@ -49,6 +52,7 @@ final class LagResources {
                 FieldName.BROKER_NAME,
                 FieldName.IDLE_MILLIS,
                 FieldName.STATUS,
+                FieldName.LOSING,
                 FieldName.SORT,
                 FieldName.AFTER,
                 FieldName.MAX,
@@ -68,12 +72,23 @@ final class LagResources {
                             body.groups(),
                             body.statuses(),
                             RemotingResponses.next(body.next()),
-                            body.unknown());
+                            body.unknown(),
+                            losing(response.extFields()));
                 });
     }
 
+    private static long losing(ExtFields response) {
+        return Long.parseLong(response.getOr(FieldName.LOSING, "0"));
+    }
+
     void describe(HttpRequest request, HttpReply reply) throws IOException {
-        request.requireKnown(FieldName.STATUS, FieldName.SORT, FieldName.AFTER, FieldName.MAX, FieldName.CONSISTENCY);
+        request.requireKnown(
+                FieldName.STATUS,
+                FieldName.LOSING,
+                FieldName.SORT,
+                FieldName.AFTER,
+                FieldName.MAX,
+                FieldName.CONSISTENCY);
         responses.ask(
                 request.requester(),
                 RequestCode.DESCRIBE_GROUP_LAG,
@@ -91,7 +106,8 @@ final class LagResources {
                             body.statuses(),
                             RemotingResponses.next(body.next()),
                             body.unknown(),
-                            body.queuesWithoutOffset());
+                            body.queuesWithoutOffset(),
+                            losing(response.extFields()));
                 });
     }
 }

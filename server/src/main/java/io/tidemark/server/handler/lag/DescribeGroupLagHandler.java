@@ -39,7 +39,10 @@ public final class DescribeGroupLagHandler implements RequestHandler {
     public void handle(RemotingCommand request, RequestExchange exchange) {
         DescribeGroupLagRequestHeader header = DescribeGroupLagRequestHeader.from(request.extFields());
         String group = NameFields.requireGroup(request.extFields(), FieldName.CONSUMER_GROUP);
-        scans.submit(exchange, header.consistency(), new GroupScan(group, header.paging()));
+        scans.submit(
+                exchange,
+                header.consistency(),
+                new GroupScan(group, header.paging(), LosingItems.from(request.extFields())));
     }
 
     private final class GroupScan implements TableScan {
@@ -52,9 +55,9 @@ public final class DescribeGroupLagHandler implements RequestHandler {
         /** Null until the group's first row. */
         private @Nullable LagView view;
 
-        GroupScan(String group, LagPaging paging) {
+        GroupScan(String group, LagPaging paging, LosingItems losing) {
             this.tally = new GroupTally(group);
-            this.page = new LagPage<>(paging);
+            this.page = new LagPage<>(paging, losing);
             this.withoutOffsetMax = paging.after().isEmpty() ? paging.max() : 0;
             this.large = paging.max() > LagPaging.MAX_DEFAULT;
         }

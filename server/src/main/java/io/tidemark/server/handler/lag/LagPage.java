@@ -1,5 +1,6 @@
 package io.tidemark.server.handler.lag;
 
+import io.tidemark.core.protocol.ExtFields;
 import io.tidemark.core.protocol.FieldName;
 import io.tidemark.core.protocol.InvalidFieldException;
 import io.tidemark.core.protocol.PageResponseHeader;
@@ -22,10 +23,12 @@ final class LagPage<T> {
     private static final int CURSOR_PARTS = 4;
 
     private final LagPaging paging;
+    private final LosingItems losingItems;
     private final @Nullable Place after;
     private final Map<GroupStatus, Long> statuses = new EnumMap<>(GroupStatus.class);
     private final NavigableMap<Place, T> items = new TreeMap<>(Place.ORDER);
     private long unknown;
+    private long losing;
     private boolean more;
 
     /** An item's place in the order. Keys that the order ignores are 0. */
@@ -63,14 +66,17 @@ final class LagPage<T> {
     }
 
     /** @throws InvalidFieldException if the cursor is malformed */
-    LagPage(LagPaging paging) {
+    LagPage(LagPaging paging, LosingItems losingItems) {
+        this.losingItems = losingItems;
         this.paging = paging;
         this.after = paging.after().isEmpty() ? null : Place.of(paging.after());
     }
 
     /** @param name a group's name or a row's key */
     void offer(LagStanding standing, long lag, String name, int queueId, T item) {
-        if (standing.hasStatus()) {
+        if (losingItems.setsApart(standing)) {
+            losing++;
+        } else if (standing.hasStatus()) {
             statuses.merge(standing.status(), 1L, Long::sum);
         }
         unknown += standing.unknown() ? 1 : 0;
@@ -93,6 +99,11 @@ final class LagPage<T> {
 
     /** Whether an item passes the status filter. */
     boolean admits(LagStanding standing) {
+        if (losingItems.setsApart(standing)) {
+            return paging.status() == null && !paging.unknown();
+        } else if (losingItems == LosingItems.ONLY) {
+            return false;
+        }
         return paging.unknown()
                 ? standing.unknown()
                 : paging.status() == null || (paging.status() == standing.status() && standing.hasStatus());
@@ -118,6 +129,7 @@ final class LagPage<T> {
     }
 
     void respond(ScanResponder responder, long revision, byte[] body) {
-        responder.succeed(new PageResponseHeader(revision, responder.stale(), more).toFields(), body);
+        ExtFields fields = new PageResponseHeader(revision, responder.stale(), more).toFields();
+        responder.succeed(losing == 0 ? fields : fields.with(FieldName.LOSING, Long.toString(losing)), body);
     }
 }

@@ -170,6 +170,31 @@ class LagRequestsTest {
     }
 
     @Test
+    void groupWithDeadLettersIsCountedApartFromHealthyOnesOnRequest() throws Exception {
+        QueueDetails.Group failing = new QueueDetails.Group(1, 30, 6);
+        QueueDetails details =
+                new QueueDetails(false, Map.of(), Map.of("current", failing, "stuck", failing), Map.of());
+        succeeded(broker.call(
+                RequestCode.REPORT_QUEUES,
+                new ReportQueuesRequestHeader(REPORTING, broker.currentClaim().token(), 2).toFields(),
+                new QueueReportBody(false, REPORT.topics(), REPORT.rows(), details).encode()));
+        String healthy = "bname=broker-b status="
+                + describe("consumerGroup=current").summary().status();
+
+        assertThat(list(healthy).groups()).map(GroupLagSummary::group).containsExactly("current");
+        assertThat(list(healthy + " losing=apart").groups()).isEmpty();
+        assertThat(list(healthy + " losing=apart").statuses())
+                .containsOnlyKeys(GroupStatus.STALLED, GroupStatus.STOPPED);
+        assertThat(list("losing=apart").groups()).hasSize(4);
+        assertThat(list("losing=only").groups()).map(GroupLagSummary::group).containsExactly("current");
+        assertThat(call(RequestCode.LIST_GROUP_LAG, "losing=apart max=1")
+                        .extFields()
+                        .get("losing"))
+                .isEqualTo("1");
+        assertThat(call(RequestCode.LIST_GROUP_LAG, "losing=yes").remark()).contains("apart or only");
+    }
+
+    @Test
     void countsTheStatusesOfAllPagesBeforeTheStatusFilter() throws Exception {
         assertThat(list("status=stalled max=1 search=c").statuses())
                 .containsEntry(GroupStatus.STALLED, 1L)
