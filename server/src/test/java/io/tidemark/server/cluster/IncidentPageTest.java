@@ -66,6 +66,8 @@ class IncidentPageTest {
                         .startsWith("billing\tStalled\t3,500\t")
                         .contains("audit\tDead letters\t");
             });
+            assertThat(browser.text("#groups .choices").lines())
+                    .contains("All 2", "Missing messages 1", "OK 0", "Idle 0");
             assertThat(browser.text("#verdict-groups").lines()).containsExactly("1 stalled", "1 with dead letters");
             browser.show(URI.create(page + "#group=billing"));
             await().atMost(ClusterNode.PATIENCE).untilAsserted(() -> {
@@ -89,10 +91,10 @@ class IncidentPageTest {
                             .asInt())
                     .isZero();
             browser.awaitText("#bookmarks", "--to-bookmark release");
-            browser.awaitText("#offsets-value", "1,000");
+            browser.awaitText("#traffic-value", "out 0");
             browser.awaitText("#chart-limits", "The numbered lines are the events below. History begins on");
             String label = browser.text("#events td").split("[.]", 2)[0];
-            assertThat(browser.evaluate("return document.getElementById('offsets-chart').dataset.marks")
+            assertThat(browser.evaluate("return document.getElementById('traffic-chart').dataset.marks")
                             .asText())
                     .endsWith(label);
 

@@ -2,11 +2,14 @@ package io.tidemark.server.http;
 
 import static io.tidemark.core.protocol.lag.GroupStatus.STALLED;
 import static io.tidemark.server.http.PageResponses.NOW;
+import static io.tidemark.server.http.PageResponses.brokerHistory;
 import static io.tidemark.server.http.PageResponses.description;
 import static io.tidemark.server.http.PageResponses.group;
 import static io.tidemark.server.http.PageResponses.history;
 import static io.tidemark.server.http.PageResponses.listing;
 import static io.tidemark.server.http.PageResponses.position;
+import static io.tidemark.server.http.PageResponses.verdict;
+import static io.tidemark.server.http.PageResponses.verdicts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -60,6 +63,10 @@ class PageLayoutTest extends PageInBrowser {
                 history,
                 "/api/v1/history",
                 history,
+                "/api/v1/verdicts",
+                verdicts(verdict(NAME, "UNPROTECTED", NAME).put("repeatsWithout", LARGE)),
+                "/api/v1/brokers/history/",
+                brokerHistory("takeover: " + NAME + " (event=promotion from=" + NAME + ")"),
                 "/api/v1/brokers",
                 new BrokerListBody(true, brokers)));
     }
@@ -76,7 +83,8 @@ class PageLayoutTest extends PageInBrowser {
         "#group=g, #events tbody",
         "#view=changes, #changes tbody",
         "#search=a, #deleted tbody",
-        "#view=cluster, #brokers tbody"
+        "#view=brokers, #claims tbody",
+        "#view=brokers, #takeovers tbody"
     })
     void nothingIsCutOffAtAnyWidth(String view, String table) throws Exception {
         show(view);
@@ -95,7 +103,7 @@ class PageLayoutTest extends PageInBrowser {
     }
 
     @ParameterizedTest
-    @CsvSource({"#group=g, #positions", "#view=cluster, #brokers"})
+    @CsvSource({"#group=g, #positions", "#view=brokers, #claims"})
     void longTableShowsHowManyRowsAreFolded(String view, String section) throws Exception {
         show(view);
 

@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Groups that need attention: how the list and the group's view show them, and the next steps. */
 @Tag("slow")
@@ -41,6 +43,37 @@ class PageNextStepsTest extends PageInBrowser {
                                 + " -i 'it'\\''s'$'\\xe2\\x80\\xae''$(id)' -s",
                         "sh bin/mqadmin queryMsgByOffset -n \"${NAMESRV_ADDR:?}\" -b broker-a -t orders -i 2 -o 5000",
                         "tidemark offsets reset --group 'a|b' --topic orders --broker broker-a --queue 2 --to-offset 5001");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "reset-waiting, is waiting",
+        "held, is waiting",
+        "mixed-subscriptions, same subscriptions",
+        "novel, reports novel"
+    })
+    void stallWithAKnownCauseOffersNoSkip(String cause, String advice) throws Exception {
+        ObjectNode stuck = position("", 2, STALLED);
+        serve(group("g", STALLED), cause.equals("held") ? stuck.put("held", true) : stuck.put("cause", cause));
+
+        show("#group=g");
+
+        browser.awaitText("#steps", advice);
+        assertThat(commands()).isEmpty();
+    }
+
+    @Test
+    void droppedTopicsAndRemovedQueuesAreNamed() throws Exception {
+        ObjectNode group = group("g", OK).put("stranded", 20);
+        group.putObject("causes").putArray("unsubscribed").add("old");
+        serve(group, position("", 7, OK).put("cause", "removed-queue").put("stranded", 20));
+
+        show("#group=g");
+
+        browser.awaitText("#verdict-groups", "1 with messages in removed queues");
+        browser.awaitText("#steps", "removed queues of orders");
+        assertThat(browser.text("#positions tbody")).contains("Removed queues", "20 stranded");
+        assertThat(commands()).containsExactly("tidemark offsets delete --group g --topic old --all-brokers");
     }
 
     @Test

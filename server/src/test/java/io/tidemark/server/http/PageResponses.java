@@ -51,6 +51,42 @@ final class PageResponses {
         return lastPage(Map.of("events", listed, "complete", true, "knownSinceMillis", 0));
     }
 
+    /** Returns a broker whose slave has this verdict and cause. */
+    static ObjectNode verdict(String broker, String verdict, String cause) {
+        ObjectNode judged = JSON.createObjectNode()
+                .put("verdict", verdict)
+                .put("cause", cause)
+                .put("remedy", "Fix it.");
+        ObjectNode slave = judged.deepCopy()
+                .put("address", "10.0.0.8:10911")
+                .put("role", "slave")
+                .put("state", "reporting")
+                .put("mode", "full")
+                .put("pluginVersion", "0.4.0")
+                .put("rocketMqVersion", "5.5.0")
+                .put("behindMillis", 120);
+        judged.putArray("members").add(slave);
+        judged.putArray("skippedGroups");
+        return judged.put("broker", broker)
+                .put("judgedBy", "failover")
+                .put("observing", false)
+                .put("repeatsWithout", 1_200)
+                .put("repeatsWith", 4);
+    }
+
+    /** Returns the response of {@code /api/v1/verdicts}. */
+    static Map<String, ?> verdicts(ObjectNode... brokers) {
+        return Map.of("brokers", List.of(brokers));
+    }
+
+    /** Returns the response of {@code /api/v1/brokers/history/NAME}. */
+    static ObjectNode brokerHistory(String... reasons) {
+        List<Event> events = Stream.of(reasons)
+                .map(reason -> new Event(9, NOW, "CLAIM", "", "", reason, 0, 0, 0, List.of()))
+                .toList();
+        return lastPage(Map.of("events", events, "complete", true));
+    }
+
     static ObjectNode lastPage(Map<String, ?> members) {
         ObjectNode body = JSON.valueToTree(members);
         return body.put("timeMillis", NOW).putNull("next");

@@ -55,7 +55,7 @@ class WebPageTest extends PageInBrowser {
         assertThat(browser.text("#lag-value")).isEqualTo("unknown");
         assertThat(browser.text("#group .unknown-lag")).contains("broker plug-in");
         browser.awaitText("#events", "tidemark cluster upgrade");
-        browser.awaitText("#offsets-value", "1,000");
+        browser.awaitText("#traffic-value", "in unknown, out 0");
     }
 
     @Test
@@ -97,15 +97,15 @@ class WebPageTest extends PageInBrowser {
 
     @Test
     void aBrokerAppearsWhenItClaimsAndItsOwnerStaysText() throws Exception {
-        show("#view=cluster");
-        browser.awaitText("#brokers", "tidemark cluster upgrade");
-        assertThat(browser.text("#brokers")).doesNotContain("Epoch");
+        show("#view=brokers");
+        browser.awaitText("#claims", "tidemark cluster upgrade");
+        assertThat(browser.text("#claims")).doesNotContain("Epoch");
 
         page.served.store.changeAndWait(TableChange.raiseFormatLevel(FormatLevel.CLAIMS));
         page.served.store.changeAndWait(TableChange.claim("", 0, new Claimant(3, "<b>host</b>:10911", 1, true)));
 
-        browser.awaitText("#brokers tbody", "<b>host</b>:10911 slave acting as master");
-        assertThat(browser.text("#brokers td")).isEqualTo("broker-a");
+        browser.awaitText("#claims tbody", "<b>host</b>:10911 slave acting as master");
+        assertThat(browser.text("#claims td")).isEqualTo("broker-a");
     }
 
     @Test
@@ -125,8 +125,10 @@ class WebPageTest extends PageInBrowser {
         browser.evaluate("document.getElementById('verdict-details').click()");
         browser.awaitText("main", "Applied index");
         assertThat(browser.text("#findings")).contains("broker-c is detached", "rejects positions of broker-b");
-        assertThat(browser.text("#brokers .message")).isEqualTo("2 of 3 attached.");
-        assertThat(browser.text("#brokers tbody").lines())
+        click("#views [href='#view=brokers']");
+        browser.awaitText("main", "Epoch");
+        assertThat(browser.text("#claims .message")).isEqualTo("2 of 3 attached.");
+        assertThat(browser.text("#claims tbody").lines())
                 .containsExactly(
                         "broker-c\tDetached\t10.0.0.9:10911\t0\t90 s\t0\t2",
                         "broker-b\tAttached\t10.0.0.8:10911\t1\t0 s\t4\t0",
@@ -145,9 +147,9 @@ class WebPageTest extends PageInBrowser {
                                 attached("broker-c").withNotice("failed", "long ago", 86_400_001),
                                 attached("broker-d")))));
 
-        show("#view=cluster");
+        show("#view=brokers");
 
-        browser.awaitText("#findings", "broker-a reports other-log");
+        browser.awaitText("#verdict-details", "broker-a reports other-log");
         assertThat(browser.text("#notices").lines())
                 .containsExactly(
                         "broker-a: other-log, 2 min ago",
@@ -162,10 +164,10 @@ class WebPageTest extends PageInBrowser {
                 "/api/v1/brokers",
                 new BrokerListBody(true, List.of(attached("broker-a").withObserving(true), attached("broker-b")))));
 
-        show("#view=cluster");
+        show("#view=brokers");
 
-        browser.awaitText("#brokers", "2 of 2 attached");
-        assertThat(browser.text("#brokers")).containsOnlyOnce("observing").containsPattern("broker-a\\s*observing");
+        browser.awaitText("#claims", "2 of 2 attached");
+        assertThat(browser.text("#claims")).containsOnlyOnce("observing").containsPattern("broker-a\\s*observing");
     }
 
     private static Broker attached(String name) {
@@ -211,10 +213,10 @@ class WebPageTest extends PageInBrowser {
     }
 
     @Test
-    void offsetChartAddsUpSamplesAndShowsAnEventAsAStep() throws Exception {
+    void offsetSumsFollowSamplesEventsAndPauses() throws Exception {
         show("");
         JsonNode sums = browser.evaluate("""
-                const {offsetSums} = await import("/page/history.js");
+                const {offsetSums} = await import("/page/traffic.js");
                 const at = (queueId, fields) => ({broker: "", topic: "orders", queueId, ...fields});
                 const start = [at(0, {offset: 100}), at(1, {offset: 1000})];
                 const samples = [
@@ -226,13 +228,26 @@ class WebPageTest extends PageInBrowser {
                     {revision: 5, timeMillis: 30, changes: [at(0, {before: 160, after: 7})]},
                     {revision: 1, timeMillis: 5, changes: [at(0, {before: 900, after: 90})]},
                 ];
-                const resumed = [at(0, {offset: 200, revision: 3, timeMillis: 500})];
-                return [offsetSums(10, 10, start, samples, events), offsetSums(10, 10, [], [], events),
-                    offsetSums(10, 10, start, resumed, [])];
+                return offsetSums({from: 10, loadedMillis: 85, start, samples}, 10, events);
                 """);
-        assertThat(sums.get(0)).hasToString("[[10,1100],[20,1150],[30,1160],[30,1007],[40,1017],[50,1027],[50,7]]");
-        assertThat(sums.get(1)).as("events alone give no sum").isEmpty();
-        assertThat(sums.get(2)).as("a pause is flat").hasToString("[[10,1100],[490,1100],[500,1200]]");
+        assertThat(sums).hasToString("[[20,1150,2],[40,1017,2],[60,7,1],[70,7,1]]");
+    }
+
+    @Test
+    void ratesCountNeitherResetsNorNewPositionsAsTraffic() throws Exception {
+        show("");
+        JsonNode rates = browser.evaluate("""
+                const {messageRates} = await import("/page/traffic.js");
+                const last = (sum, positions, lags, jumps = []) =>
+                    messageRates([[0, 1000, 2], [60000, sum, positions]], lags, jumps, 54000)[1].slice(1).join();
+                const growing = [[0, 0], [120000, 600]];
+                return [last(1600, 2, growing), last(1000, 2, growing), last(1600, 2, [[0, 600], [60000, 0]]),
+                    last(1600, 2, []), last(9000, 2, growing, [30000]), last(9000, 3, growing), last(7, 2, growing)];
+                """);
+        assertThat(rates)
+                .extracting(JsonNode::asText)
+                .as("out,in when lagging, stalled, draining, without lag, skipped, grown and rewound")
+                .containsExactly("10,15", "0,5", "10,0", "10,", ",", ",", ",");
     }
 
     @Test

@@ -1,7 +1,7 @@
 /**
  * The page's view state, kept in the URL fragment so that links can be shared and the back button works.
  *
- * view: "cluster", "changes", or "" for groups.
+ * view: "brokers", "cluster", "changes", or "" for groups. In "brokers", broker is the open broker.
  * search, topic, broker, idle, status, sort, after: which groups are listed.
  * group: the open group, or ""; show, cursor: which of its positions are listed.
  * range: the time range of the charts or changes.

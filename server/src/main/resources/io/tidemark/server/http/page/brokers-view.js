@@ -1,89 +1,143 @@
-/** The brokers that use the broker plug-in. */
+/** Each broker's verdict, and the members and takeovers of one broker: the one in the URL, or else the worst. */
 
 import {ask} from "./ask.js";
-import {fillTable, keepChildren, setText} from "./rows.js";
-import {ago, number} from "./words.js";
+import {askEvents} from "./events.js";
+import {backOff, repeat} from "./repeat.js";
+import {factsOf, figure, label, takeoverRows, verdictOf} from "./protection.js";
+import {fillSteps, fillTable, setText} from "./rows.js";
+import {hrefOf} from "./address.js";
+import {latency, number} from "./words.js";
+import {shell} from "./text.js";
 
-const NOTICE_AGE_MAX_MILLIS = 24 * 3_600_000;
+const NO_BROKER = "No broker reports. Copy the tidemark-broker jar into a broker's lib/ directory, and set tidemarkServers in its broker.conf.";
 
 export class BrokersView {
 
-    #section = document.getElementById("brokers");
-    #brokers = [];
-    #defaultName = "";
+    #list = document.getElementById("protection");
+    #takeovers = document.getElementById("takeovers");
+    #verdicts = {why: "The brokers are loading."};
 
-    /** Returns the default broker's name, or "" until it has been listed. */
-    defaultName() {
-        return this.#defaultName;
+    /** The broker in the URL; null while the view is closed. */
+    #wanted = null;
+
+    /** The broker whose takeovers are polled. */
+    #followed;
+    #stopFollowing = () => {};
+
+    /** Returns {brokers} from the last refresh, or {why} if it failed. */
+    verdicts() {
+        return this.#verdicts;
     }
 
-    /** Returns the brokers of the last refresh; none if it failed. */
-    brokers() {
-        return this.#brokers;
-    }
-
+    /** Runs in every view, because the health summary needs the verdicts. */
     async refresh(signal) {
-        let list;
         try {
-            list = await ask("/api/v1/brokers", {}, signal);
+            this.#verdicts = await ask("/api/v1/verdicts", {}, signal);
         } catch (failure) {
-            this.#show([], `The brokers cannot be shown: ${failure.message}`);
+            this.#verdicts = {why: `The brokers cannot be checked: ${failure.message}`};
+        }
+        this.#show();
+    }
+
+    /** Shows a view, and returns a function that stops its polling. */
+    open(view) {
+        this.#wanted = view.broker;
+        this.#show();
+        if (view.broker !== "") {
+            document.getElementById("broker").scrollIntoView({block: "nearest"});
+        }
+        return () => {
+            this.#wanted = null;
+            this.#follow(undefined);
+        };
+    }
+
+    #show() {
+        if (this.#wanted === null) {
             return;
         }
-        this.#defaultName = list.brokers.find((broker) => broker.defaultBroker)?.broker ?? "";
-        this.#show(list.brokers, list.brokers.length > 0 ? totals(list.brokers) : nothing(list));
+        const urgency = (broker) => verdictOf(broker, broker.observing).urgency;
+        const brokers = (this.#verdicts.brokers ?? []).toSorted((a, b) => urgency(b) - urgency(a));
+        const chosen = brokers.find(({broker}) => this.#wanted === "" || broker === this.#wanted);
+        const missing = chosen === undefined && this.#wanted !== "" ? ` No broker is named “${this.#wanted}”.` : "";
+        fillTable(this.#list.querySelector("table"), brokers.map(brokerRow), brokers.map(({broker}) => ({key: broker})));
+        setText(this.#list.querySelector(".message"), this.#verdicts.why ?? totals(brokers) + missing);
+        document.getElementById("broker").hidden = chosen === undefined;
+        if (chosen !== undefined) {
+            showBroker(chosen);
+        }
+        this.#follow(chosen?.broker);
     }
 
-    #show(brokers, message) {
-        this.#brokers = brokers;
-        // A long list is folded, so the brokers that need attention come first.
-        const ordered = brokers.toSorted((a, b) => urgency(b) - urgency(a));
-        fillTable(this.#section.querySelector("table"), ordered.map(brokerRow));
-        setText(this.#section.querySelector(".message"), message);
-        this.#showNotices(ordered.filter(hasNotice));
+    #follow(name) {
+        if (name === this.#followed) {
+            return;
+        }
+        this.#stopFollowing();
+        this.#followed = name;
+        if (name !== undefined) {
+            this.#showTakeovers([], "Loading …");
+            this.#stopFollowing = repeat((signal) => this.#refreshTakeovers(name, signal), backOff(5_000, 60_000));
+        }
     }
 
-    #showNotices(brokers) {
-        const list = this.#section.querySelector("#notices");
-        keepChildren(list, brokers.length, () => {
-            const item = document.createElement("li");
-            item.append(document.createElement("strong"), document.createElement("span"));
-            return item;
-        });
-        brokers.forEach((broker, i) => {
-            const [title, text] = list.children[i].children;
-            setText(title, `${broker.broker}: ${broker.noticeKind}, ${ago(broker.noticeAgeMillis)} ago`);
-            setText(text, broker.notice);
-        });
+    async #refreshTakeovers(name, signal) {
+        let history;
+        try {
+            history = await askEvents(`/api/v1/brokers/history/${encodeURIComponent(name)}`, {}, signal);
+        } catch (failure) {
+            if (!signal.aborted) {
+                this.#showTakeovers([], `History is not available: ${failure.message}`);
+            }
+            return;
+        }
+        if (signal.aborted) {
+            return;
+        }
+        const rows = takeoverRows(history);
+        const partial = `Some may be missing. For all of them, run: ${shell`tidemark brokers history ${name}`}`;
+        this.#showTakeovers(rows, history.next !== null || !history.complete ? partial : rows.length === 0 ? "None in the history." : "");
     }
-}
 
-function hasNotice(broker) {
-    return broker.notice !== undefined && broker.noticeAgeMillis <= NOTICE_AGE_MAX_MILLIS;
-}
-
-function urgency(broker) {
-    return (broker.attached ? 0 : 2) + (broker.skipped > 0 || hasNotice(broker) ? 1 : 0);
-}
-
-function brokerRow(broker) {
-    return [
-        {text: broker.broker, note: broker.observing ? "observing" : ""},
-        broker.attached ? {text: "Attached", sign: "well"} : {text: "Detached", sign: "warning"},
-        {text: broker.owner, note: broker.acting ? "slave acting as master" : ""},
-        number(broker.epoch),
-        ago(broker.lastWriteAgeMillis),
-        {text: number(broker.skipped), sign: broker.skipped > 0 ? "warning" : ""},
-        number(broker.unseenChanges),
-    ];
+    #showTakeovers(rows, message) {
+        fillTable(this.#takeovers.querySelector("table"), rows);
+        setText(this.#takeovers.querySelector(".message"), message);
+    }
 }
 
 function totals(brokers) {
-    return `${number(brokers.filter((broker) => broker.attached).length)} of ${number(brokers.length)} attached.`;
+    const good = brokers.filter(({verdict}) => verdict === "PROTECTED");
+    return brokers.length === 0 ? NO_BROKER : `${number(good.length)} of ${number(brokers.length)} protected.`;
 }
 
-function nothing(list) {
-    return list.supported
-        ? "No broker has attached. Copy the tidemark-broker jar into a broker's lib/ directory, and set tidemarkServers in its broker.conf."
-        : "Brokers cannot attach until you run “tidemark cluster upgrade”.";
+function brokerRow(broker) {
+    const notes = [broker.observing ? "only observes" : "", broker.judgedBy === "restart" ? "no slave; judged by a restart" : ""];
+    return [
+        {text: broker.broker, href: hrefOf({view: "brokers", broker: broker.broker})},
+        {...verdictOf(broker, broker.observing), note: notes.filter((note) => note !== "").join("; ")},
+        figure(broker.repeatsWithout),
+        figure(broker.repeatsWith),
+        broker.verdict === "PROTECTED" ? "" : broker.cause,
+    ];
+}
+
+function showBroker(broker) {
+    const {text, sign} = verdictOf(broker, broker.observing);
+    const [verdict, cause] = document.getElementById("broker-status").children;
+    setText(document.getElementById("broker-title"), broker.broker);
+    verdict.dataset.sign = sign;
+    setText(verdict, text);
+    setText(cause, broker.cause);
+    fillSteps(document.getElementById("broker-facts"), factsOf(broker));
+    document.getElementById("replicas").hidden = broker.members.length === 0;
+    fillTable(document.querySelector("#replicas table"), broker.members.map((member) => [
+        member.address,
+        {text: label(member.role), note: member.state === "reporting" ? "" : member.state},
+        label(member.mode),
+        member.pluginVersion || "–",
+        member.rocketMqVersion || "–",
+        member.behindMillis < 0 ? "–" : latency(member.behindMillis / 1_000),
+        // The broker's cause is that of its worst member, and is shown above.
+        {...verdictOf(member, broker.observing), note: broker.cause.includes(member.cause) ? "" : `${member.cause} ${member.remedy}`},
+    ]));
 }

@@ -16,18 +16,20 @@ export class Chart {
     #reading;
     #note;
     #format;
+    #lines;
 
     /**
      * @param name the id prefix of the elements NAME-chart, NAME-value and NAME-note
      * @param format formats a value
-     * @param leastTop the minimum top of a scale that starts at 0, so that noise does not look significant; without it,
-     *     the scale fits the values
+     * @param leastTop the minimum top of a scale that starts at 0, so that noise does not look significant
+     * @param lines the names of one or two lines; the second is dashed
      */
-    constructor(name, format, leastTop = undefined) {
+    constructor(name, format, leastTop, lines = [""]) {
         const element = document.getElementById(`${name}-chart`);
         this.#reading = document.getElementById(`${name}-value`);
         this.#note = document.getElementById(`${name}-note`);
         this.#format = format;
+        this.#lines = lines;
         // Colours are looked up on every draw, because the user may switch between light and dark mode.
         const colour = (part) => () => getComputedStyle(element).getPropertyValue(part);
         const grid = {stroke: colour("border-top-color"), width: 1};
@@ -41,18 +43,23 @@ export class Chart {
             cursor: {y: false, drag: {x: false, y: false}},
             scales: {
                 x: {range: () => [this.#shown.from, this.#shown.to]},
-                y: {range: (_, least, greatest) => valueRange(least ?? 0, greatest ?? 0, leastTop)},
+                y: {range: (_, least, greatest) => [0, Math.max(leastTop, (greatest ?? 0) * 1.15)]},
             },
             axes: [
                 {...axis, size: 30, space: 80, values: (_, ticks) => ticks.map(timeOfTick)},
                 {...axis, size: widthOfTicks, space: 30, values: (_, ticks) => ticks.map(format)},
             ],
-            series: [{}, {stroke: colour("outline-color"), width: 2, points: {show: false, filter: isolatedPoints}}],
+            series: [{}, ...lines.map((_, i) => ({
+                stroke: colour(i === 0 ? "outline-color" : "text-decoration-color"),
+                dash: i === 0 ? [] : [6 * uPlot.pxRatio, 4 * uPlot.pxRatio],
+                width: 2,
+                points: {show: false, filter: isolatedPoints},
+            }))],
             hooks: {
                 setCursor: [() => this.#say()],
                 draw: [(plot) => drawMarks(plot, this.#shown.marks, colour("caret-color")())],
             },
-        }, [[], []], element);
+        }, [[], ...lines.map(() => [])], element);
         new ResizeObserver(() => this.#plot.setSize({width: element.clientWidth, height: HEIGHT})).observe(element);
         matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.#plot.redraw());
     }
@@ -60,7 +67,7 @@ export class Chart {
     /**
      * Replaces the chart's content. Times are in epoch milliseconds.
      *
-     * @param points [time, value] in time order; a null value leaves a gap
+     * @param points [time, a value for each line] in time order; a null value leaves a gap
      * @param marks {timeMillis, label} in time order
      * @param reading the text shown above the chart; "" for the latest value
      * @param note the text shown after it
@@ -69,7 +76,7 @@ export class Chart {
         const visible = marks.filter(({timeMillis}) => timeMillis >= from && timeMillis <= to);
         this.#shown = {points, from, to, marks: visible, reading, note};
         this.#plot.root.parentElement.dataset.marks = visible.map(({label}) => label).join();
-        this.#plot.setData([points.map(([time]) => time), points.map(([, value]) => value)]);
+        this.#plot.setData([points.map(([time]) => time), ...this.#lines.map((_, i) => points.map((point) => point[i + 1]))]);
         this.#say();
     }
 
@@ -77,18 +84,13 @@ export class Chart {
         const {points, reading, note} = this.#shown;
         // Until the chart is redrawn, the cursor index may refer to a dropped point.
         const pointed = points[this.#plot?.cursor.idx ?? -1];
-        const value = (pointed ?? points.at(-1))?.[1] ?? null;
-        setText(this.#reading, (pointed === undefined && reading) || (value === null ? "unknown" : this.#format(value)));
+        const values = this.#lines.map((line, i) => {
+            const value = (pointed ?? points.at(-1))?.[i + 1] ?? null;
+            return `${line} ${value === null ? "unknown" : this.#format(value)}`.trim();
+        });
+        setText(this.#reading, (pointed === undefined && reading) || values.toReversed().join(", "));
         setText(this.#note, pointed === undefined ? note : `at ${dayAndTime(pointed[0])}`);
     }
-}
-
-function valueRange(least, greatest, leastTop) {
-    if (leastTop !== undefined) {
-        return [0, Math.max(leastTop, greatest * 1.15)];
-    }
-    const margin = Math.max(10, (greatest - least) / 10); // a narrower scale would have fractional ticks
-    return [Math.max(0, least - margin), greatest + margin];
 }
 
 function widthOfTicks(_, texts) {
@@ -96,7 +98,8 @@ function widthOfTicks(_, texts) {
 }
 
 /** Returns the indexes of values between two gaps, which a line would not show. */
-function isolatedPoints({data: [, values]}) {
+function isolatedPoints({data}, line) {
+    const values = data[line];
     return [...values.keys()].filter((i) => values[i] !== null && (values[i - 1] ?? values[i + 1] ?? null) === null);
 }
 

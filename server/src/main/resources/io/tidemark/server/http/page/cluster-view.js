@@ -31,14 +31,15 @@ export class ClusterView {
      * @param cluster the response of /api/v1/cluster
      * @param health the response of /health/ready
      * @param brokers the brokers in the response of /api/v1/brokers
+     * @param verdicts the result of BrokersView.verdicts
      */
-    show(cluster, health, brokers) {
+    show(cluster, health, brokers, verdicts) {
         this.#node = cluster.node;
         this.#answeredAt = timeOfDay(Date.now());
         document.body.classList.remove("outdated");
         setText(document.getElementById("seen-by"), `as seen by ${cluster.node} at ${this.#answeredAt}, version ${cluster.version}`);
         fillTable(document.getElementById("members"), cluster.members.map(memberRow));
-        this.#last = [cluster, health, brokers];
+        this.#last = [cluster, health, brokers, verdicts];
         showVerdict(judge(...this.#last, this.#groups));
     }
 
@@ -75,13 +76,14 @@ function memberRow(member) {
     ];
 }
 
-function showVerdict({level, headline, summary, findings, links = []}) {
+function showVerdict({level, headline, summary, findings, links = [], brokerLinks = []}) {
     document.title = document.hidden ? NO_VERDICT : `${SIGNS[level]} ${headline} · Tidemark`;
     document.getElementById("verdict").dataset.level = level;
     setText(document.getElementById("headline"), headline);
     setText(document.getElementById("summary"), summary);
     setText(document.getElementById("verdict-details"), findings[0]?.what ?? "Details");
-    document.getElementById("verdict-details").hidden = findings.length === 0 && links.length > 0;
+    document.getElementById("verdict-details").hidden = findings.length === 0 && links.length + brokerLinks.length > 0;
+    fillLinks(document.getElementById("verdict-brokers"), brokerLinks);
     fillLinks(document.getElementById("verdict-groups"), links);
     const list = document.getElementById("findings");
     keepChildren(list, findings.length, () => {

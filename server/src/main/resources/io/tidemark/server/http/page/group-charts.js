@@ -1,13 +1,13 @@
-/** A group's charts of lag and offsets. They share their time axis and the marks of events. */
+/** A group's charts of lag and traffic. They share their time axis and the marks of events. */
 
 import {askPages} from "./ask.js";
 import {Chart} from "./chart.js";
-import {count, dayAndTime, number} from "./words.js";
+import {dayAndTime, number, rate} from "./words.js";
 import {fillLinks, setText} from "./rows.js";
 import {HOUR, MINUTE, RANGES} from "./ranges.js";
 import {hrefOf} from "./address.js";
 import {lagPoints, lagText, timeLagText} from "./lag.js";
-import {offsetSums} from "./history.js";
+import {messageRates, offsetSums} from "./traffic.js";
 
 /** Bounds what one chart loads, at about 1 MB per page. */
 const PAGE_SAMPLES = 10_000;
@@ -23,7 +23,7 @@ const NO_PAST = {loadedMillis: 0, from: Infinity, start: [], samples: []};
 export class GroupCharts {
 
     #lag = new Chart("lag", number, 10);
-    #offsets = new Chart("offsets", number);
+    #traffic = new Chart("traffic", rate, 1, ["out", "in"]);
     #range = RANGES.get("");
 
     /** The last response of /api/v1/lag/NAME. */
@@ -35,6 +35,9 @@ export class GroupCharts {
     /** The sums of offsets from history, and those that the page has read itself. The latter work without history. */
     #recorded = [];
     #observed = [];
+
+    /** The times of the events that changed offsets. */
+    #jumps = [];
 
     #marks = [];
     #limit = "";
@@ -63,17 +66,19 @@ export class GroupCharts {
         this.#draw();
     }
 
-    /** Adds the present sum of offsets. */
-    observe(timeMillis, sum) {
-        this.#observed = [...this.#observed, [timeMillis, sum]].slice(-OBSERVED_MAX);
+    /** Adds the present sum of the offsets of all positions. */
+    observe(timeMillis, positions) {
+        const sum = positions.reduce((total, {offset}) => total + offset, 0);
+        this.#observed = [...this.#observed, [timeMillis, sum, positions.length]].slice(-OBSERVED_MAX);
         this.#draw();
     }
 
     showNoHistory() {
         this.#past = null;
         this.#recorded = [];
+        this.#jumps = [];
         this.#marks = [];
-        this.#limit = "Without history, offsets are drawn only while this page is open.";
+        this.#limit = "Without history, rates are drawn only while this page is open.";
         this.#draw();
     }
 
@@ -91,10 +96,10 @@ export class GroupCharts {
             }
             this.#past = past;
         }
-        const {from, start, samples, limit} = this.#past;
-        this.#recorded = offsetSums(from, this.#range.stepMillis, start, samples, history.events);
+        this.#recorded = offsetSums(this.#past, this.#range.stepMillis, history.events);
+        this.#jumps = history.events.filter(({changes}) => changes.length > 0).map(({timeMillis}) => timeMillis);
         this.#marks = marks;
-        this.#limit = limit;
+        this.#limit = this.#past.limit;
         this.#draw();
     }
 
@@ -104,7 +109,8 @@ export class GroupCharts {
         }
         const {summary, timeMillis} = this.#current;
         const recordedUntil = this.#recorded.at(-1)?.[0] ?? 0;
-        const inRange = ([time]) => time >= timeMillis - this.#range.millis - 2 * RELOAD_MILLIS;
+        // A sum that is newer than the lag waits for the next lag.
+        const inRange = ([time]) => time <= timeMillis && time >= timeMillis - this.#range.millis - 2 * RELOAD_MILLIS;
         const sums = [...this.#recorded, ...this.#observed.filter(([time]) => time > recordedUntil)].filter(inRange);
         const lags = [...lagPoints(summary.series).filter(([time]) => time < timeMillis), [timeMillis, summary.lag ?? null]];
         // The axis starts with the data, so that a new group's line is visible.
@@ -112,15 +118,17 @@ export class GroupCharts {
         const earliest = Math.min(timeMillis - MINUTE, ...firsts.filter((time) => time !== undefined));
         const axis = {
             from: Math.max(timeMillis - this.#range.millis, earliest),
-            to: Math.max(timeMillis, sums.at(-1)?.[0] ?? 0),
+            to: timeMillis,
             marks: this.#marks,
         };
         const waiting = summary.lag > 0 && summary.lagMillis !== undefined;
         this.#lag.show({...axis, points: lags, reading: lagText(summary), note: waiting ? `time lag ${timeLagText(summary)}` : ""});
-        this.#offsets.show({...axis, points: sums, note: `in ${count(summary.positions, "position")}`});
+        // The window is a little shorter than a step, because samples are not exactly a step apart.
+        const rates = messageRates(sums, summary.unknownPositions > 0 ? [] : lags, this.#jumps, 0.9 * this.#range.stepMillis);
+        this.#traffic.show({...axis, points: rates, reading: (rates.at(-1)?.[1] ?? null) === null ? "measuring …" : ""});
         setText(document.getElementById("chart-limits"), [
             this.#marks.some((mark) => mark.timeMillis >= axis.from) ? "The numbered lines are the events below." : "",
-            this.#range.millis > HOUR ? "Nodes keep lag for one hour." : "",
+            this.#range.millis > HOUR ? "Lag and messages in are known for one hour." : "",
             this.#limit,
         ].join(" ").trim());
     }
@@ -138,13 +146,13 @@ async function loadPast(group, range, history, signal) {
     const start = await askPages(`/api/v1/as-of/${name}`, {timeMillis: from}, "samples", PAGES_MAX, signal);
     const loadedMillis = history.timeMillis;
     if (start.next !== null) {
-        return {...NO_PAST, loadedMillis, limit: "The group has too many positions to draw its past offsets."};
+        return {...NO_PAST, loadedMillis, limit: "The group has too many positions to draw its past rates."};
     }
     let limit = "";
     if (!later.complete || !start.complete) {
-        limit = "History is incomplete in this range, so the sum may leave out positions or changes.";
+        limit = "History is incomplete in this range, so the rates may leave out positions or changes.";
     } else if (later.next !== null) {
-        limit = `The group has too many samples to draw its offsets before ${dayAndTime(from)}.`;
+        limit = `The group has too many samples to draw its rates before ${dayAndTime(from)}.`;
     } else if (from > wanted) {
         limit = `History begins on ${dayAndTime(from)}.`;
     }

@@ -8,7 +8,7 @@ import {fillLinks, fillSteps, fillTable, setText} from "./rows.js";
 import {GroupCharts} from "./group-charts.js";
 import {HistoryView} from "./history-view.js";
 import {hrefOf, listOf} from "./address.js";
-import {isUnknown, lagCell, showsLastCommit, statusCell, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
+import {isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {keyOf} from "./history.js";
 import {nextSteps, stepsAfterDeletion} from "./next-steps.js";
 
@@ -29,7 +29,7 @@ export class GroupView {
     #rates = new Map();
     #held = 0;
 
-    /** @param brokers the BrokersView, which knows the default broker's name */
+    /** @param brokers the ClaimsView, which knows the default broker's name */
     constructor(brokers) {
         this.#brokers = brokers;
     }
@@ -60,7 +60,7 @@ export class GroupView {
 
     async #refreshLag(view, name, signal) {
         const positions = (status, after) => ask(`/api/v1/lag/${name}`,
-            {status, after, sort: "worst", max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
+            {...statusFields(status), after, sort: "worst", max: PAGE_POSITIONS, consistency: "stale"}, signal, LONG_TIMEOUT_MILLIS);
         let page;
         let worst;
         try {
@@ -126,7 +126,7 @@ export class GroupView {
         this.#rates = new Map(page.positions.map((position) => [keyOf(position), position.movedPerSecond]));
         if (page.next === null) {
             this.#held = page.positions.filter((position) => position.held).length;
-            this.#charts.observe(page.timeMillis, page.positions.reduce((sum, {offset}) => sum + offset, 0));
+            this.#charts.observe(page.timeMillis, page.positions);
         }
     }
 
@@ -193,7 +193,7 @@ export class GroupView {
     }
 }
 
-/** Returns a page's positions and its queues without an offset. Those have lag but never stall, so they follow the stalled. */
+/** Returns a page's positions and its queues without an offset. Those have lag, so they follow the stalled positions. */
 function positionsOf({positions, queuesWithoutOffset = []}) {
     return positions.toSpliced(positions.findLastIndex(({status}) => status === "STALLED") + 1, 0, ...queuesWithoutOffset);
 }

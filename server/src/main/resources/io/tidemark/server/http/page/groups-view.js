@@ -5,7 +5,7 @@ import {backOff, repeat} from "./repeat.js";
 import {currentView, hrefOf, listOf} from "./address.js";
 import {DeletedView} from "./deleted-view.js";
 import {fillLinks, fillTable, setText} from "./rows.js";
-import {hasDeadLetters, isUnknown, lagCell, showsLastCommit, statusCell, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
+import {hasDeadLetters, isUnknown, lagCell, showsLastCommit, statusCell, statusFields, statusLinks, statusOf, timeLagText, UNKNOWN_LAG_HINT} from "./lag.js";
 import {number, since} from "./words.js";
 import {visible} from "./text.js";
 
@@ -72,7 +72,7 @@ export class GroupsView {
                 topic: view.topic.trim(),
                 bname: view.broker.trim(),
                 idleMillis: view.idle,
-                status: view.status,
+                ...statusFields(view.status),
                 sort: view.sort || "worst",
                 after: view.after,
                 max: PAGE_GROUPS,

@@ -13,7 +13,7 @@ const STATUSES = new Map([
 ]);
 
 export const UNKNOWN_LAG_HINT = "Lag is known only for queues whose broker runs the broker plug-in and is attached. "
-    + "The Cluster view lists those brokers.";
+    + "The Brokers view lists those brokers.";
 
 /** Whether the broker of a group or position has stopped reporting. Its status is then the last known one. */
 export function isUnknown({unknownMillis}) {
@@ -46,6 +46,12 @@ export function statusOf(item) {
     if (calm && item.expired > 0) {
         return {...reported, text: "Expired unread", sign: "warning", meaning: "The broker deleted messages before they were read."};
     }
+    if (calm && item.stranded > 0) {
+        return {...reported, text: "Removed queues", sign: "warning", meaning: "Unread messages are in queues that their topic no longer has."};
+    }
+    if (calm && (item.cause === "unsubscribed" || item.causes?.unsubscribed !== undefined)) {
+        return {...reported, text: "Unsubscribed", sign: "warning", meaning: "The group has offsets in a topic that it no longer subscribes to."};
+    }
     return reported;
 }
 
@@ -57,7 +63,8 @@ export function statusCell(item) {
 
 /** Returns the table cell with the lag of a group or position, and the messages that expired before they were read. */
 export function lagCell(item) {
-    return {text: lagText(item), note: item.expired > 0 ? `${number(item.expired)} expired` : ""};
+    const notes = [item.expired > 0 ? `${number(item.expired)} expired` : "", item.stranded > 0 ? `${number(item.stranded)} stranded` : ""];
+    return {text: lagText(item), note: notes.filter((note) => note !== "").join(", ")};
 }
 
 /** Formats the lag of a group or position. It is a lower bound if some of a group's positions have unknown lag. */
@@ -77,15 +84,24 @@ export function timeLagText({lagMillis}) {
  * @param chosen the current filter: a status in lower case, or "" for all
  * @param hrefFor returns the URL of a filter
  */
-export function statusLinks({statuses, unknown = 0}, chosen, hrefFor) {
+export function statusLinks({statuses, unknown = 0, losing = 0}, chosen, hrefFor) {
     const link = (filter, text, sign) => ({text, href: hrefFor(filter), current: filter === chosen, sign});
     const counted = (filter, text, sign, count = 0) => link(filter, `${text} ${number(count)}`, count > 0 ? sign : "");
     return [
         // An unknown item may also be counted under its last status, so the total is then not known.
-        unknown > 0 ? link("", "All", "") : counted("", "All", "", Object.values(statuses).reduce((sum, count) => sum + count, 0)),
+        unknown > 0 ? link("", "All", "") : counted("", "All", "", Object.values(statuses).reduce((sum, count) => sum + count, losing)),
         ...(unknown > 0 || chosen === "unknown" ? [counted("unknown", "Unknown", "unknown", unknown)] : []),
-        ...[...STATUSES].map(([status, {text, sign}]) => counted(status.toLowerCase(), text, sign, statuses[status])),
+        ...[...STATUSES].flatMap(([status, {text, sign}]) => [
+            // These keep up, but have dead letters or messages that they will never read.
+            ...(status === "OK" && (losing > 0 || chosen === "losing") ? [counted("losing", "Missing messages", "warning", losing)] : []),
+            counted(status.toLowerCase(), text, sign, statuses[status]),
+        ]),
     ];
+}
+
+/** Returns the query parameters for a filter of statusLinks. */
+export function statusFields(filter) {
+    return filter === "losing" ? {losing: "only"} : {status: filter, losing: "apart"};
 }
 
 /** Returns a lag series as [time, lag] points; an unknown lag is null. */

@@ -8,6 +8,29 @@ import {shell} from "./text.js";
 /** The page does not know the name servers. The shell stops with a message if the variable is not set. */
 const NAME_SERVERS = " -n \"${NAMESRV_ADDR:?}\"";
 
+/** The step for each cause that a broker reports, given the topic and the group. */
+const CAUSES = new Map([
+    ["mixed-subscriptions", (topic) => ({
+        text: `Only some of the group's consumers subscribe to ${topic}. Give all the same subscriptions, or use one group per topic.`,
+    })],
+    ["duplicate-client-ids", (topic) => ({
+        text: `Consumers of ${topic} share a client id, so they take the same queues. Give each its own instanceName.`,
+    })],
+    ["never-read", (topic) => ({
+        text: `No consumer has committed an offset in a queue of ${topic}. Check the allocation strategy, and look for a blocked listener.`,
+    })],
+    ["reset-waiting", (topic) => ({
+        text: `A reset in ${topic} is waiting for the consumer. If this lasts, restart the consumer. A further skip could drop a healthy message.`,
+    })],
+    ["unsubscribed", (topic, group) => ({
+        text: `The group no longer subscribes to ${topic}. To delete its positions there:`,
+        command: shell`tidemark offsets delete --group ${group} --topic ${topic} --all-brokers`,
+    })],
+    ["removed-queue", (topic) => ({
+        text: `Unread messages are in removed queues of ${topic}. Raise its readQueueNums until they are consumed.`,
+    })],
+]);
+
 /**
  * Returns the steps for a group, each as {text, command}; none if the group needs no attention.
  *
@@ -16,10 +39,13 @@ const NAME_SERVERS = " -n \"${NAMESRV_ADDR:?}\"";
  */
 export function nextSteps(summary, positions, defaultBroker) {
     const named = positions.map((position) => ({...position, broker: position.broker || defaultBroker}));
-    const worst = named.find((position) => position.status === summary.status && !isUnknown(position));
+    // A position with a known cause is not stuck on a message, so a skip would only drop a healthy one.
+    const explained = (position) => position.status === "STALLED" && causeOf(position) !== undefined;
+    const worst = named.find((position) => position.status === summary.status && !isUnknown(position) && !explained(position));
     const forStatus = worst && {STALLED: forStalled, STOPPED: forStopped}[summary.status];
     return [
         ...(isUnknown(summary) ? forUnknown(summary, named.find(isUnknown)?.broker ?? "") : []),
+        ...forCauses(summary, named),
         ...(forStatus?.(summary, worst) ?? []),
         ...(hasDeadLetters(summary) ? [forDeadLetters(summary)] : []),
         ...(summary.expired > 0 ? [forExpired(summary)] : []),
@@ -34,6 +60,23 @@ export function stepsAfterDeletion(event) {
     const {command} = undoOf(event);
     const restore = command === undefined ? "" : " To restore its offsets:";
     return [{text: `It was deleted on ${dayAndTime(event.timeMillis)}${by}.${why}${restore}`, command}];
+}
+
+/** Older plug-ins report no causes, but two follow from the position itself. */
+function causeOf({cause, status, held, offset}) {
+    if (cause !== undefined || status !== "STALLED") {
+        return cause;
+    }
+    return held ? "reset-waiting" : offset < 0 ? "never-read" : undefined;
+}
+
+function forCauses({group, causes = {}}, positions) {
+    const found = [
+        ...positions.map((position) => [causeOf(position), position.topic]).filter(([cause]) => cause !== undefined),
+        ...Object.entries(causes).flatMap(([cause, topics]) => topics.map((topic) => [cause, topic])),
+    ];
+    return [...new Map(found.map((pair) => [pair.join(" "), pair])).values()].map(([cause, topic]) =>
+        CAUSES.get(cause)?.(topic, group) ?? {text: `The broker reports ${cause} for ${topic}.`});
 }
 
 function forStalled({group}, {broker, topic, queueId, offset, queueStart = 0, client, clientAddress}) {

@@ -4,6 +4,7 @@ import {ActivityView} from "./activity-view.js";
 import {ask} from "./ask.js";
 import {BrokersView} from "./brokers-view.js";
 import {ChangesView} from "./changes-view.js";
+import {ClaimsView} from "./claims-view.js";
 import {ClusterView} from "./cluster-view.js";
 import {currentView, hrefOf} from "./address.js";
 import {fillLinks} from "./rows.js";
@@ -18,8 +19,9 @@ const BROKERS_MILLIS = 2_000;
 const clusterView = new ClusterView();
 const activityView = new ActivityView();
 const brokersView = new BrokersView();
+const claimsView = new ClaimsView();
 const changesView = new ChangesView();
-const groupView = new GroupView(brokersView);
+const groupView = new GroupView(claimsView);
 const groupsView = new GroupsView(showAddress, new GroupWatch((groups) => clusterView.showGroups(groups)));
 let stopPolling = () => {};
 let clusterId = "";
@@ -46,7 +48,7 @@ async function lookAtCluster(signal) {
         return;
     }
     clusterId = known;
-    clusterView.show(cluster, health, brokersView.brokers());
+    clusterView.show(cluster, health, claimsView.brokers(), brokersView.verdicts());
     activityView.show(cluster.node, activity);
 }
 
@@ -54,15 +56,16 @@ async function lookAtCluster(signal) {
 function showAddress() {
     stopPolling();
     const view = currentView();
-    const name = ["cluster", "changes"].includes(view.view) ? view.view : view.group === "" ? "groups" : "group";
+    const name = ["brokers", "cluster", "changes"].includes(view.view) ? view.view : view.group === "" ? "groups" : "group";
     document.body.dataset.view = name;
     document.querySelectorAll(".view").forEach((element) => element.hidden = element.id !== name);
     fillLinks(document.getElementById("views"), [
         {text: "Consumer groups", href: hrefOf({}), current: name === "groups" || name === "group"},
+        {text: "Brokers", href: hrefOf({view: "brokers"}), current: name === "brokers"},
         {text: "Changes", href: hrefOf({view: "changes"}), current: name === "changes"},
         {text: "Cluster", href: hrefOf({view: "cluster"}), current: name === "cluster"},
     ]);
-    stopPolling = {groups: groupsView, group: groupView, changes: changesView}[name]?.open(view) ?? (() => {});
+    stopPolling = {groups: groupsView, group: groupView, brokers: brokersView, changes: changesView}[name]?.open(view) ?? (() => {});
 }
 
 addEventListener("hashchange", () => {
@@ -74,6 +77,7 @@ addEventListener("hashchange", () => {
     }
 });
 showAddress();
-// In a loop of its own, because this request waits for a leader and must not delay the health summary.
+// In loops of their own, because these requests wait for a leader and must not delay the health summary.
+repeat((signal) => claimsView.refresh(signal), () => BROKERS_MILLIS);
 repeat((signal) => brokersView.refresh(signal), () => BROKERS_MILLIS);
 repeat(lookAtCluster, () => CLUSTER_MILLIS);

@@ -3,10 +3,10 @@
  * the DOM.
  *
  * The levels are "well" (healthy), "warning" (Tidemark serves its clients, but a node, broker or group needs attention),
- * "failure", and "unknown" (the groups could not be checked).
+ * "failure", and "unknown" (the groups or brokers could not be checked).
  */
 
-import {hasDeadLetters, isUnknown} from "./lag.js";
+import {hasDeadLetters, isUnknown, statusOf} from "./lag.js";
 import {hrefOf} from "./address.js";
 import {number} from "./words.js";
 
@@ -18,21 +18,39 @@ const NOTICE_AGE_MAX_MILLIS = 3_600_000;
  * @param cluster what /api/v1/cluster returned
  * @param health what /health/ready returned
  * @param brokers the brokers in the response of /api/v1/brokers
+ * @param verdicts the result of BrokersView.verdicts
  * @param groups the latest result of GroupWatch
- * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[], links}}, with
- *     links to the groups that need attention
+ * @returns {{level: string, headline: string, summary: string, findings: {what: string, advice: string}[], links, brokerLinks}},
+ *     with links to the groups and brokers that need attention
  */
-export function judge(cluster, health, brokers = [], groups = {why: "The groups are loading."}) {
+export function judge(cluster, health, brokers = [], verdicts = {brokers: []}, groups = {why: "The groups are loading."}) {
     const links = groups.listing === undefined ? [] : groupLinks(groups.listing);
-    const verdict = {...judgeCluster(cluster, health, brokers), links};
+    const brokerLinks = protectionLinks(verdicts.brokers ?? []);
+    const verdict = {...judgeCluster(cluster, health, brokers), links, brokerLinks};
     if (verdict.level !== "well") {
         return verdict;
     }
-    if (groups.listing === undefined) {
-        const headline = "The nodes are healthy; the groups are not checked";
-        return {...verdict, level: "unknown", headline, summary: `${verdict.summary} ${groups.why}`};
+    const affected = [...(brokerLinks.length > 0 ? ["brokers"] : []), ...(links.length > 0 ? ["groups"] : [])];
+    if (affected.length > 0) {
+        return {...verdict, level: "warning", headline: `The nodes are healthy, but ${affected.join(" and ")} need attention`};
     }
-    return links.length === 0 ? verdict : {...verdict, level: "warning", headline: "The nodes are healthy, but groups need attention"};
+    if (groups.listing === undefined || verdicts.brokers === undefined) {
+        const [what, {why}] = groups.listing === undefined ? ["groups", groups] : ["brokers", verdicts];
+        const headline = `The nodes are healthy; the ${what} are not checked`;
+        return {...verdict, level: "unknown", headline, summary: `${verdict.summary} ${why}`};
+    }
+    return verdict;
+}
+
+/** Leaves out the brokers that only observe, which are unprotected by choice. */
+function protectionLinks(brokers) {
+    const listed = (wanted, sign, words) => {
+        const some = brokers.filter(({verdict, observing}) => verdict === wanted && !observing);
+        const name = some.length === 1 ? some[0].broker : "";
+        const text = `${name || `${number(some.length)} brokers`}${words}`;
+        return some.length === 0 ? [] : [{text, sign, href: hrefOf({view: "brokers", broker: name})}];
+    };
+    return [...listed("UNPROTECTED", "failure", " unprotected"), ...listed("UNKNOWN", "unknown", ": protection unknown")];
 }
 
 /** The node counts statuses. It sorts groups that lose messages before all healthy groups, so the page counts those. */
@@ -40,7 +58,8 @@ function groupLinks({groups, statuses, unknown, next}) {
     const counted = (status, sign, count) =>
         count > 0 ? [{text: `${number(count)} ${status}`, sign, href: hrefOf({status})}] : [];
     const last = groups.at(-1);
-    const cut = next !== null && (!["OK", "IDLE", "REWOUND"].includes(last.status) || isUnknown(last) || hasDeadLetters(last) || last.expired > 0);
+    const cut = next !== null && (!["OK", "IDLE", "REWOUND"].includes(last.status) || isUnknown(last) || hasDeadLetters(last) || last.expired > 0
+        || statusOf(last).sign === "warning");
     const listed = (what, some) => some.length === 0 ? [] : [{
         text: `${cut ? "≥ " : ""}${number(some.length)} ${what}`,
         sign: "warning",
@@ -53,6 +72,7 @@ function groupLinks({groups, statuses, unknown, next}) {
         ...counted("lagging", "warning", statuses.LAGGING),
         ...listed("with dead letters", groups.filter(hasDeadLetters)),
         ...listed("with expired messages", groups.filter(({expired}) => expired > 0)),
+        ...listed("with messages in removed queues", groups.filter(({stranded}) => stranded > 0)),
     ];
 }
 
@@ -157,7 +177,7 @@ function brokerFindings(brokers) {
     if (noted.length > 0) {
         findings.push({
             what: noted.length === 1 ? `${noted[0].broker} reports ${noted[0].noticeKind}` : `${noted.length} brokers have sent a notice`,
-            advice: "The Brokers section shows the notice, with its cause and remedy.",
+            advice: "The Brokers view shows the notice, with its cause and remedy.",
         });
     }
     return findings;

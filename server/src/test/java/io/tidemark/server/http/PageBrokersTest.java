@@ -1,0 +1,95 @@
+package io.tidemark.server.http;
+
+import static io.tidemark.server.http.PageResponses.brokerHistory;
+import static io.tidemark.server.http.PageResponses.verdict;
+import static io.tidemark.server.http.PageResponses.verdicts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Brokers' verdicts and takeovers, in their view and in the health summary. */
+@Tag("slow")
+class PageBrokersTest extends PageInBrowser {
+
+    private static final String VERDICTS = "/api/v1/verdicts";
+    private static final String HISTORY = "/api/v1/brokers/history/";
+
+    @Test
+    void bannerLeadsToTheCauseRemedyFigureAndMembers() throws Exception {
+        ObjectNode bad = verdict("c", "UNPROTECTED", "<b>It\u202e lags.</b>");
+        bad.putArray("skippedGroups").add("<b>g</b>");
+        page.respond(
+                Map.of(VERDICTS, verdicts(verdict("a", "PROTECTED", ""), verdict("b", "UNKNOWN", "Silent."), bad)));
+
+        show("");
+
+        browser.awaitText("#headline", "brokers need attention");
+        assertThat(browser.text("#verdict-brokers").lines()).containsExactly("c unprotected", "b: protection unknown");
+        click("#verdict-brokers a");
+        browser.awaitText("#broker-status", "Unprotected <b>It\\u202e lags.</b>");
+        assertThat(browser.text("#protection tbody").lines().map(row -> row.charAt(0)))
+                .containsExactly('c', 'b', 'a');
+        assertThat(browser.text("#broker-facts"))
+                .contains("Fix it.", "about 1,200 messages without Tidemark, and 4 with it", "rebalance", "<b>g</b>");
+        assertThat(browser.text("#replicas tbody").strip())
+                .isEqualTo("10.0.0.8:10911\tSlave\tFull\t0.4.0\t5.5.0\t120 ms\tUnprotected");
+
+        click("#protection [data-key=b] a");
+        browser.awaitText("#broker-status", "Unknown Silent.");
+    }
+
+    @Test
+    void siteThatOnlyObservesIsHealthyAndSeesItsGain() throws Exception {
+        page.respond(Map.of(
+                VERDICTS, verdicts(verdict("a", "UNPROTECTED", "It observes.").put("observing", true))));
+
+        show("#view=brokers");
+
+        browser.awaitText("#headline", "The cluster is healthy");
+        assertThat(browser.text("#protection")).contains("0 of 1 protected", "only observes");
+        assertThat(browser.text("#broker-facts")).contains("4 with it in full mode");
+    }
+
+    @Test
+    void noVerdictRemainsWhenTheBrokersCannotBeChecked() throws Exception {
+        page.respond(Map.of(VERDICTS, verdicts(verdict("a", "PROTECTED", ""))));
+        show("#view=brokers");
+        browser.awaitText("#broker-status", "Protected");
+
+        page.reject(VERDICTS, 503, "no leader");
+
+        browser.awaitText("#protection", "no leader");
+        browser.awaitText("#headline", "the brokers are not checked");
+        assertThat(browser.text("#brokers")).doesNotContain("Protected");
+    }
+
+    @Test
+    void listsTakeoversButNoOtherEvents() throws Exception {
+        page.respond(Map.of(
+                VERDICTS,
+                verdicts(verdict("a", "PROTECTED", "")),
+                HISTORY,
+                brokerHistory(
+                        "takeover: Resumed (all). (event=promotion from=h1:1 to=h2:1 avoided=1609 outcome=protected)",
+                        "claim: by h9:1",
+                        "takeover: <b>Another log.</b> (event=restart from=h1:1 to=h1:1 avoided=0 outcome=kept)",
+                        "observed: An older jar's text")));
+
+        show("#view=brokers");
+
+        browser.awaitText("#takeovers tbody", "Promotion");
+        assertThat(browser.text("#takeovers tbody"))
+                .containsSubsequence(
+                        "h1:1\th2:1\t1,609\tProtected",
+                        "Resumed (all).",
+                        "Restart",
+                        "Kept its own offsets",
+                        "<b>Another log.</b>",
+                        "Observed",
+                        "An older jar's text")
+                .doesNotContain("h9:1", "event=");
+    }
+}
