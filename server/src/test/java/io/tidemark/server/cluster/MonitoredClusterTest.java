@@ -19,6 +19,9 @@ import io.tidemark.core.protocol.lag.QueueReportBody;
 import io.tidemark.core.protocol.lag.QueueReportBody.Backlog;
 import io.tidemark.core.protocol.lag.QueueReportBody.LaggingRow;
 import io.tidemark.core.protocol.lag.ReportQueuesRequestHeader;
+import io.tidemark.core.protocol.verdict.MemberReport;
+import io.tidemark.core.protocol.verdict.MemberReport.Forecast;
+import io.tidemark.core.protocol.verdict.Verdict;
 import io.tidemark.core.tls.TlsFiles;
 import io.tidemark.failover.cluster.Browser;
 import io.tidemark.failover.cluster.ClusterNode;
@@ -141,7 +144,7 @@ class MonitoredClusterTest {
             prometheus.awaitTargets(3);
             long token = claimBroker(leader);
             awaitDataInEveryPanel(prometheus, leader, token);
-            browser.awaitText("#brokers tbody", "broker-b");
+            browser.awaitText("#verdict-brokers", "broker-b");
 
             leader.kill();
             browser.awaitText("#headline", "The cluster works, but needs attention");
@@ -191,6 +194,20 @@ class MonitoredClusterTest {
         call(node, RequestCode.REPORT_QUEUES, fields, report.encode());
     }
 
+    /** Reports a master, and a slave whose standby state lags. */
+    private static void reportMembers(ClusterNode node, long token) throws Exception {
+        Forecast master = new Forecast(Verdict.PROTECTED, "", "", "", "master", token, -1, -1, -1, List.of());
+        Forecast slave =
+                new Forecast(Verdict.UNPROTECTED, "lagging", "It lags.", "", "slave", 0, 9_000, 600, 600, List.of());
+        List<MemberReport.Peer> peers = List.of(new MemberReport.Peer("link", true, 60_000));
+        long sequence = System.currentTimeMillis();
+        for (MemberReport report : List.of(
+                new MemberReport("10.0.0.8:10911", 1, sequence, false, "full", "", "", master, "", peers),
+                new MemberReport("10.0.0.9:10911", 2, sequence, false, "full", "", "", slave, "link", List.of()))) {
+            call(node, RequestCode.REPORT_MEMBER, ExtFields.of("bname", "broker-b"), report.encode());
+        }
+    }
+
     private static ExtFields call(ClusterNode node, int code, ExtFields fields, byte[] body) throws Exception {
         ServerAddress address = node.address();
         try (RawClient client = RawClient.connect(new InetSocketAddress(address.host(), address.port()))) {
@@ -210,10 +227,14 @@ class MonitoredClusterTest {
                     .asText()
                     .replace("$job", Prometheus.JOB)
                     .replace("$namespace", "")
+                    .replace("$group", "billing")
+                    .replace("$broker", "broker-b")
+                    .replace("$__range", "1m")
                     .replace("$__rate_interval", "4s")
                     .replaceFirst(" > 0$", "");
             if (!query.contains("jvm_gc_pause")) {
                 reportStalledGroup(node, token); // a report expires
+                reportMembers(node, token);
                 prometheus.awaitData(query);
             }
         }

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +65,17 @@ class MonitoringFilesTest {
     private static JsonNode dashboard() throws IOException {
         return new JsonMapper()
                 .readTree(MONITORING.resolve("grafana-dashboard.json").toFile());
+    }
+
+    /** Returns all panels but the rows. A collapsed row contains its panels. */
+    private static List<JsonNode> panels() throws IOException {
+        return dashboard()
+                .get("panels")
+                .valueStream()
+                .flatMap(panel -> panel.get("type").asText().equals("row")
+                        ? panel.get("panels").valueStream()
+                        : Stream.of(panel))
+                .toList();
     }
 
     private static String whole(String name) {
@@ -113,7 +125,7 @@ class MonitoringFilesTest {
 
     @Test
     void everyPanelHasATitleADescriptionAndAQuery() throws IOException {
-        assertThat(dashboard().get("panels")).isNotEmpty().allSatisfy(panel -> {
+        assertThat(panels()).isNotEmpty().allSatisfy(panel -> {
             assertThat(panel.get("title").asText()).isNotEmpty();
             assertThat(panel.get("description").asText()).isNotEmpty();
             assertThat(panel.get("targets")).isNotEmpty();
@@ -122,9 +134,29 @@ class MonitoringFilesTest {
 
     @Test
     void dashboardOpensOnGroups() throws IOException {
-        assertThat(dashboard().get("panels"))
+        assertThat(panels())
                 .filteredOn(panel -> panel.at("/gridPos/y").asInt() < 20)
                 .allMatch(panel -> panel.at("/targets/0/expr").asText().contains("tidemark_group"));
+    }
+
+    @Test
+    void everyPanelIsInARowAndHasItsOwnId() throws IOException {
+        assertThat(dashboard().at("/panels/0/type").asText()).isEqualTo("row");
+        assertThat(dashboard().findValues("id")).filteredOn(JsonNode::isInt).doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group", "broker"})
+    void variableFiltersEveryMetricWithItsLabel(String label) throws IOException {
+        String queries = String.join("\n", dashboard().findValuesAsText("expr"));
+
+        assertThat(dashboard().at("/templating/list"))
+                .filteredOn(variable -> variable.get("name").asText().equals(label))
+                .singleElement()
+                .matches(variable -> variable.get("includeAll").asBoolean());
+        assertThat(found(Pattern.compile("(tidemark_" + label + "_[^}]*)"), queries))
+                .isNotEmpty()
+                .allMatch(selector -> selector.contains(label + "=~\"$" + label + "\""));
     }
 
     @Test
@@ -139,7 +171,7 @@ class MonitoringFilesTest {
     /** Over a range, such a panel would keep showing the last value of a cluster that is gone. */
     @Test
     void singleValuePanelsQueryOnlyThePresent() throws IOException {
-        assertThat(dashboard().get("panels"))
+        assertThat(panels())
                 .filteredOn(panel -> panel.get("type").asText().equals("stat"))
                 .allMatch(panel -> panel.at("/targets/0/instant").asBoolean());
     }
