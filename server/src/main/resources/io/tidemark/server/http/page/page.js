@@ -60,7 +60,7 @@ function showAddress() {
     document.body.dataset.view = name;
     document.querySelectorAll(".view").forEach((element) => element.hidden = element.id !== name);
     fillLinks(document.getElementById("views"), [
-        {text: "Consumer groups", href: hrefOf({}), current: name === "groups" || name === "group"},
+        {text: "Groups", href: hrefOf({}), current: name === "groups" || name === "group"},
         {text: "Brokers", href: hrefOf({view: "brokers"}), current: name === "brokers"},
         {text: "Changes", href: hrefOf({view: "changes"}), current: name === "changes"},
         {text: "Cluster", href: hrefOf({view: "cluster"}), current: name === "cluster"},
