@@ -16,6 +16,9 @@ final class Roster {
     /** What a report counts for in addition to its body. */
     static final int OVERHEAD_BYTES = 1_024;
 
+    /** A master first sees a slave up to 10 s after its start: RocketMQ waits 5 s to reconnect, and 5 s to acknowledge. */
+    private static final long ALONE_SETTLE_MILLIS = 15_000;
+
     /** By address, in the order of their first reports. */
     private final Map<String, Seat> seats = new LinkedHashMap<>();
 
@@ -128,6 +131,7 @@ final class Roster {
                                 : seat.report,
                         nowMillis - seat.receivedMillis))
                 .toList();
-        return Verdicts.of(broker, claim, reports, nowMillis - listeningSinceMillis >= Verdicts.FRESH_MILLIS);
+        long settleMillis = seats.size() == 1 ? ALONE_SETTLE_MILLIS : Verdicts.FRESH_MILLIS;
+        return Verdicts.of(broker, claim, reports, nowMillis - listeningSinceMillis >= settleMillis);
     }
 }

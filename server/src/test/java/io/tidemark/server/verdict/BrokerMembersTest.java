@@ -102,6 +102,15 @@ class BrokerMembersTest {
     }
 
     @Test
+    void aMasterWithoutKnownSlavesGivesThemTimeToConnect() {
+        second = startNode();
+        run(15);
+        assertThat(kind()).isEqualTo("settling");
+        run(3);
+        assertThat(kind()).isEmpty();
+    }
+
+    @Test
     void aNewAddressReplacesOnlyOneVanishedMember() {
         run(3, "s:1", "t:1");
         run(15, "u:1");

@@ -13,7 +13,7 @@ record Finding(Verdict verdict, String kind, String cause, String remedy) {
     static final Finding SETTLING = unknown(
             "settling",
             "This node has only just begun to receive the broker's reports, so some may be missing.",
-            "Check again in 10 s.");
+            "Check again in 15 s.");
     static final Finding NO_CLAIM = unknown(
             "no-claim",
             "Slaves run the plug-in, but no master has attached yet.",
