@@ -140,7 +140,13 @@ public final class MemberReporter {
         if (reported != null) {
             try {
                 sink.reportMember(new MemberReport(
-                        address.get(), identity, ++sequence, true, reported, "", Collections.emptyList()));
+                        address.get(),
+                        identity,
+                        ++sequence,
+                        true,
+                        reported,
+                        replication.link(),
+                        Collections.emptyList()));
             } catch (IOException e) {
                 logOnce(e);
             }

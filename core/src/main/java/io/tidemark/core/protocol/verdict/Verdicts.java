@@ -150,7 +150,7 @@ public final class Verdicts {
         match(master, connected, (peer, link) -> peer.link().equals(link));
         match(master, connected, (peer, link) -> !has(lost, link) && sameHost(peer.link(), link));
         match(master, connected, (peer, link) -> !has(lost, link));
-        connected.forEach(this::addSilent);
+        connected.forEach(peer -> addSilent(master, peer));
         live.forEach(heard -> add(heard, "reporting", unmatched(heard.report(), lost)));
         quiet.forEach(this::addLeft);
         addLost(lost);
@@ -163,7 +163,7 @@ public final class Verdicts {
                 .orElse(members.size() == 1 ? Finding.RESTART : Finding.FAILOVER);
     }
 
-    /** Lists the slaves that account for a connection. A report from before the connection may be an earlier process's. */
+    /** Lists the slaves that account for a connection. */
     private void match(Heard master, List<Peer> connected, BiPredicate<Peer, String> fits) {
         // The newest connection has the fewest candidates.
         for (Peer peer : connected.stream()
@@ -173,7 +173,7 @@ public final class Verdicts {
                     live,
                     heard -> !heard.report().forecast().isOfMaster()
                             && !heard.report().link().isEmpty()
-                            && heard.ageMillis() - master.ageMillis() <= peer.sinceMillis()
+                            && isFromConnection(heard, master, peer)
                             && fits.test(peer, heard.report().link()));
             if (slave != null) {
                 connected.remove(peer);
@@ -184,7 +184,7 @@ public final class Verdicts {
     }
 
     /** Lists a connected replica without a report, under its address for clients if an earlier report has that. */
-    private void addSilent(Peer peer) {
+    private void addSilent(Heard master, Peer peer) {
         successors.clear();
         if (live.stream().anyMatch(heard -> heard.report().link().equals(peer.link()))) {
             return; // listed as unmatched
@@ -193,6 +193,10 @@ public final class Verdicts {
         if (last == null
                 && quiet.stream().filter(heard -> isOnHost(heard, peer)).count() == 1) {
             last = take(quiet, heard -> isOnHost(heard, peer));
+        }
+        if (last != null && last.report().stopping() && isFromConnection(last, master, peer)) {
+            addLeft(last); // RocketMQ is still shutting down
+            return;
         }
         String address = last == null ? peer.link() : last.report().address();
         addUnheard(
@@ -275,6 +279,11 @@ public final class Verdicts {
         Optional<Heard> found = reports.stream().filter(wanted).findFirst();
         found.ifPresent(reports::remove);
         return found.orElse(null);
+    }
+
+    /** A report from before the connection may be an earlier process's. */
+    private static boolean isFromConnection(Heard slave, Heard master, Peer peer) {
+        return slave.ageMillis() - master.ageMillis() <= peer.sinceMillis();
     }
 
     private static boolean has(List<Peer> peers, String link) {

@@ -106,6 +106,16 @@ class VerdictsTest {
     }
 
     @Test
+    void aSlaveThatIsStillShuttingDownIsNotBlamedOnItsSettings() {
+        Heard goodbye = new Heard(
+                new MemberReport(
+                        "s:1", 1, 2, true, "full", "1", "5", SLAVE.report().forecast(), "s:40", List.of()),
+                30_000);
+        expect("UNKNOWN stopped", master(connected("s:40")), goodbye);
+        expect("UNKNOWN silent-slave", master(new Peer("s:40", true, 9_000)), goodbye);
+    }
+
+    @Test
     void theWorstSlaveDecides() {
         BrokerVerdict verdict = expect(
                 "UNPROTECTED lagging",
