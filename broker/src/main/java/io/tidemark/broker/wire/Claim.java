@@ -64,7 +64,8 @@ public final class Claim {
         this.lineage = lineage;
     }
 
-    public Claim withLineage(String other) {
+    /** Returns the claim as a write with this lineage and log position leaves it. */
+    public Claim with(String other, long otherPosition) {
         return new Claim(
                 token,
                 epoch,
@@ -73,7 +74,7 @@ public final class Claim {
                 idleMillis,
                 mark,
                 markEpoch,
-                logPosition,
+                otherPosition,
                 skipped,
                 owner,
                 acting,

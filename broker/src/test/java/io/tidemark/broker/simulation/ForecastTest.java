@@ -61,8 +61,16 @@ class ForecastTest {
     @Test
     void aNewSiteIsProtectedAndHasNoRecord() {
         assertThat(forecast(MASTER)).startsWith("PROTECTED");
-        assertThat(forecast(SLAVE)).startsWith("PROTECTED");
+        assertThat(forecast(SLAVE)).isEqualTo("PROTECTED/ 0:0");
         assertThat(record()).isEmpty();
+    }
+
+    @Test
+    void theFirstMessageIsNotTakenForAnotherLog() {
+        play(PRODUCE.with(1), PASS.with(1));
+        assertThat(List.of(forecast(MASTER), forecast(SLAVE))).allMatch(text -> text.startsWith("UNKNOWN/empty-log"));
+        play(PASS.with(12));
+        assertThat(List.of(forecast(MASTER), forecast(SLAVE))).allMatch(text -> text.startsWith("PROTECTED"));
     }
 
     @Test

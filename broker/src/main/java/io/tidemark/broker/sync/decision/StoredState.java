@@ -59,7 +59,7 @@ public final class StoredState {
         // The rows are only known to include the earlier mark.
         return onlyProgress
                 ? new StoredState(
-                        after.withLineage(last.withVersions(first.versions).format()), after.token, rows)
+                        after.with(last.withVersions(first.versions).format(), after.logPosition), after.token, rows)
                 : null;
     }
 

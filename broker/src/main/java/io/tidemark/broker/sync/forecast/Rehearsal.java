@@ -84,7 +84,7 @@ public final class Rehearsal {
                     repeatsWith += repeats;
                 } else if (isDeclined && (own != null || repeats > 0)) {
                     repeatsWith += repeats;
-                    add(Risk.of(evidence), "for example " + RowNames.group(row.key()));
+                    add(Risk.of(evidence));
                 }
             }
         }

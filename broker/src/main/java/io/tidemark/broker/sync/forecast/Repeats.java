@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
 public final class Repeats {
     private Repeats() {}
 
-    /** @param old null if the broker has no offset; the consumer is then taken to start at the oldest message */
+    /**
+     * Counts them for one position.
+     *
+     * @param old null if the broker has no offset; the consumer is then taken to start at the oldest message */
     public static long between(MessageLog log, String row, int queueId, @Nullable Long old, long current) {
         long from = old == null ? 0 : old;
         return current <= from ? 0 : Math.max(0, current - Math.max(from, log.start(RowNames.topic(row), queueId)));

@@ -14,6 +14,10 @@ public enum Risk {
             Forecast.Outcome.UNKNOWN,
             "No master with a current plug-in has written all of its offsets to Tidemark",
             "Install the current jar on the master, and check the format level with: tidemark cluster status"),
+    EMPTY_LOG(
+            Forecast.Outcome.UNKNOWN,
+            "The broker has messages, but Tidemark's offsets refer to an empty log",
+            "This ends a second after the master's first message. If it lasts, check that the master has the right store."),
     FAILED(
             "The plug-in has an internal error",
             "The broker's log has the stack trace. Restart the broker if the error persists."),
@@ -68,7 +72,7 @@ public enum Risk {
             case SHORT_LOG:
                 return LAGGING;
             case OTHER_LOG:
-                return OTHER_LOG;
+                return evidence.claim.logPosition == 0 ? EMPTY_LOG : OTHER_LOG;
             case POP_RECORDS:
                 return POP_RECORDS;
             case REPLACED_FILE:

@@ -56,7 +56,7 @@ final class MasterForecast {
         Long writtenNanos = status.writtenNanos;
         if (status.state == Status.State.DETACHED || status.state == Status.State.FENCED) {
             rehearsal.add(status.state == Status.State.FENCED ? Risk.FENCED : Risk.UNREACHABLE, status.cause);
-        } else if (claim == null || file == null || writtenNanos == null) {
+        } else if (claim == null || file == null || writtenNanos == null || context.mark.isReplaced()) {
             rehearsal.add(Risk.STARTING);
         } else if (context.nanos() - writtenNanos >= SILENCE_NANOS) {
             rehearsal.add(Risk.NOT_PUBLISHING);

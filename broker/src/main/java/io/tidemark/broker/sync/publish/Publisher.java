@@ -200,7 +200,7 @@ public final class Publisher {
 
     /** Returns the claim with the lineage that Tidemark has now. */
     public Claim published() {
-        return claim.withLineage(lineage.durable());
+        return claim.with(lineage.durable(), dormant ? claim.logPosition : holdBack.safePosition());
     }
 
     /** Returns the number of changed positions that are not durable yet. Scans the whole table. */

@@ -6,6 +6,7 @@ import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.Standby;
 import io.tidemark.broker.wire.Claim;
+import java.util.Collections;
 
 /** Rehearses a slave's promotion. */
 final class SlaveForecast {
@@ -28,7 +29,11 @@ final class SlaveForecast {
                 // Without a state, only a broker that has no message yet passes.
                 rehearsal.judge(context.evidence(newest));
             }
-            if (state != null) {
+            if (state == null && context.log.end() == 0 && newest.logPosition == 0) {
+                rehearsal.setBehindMillis(0);
+                rehearsal.compare(
+                        context.evidence(newest), standby.witness, context::ownOffset, Collections.emptyList());
+            } else if (state != null) {
                 rehearsal.setBehindMillis(behindMillis);
                 rehearsal.compare(
                         context.evidence(state.claim), standby.witness, context::ownOffset, state.rows.values());
