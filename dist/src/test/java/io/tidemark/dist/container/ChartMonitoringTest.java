@@ -101,7 +101,7 @@ class ChartMonitoringTest {
                 .hasSizeLessThanOrEqualTo(40)
                 .isNotEqualTo(dashboardOf(other).path("uid").asText());
         assertThat(dashboardOf(other).at("/templating/list").findValuesAsText("value"))
-                .containsExactly("tidemark/other/tidemark", "other");
+                .containsExactly("tidemark/other/tidemark", "other", "$__all", "$__all");
     }
 
     @Test
