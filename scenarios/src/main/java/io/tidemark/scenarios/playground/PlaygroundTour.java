@@ -154,7 +154,7 @@ public final class PlaygroundTour implements Scenario {
                 requireContains(guide(), "Restarting " + SupervisedPair.NAME);
                 awaitStatus(Shop.HEALTHY, "OK");
                 show("#view=brokers");
-                browser.awaitText("#brokers", SupervisedPair.NAME);
+                browser.awaitText("#brokers", "1 of 1 protected");
             });
             saveScreenshots("brokers");
         }
