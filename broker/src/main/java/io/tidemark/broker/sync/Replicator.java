@@ -211,6 +211,9 @@ public final class Replicator {
 
     /** Reports that a request has deleted a topic, and its rows if it had any. Waits for the disk. */
     public void deletedTopic(String topic) {
+        if (!(term instanceof SlaveTerm)) {
+            context.deletedTopics.add(topic);
+        }
         context.store.recordTopicDeleted(context.log.writtenEnd());
         context.retained.supersede(row -> RowNames.topic(row).equals(topic));
         // Another broker may have rows of the topic that this one lacks, and their offsets would skip a new topic's
@@ -383,6 +386,9 @@ public final class Replicator {
             context.touched.restart();
             context.resetsInFlight.clear();
             context.commits.take().waiters.forEach(waiter -> waiter.fail("the broker's role changed"));
+        }
+        if (now.equals(Role.SLAVE)) {
+            context.deletedTopics.clear();
         }
         context.adminChanges.record(!now.equals(Role.SLAVE));
         if (!started) {

@@ -47,7 +47,9 @@ final class NoticeRules {
             case "short-log", "other-log" -> unrelated || duty.obstacle != null;
             case "replaced-file", "foreign-offsets", "name-clash" -> unrelated;
             case "diverged" -> unrelated || forked;
-            case "dropped-changes" -> !world.oracle.resets.isEmpty() && (unrelated || forked || handicap != null);
+            case "dropped-changes" ->
+                !world.oracle.resets.isEmpty()
+                        && (unrelated || forked || handicap != null || broker.store.deletesTopicFrom(0));
             case "rewound" -> unrelated || world.oracle.hasSeenRewind();
             case "late-load" -> unrelated || duty.delay != null || broker.contactMillis > duty.beganMillis;
             // The error itself is the violation.

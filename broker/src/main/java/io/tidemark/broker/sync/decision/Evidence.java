@@ -151,8 +151,10 @@ public final class Evidence {
         Invariant.PROVEN_LOG.check(log != Decision.Log.OTHER);
         String topic = RowNames.topic(row);
         boolean isShort = log == Decision.Log.SHORT;
-        if (messages.contains(
-                topic, queueId, stored, isShort ? provenPosition : Math.max(provenPosition, dependency))) {
+        // A queue that was empty at the checkpoint may belong to a topic that has been created again since.
+        boolean mayExtend =
+                !isShort && dependency > provenPosition && messages.contains(topic, queueId, 1, provenPosition);
+        if (messages.contains(topic, queueId, stored, mayExtend ? dependency : provenPosition)) {
             return stored;
         }
         // On a complete log, an offset beyond its queue belongs to a topic that has been deleted and created again.

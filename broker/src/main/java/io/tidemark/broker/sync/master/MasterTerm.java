@@ -25,7 +25,9 @@ import io.tidemark.broker.wire.RowPage;
 import io.tidemark.broker.wire.Tidemark;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -253,6 +255,11 @@ public final class MasterTerm implements Term {
     }
 
     private long publish(Publisher current) throws IOException {
+        if (!context.deletedTopics.isEmpty()) {
+            // Reconnecting reads all changes up to now.
+            closeWatcher();
+            return 0;
+        }
         RowPage page = Invariant.MERGE_FIRST.require(watcher).poll();
         // A watch needs no claim, so a reset may be meant for a master that has replaced this one.
         if (page != null && page.rows.stream().anyMatch(Rows::isReset) && !claimant.holds(tidemark.describeClaim())) {
@@ -304,6 +311,7 @@ public final class MasterTerm implements Term {
     }
 
     private long connect() throws IOException {
+        Set<String> deletedTopics = new HashSet<>(context.deletedTopics);
         Claim claim = tidemark.describeClaim();
         if (phase == Phase.RECONNECTING) {
             Publisher current = publisher();
@@ -311,6 +319,7 @@ public final class MasterTerm implements Term {
                 current.reconnected(claim);
                 // Tidemark's changes go first, so that they are not mistaken for being newer than the broker's backlog.
                 if (apply(current, tidemark.watch(current.seen(), 0))) {
+                    context.deletedTopics.removeAll(deletedTopics);
                     watch(current.seen());
                 }
                 return 0;
@@ -340,6 +349,7 @@ public final class MasterTerm implements Term {
         }
         // The previous holder may have written until the claim changed.
         attach(claim, evidence(claim));
+        context.deletedTopics.removeAll(deletedTopics);
         return 0;
     }
 

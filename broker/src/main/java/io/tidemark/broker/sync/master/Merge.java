@@ -111,7 +111,7 @@ public final class Merge {
         if (row != null && copy.putListed(row) && unseen == null && !Rows.hasHeld(row) && !moved.containsKey(name)) {
             return;
         }
-        boolean accepts = !context.observes && evidence.acceptsChanges(name);
+        boolean accepts = context.followsChanges(name) && evidence.acceptsChanges(name);
         if (unseen != null && Rows.isReset(unseen)) {
             comparison.kept(name, Difference.RESET);
             report.droppedChanges += accepts ? 0 : 1;
@@ -206,12 +206,12 @@ public final class Merge {
         Difference difference = comparison.compare(name, queueId, before, offset, byOthers);
         Long proven = difference.isTaken() ? evidence.provenOffset(name, queueId, offset, 0) : null;
         if (difference.isTaken() && proven == null && byOthers) {
+            // A slave learns of a topic's deletion late, so its commits may refer to the old topic.
+            boolean mayDiffer =
+                    origin.ranDetached || context.store.topicDeletedPosition() >= Math.max(1, evidence.provenPosition);
             proven = Math.max(
                     context.log.clamp(
-                            RowNames.topic(name),
-                            queueId,
-                            offset,
-                            origin.ranDetached ? evidence.provenPosition : origin.cut),
+                            RowNames.topic(name), queueId, offset, mayDiffer ? evidence.provenPosition : origin.cut),
                     difference == Difference.BEHIND && before != null ? before : 0);
         }
         boolean isMoved = isMoved(name, queueId);

@@ -61,7 +61,7 @@ final class IncomingChanges {
                     if (Rows.isReset(change)) {
                         reset.add(change.key());
                     }
-                    if (context.observes) {
+                    if (!context.followsChanges(change.key())) {
                         decline(change, batch);
                     } else {
                         apply(change, batch);

@@ -29,7 +29,7 @@ public enum Notice {
     REWOUND("the broker moved many offsets back, because they had been reset. Check the resets with: tidemark offsets"
             + " history"),
     DROPPED_CHANGES(
-            "the broker did not apply changes made in Tidemark, because they were meant for another store, may be older than"
+            "the broker did not apply changes made in Tidemark, because they were meant for another store or a deleted topic, may be older than"
                     + " its own offsets, or it has tidemarkMode=observe. Repeat them if they are still wanted"),
     FOREIGN_OFFSETS(
             "the broker does not use Tidemark, because tidemarkMode=observe would overwrite positions that come from an"

@@ -25,6 +25,8 @@ import io.tidemark.broker.wire.Tidemark;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -53,6 +55,8 @@ public final class Context {
 
     public final TouchedPositions touched = new TouchedPositions();
     public final RetainedRows retained = new RetainedRows();
+    /** The topics that were deleted since Tidemark's changes were last read. A reset among those would skip a new topic's messages. */
+    public final Set<String> deletedTopics = ConcurrentHashMap.newKeySet();
     /** Whether this process has attached as a master. */
     public final AtomicBoolean hasAttached = new AtomicBoolean();
 
@@ -105,6 +109,11 @@ public final class Context {
         if (lost || store.source() == StoreRecord.Source.UNVERSIONED) {
             mark.vouch(store.id());
         }
+    }
+
+    /** Whether the broker may follow a change that was made in Tidemark. */
+    public boolean followsChanges(String row) {
+        return !observes && !deletedTopics.contains(RowNames.topic(row));
     }
 
     /** Drops the changes of admin tools that these changes made in Tidemark overrule. */
