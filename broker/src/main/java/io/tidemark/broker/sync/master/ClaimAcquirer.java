@@ -93,12 +93,14 @@ public final class ClaimAcquirer {
             // RocketMQ chose this slave because the master is gone, and the master takes the claim back if it returns.
             return claim.idleMillis >= DEAD_MILLIS || claim.owner.equals(context.broker.address());
         }
-        if (token != 0) {
-            // An older claim than this claimant's own means that Tidemark was restored from a backup.
-            return claim.token < token;
-        }
-        if (claim.owner.equals(context.broker.address())) {
+        boolean hasOwnAddress = claim.owner.equals(context.broker.address());
+        // An older claim than this claimant's own means that Tidemark was restored from a backup.
+        if (token == 0 ? hasOwnAddress : claim.token < token) {
             return true;
+        }
+        // So can a higher token, if an earlier process at this address has left it.
+        if (token != 0 && !hasOwnAddress) {
+            return false;
         }
         long now = context.nanos();
         if (contestedNanos == null) {
