@@ -92,7 +92,10 @@ final class HoldBack {
         currentNanos = now - checkedNanos >= PAUSE_NANOS ? now : currentNanos;
         checkedNanos = now;
         boolean hasProbe = replicated >= probePosition;
-        boolean keepsUp = replica == Replica.CURRENT || (hasProbe && now - probeNanos <= RECOVERED_NANOS);
+        // With a transient store pool, the position may not have left this broker yet.
+        boolean keepsUp = replica == Replica.CURRENT
+                || replicated >= context.log.end()
+                || (hasProbe && now - probeNanos <= RECOVERED_NANOS);
         if (keepsUp || hasProbe) {
             probePosition = position;
             probeNanos = now;
