@@ -42,6 +42,9 @@ final class MasterCopies {
     /** The rows that clients have committed to on this slave, which may thereby be created. */
     private final Set<String> committedRows = new HashSet<>();
 
+    /** The rows with a commit of this slave that no copy has replaced. */
+    private final Set<String> changedRows = new HashSet<>();
+
     private boolean hasOwnId;
     /** Whether the table's row has changed since {@link #takeVouched}. */
     private boolean vouched;
@@ -67,6 +70,7 @@ final class MasterCopies {
 
     /** Must be called before a client's commit changes the table. */
     synchronized void beforeCommit(String row) {
+        changedRows.add(row);
         expectCommit(row);
         context.mark.setChangedOnSlave();
     }
@@ -108,6 +112,11 @@ final class MasterCopies {
             standby.copied();
         }
         rows.keySet().retainAll(context.offsets.rows().keySet());
+        changedRows.retainAll(new HashSet<>(untouched));
+        if (!changedRows.isEmpty()) {
+            // The copied mark does not cover a row that the master lacks.
+            context.mark.setChangedOnSlave();
+        }
         long now = context.nanos();
         boolean confirmed = (writtenNanos != null && now - writtenNanos < RECENT_NANOS) || hasRunningMark();
         if (confirmed) {
