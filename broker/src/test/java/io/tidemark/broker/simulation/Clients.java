@@ -8,6 +8,7 @@ import io.tidemark.broker.sync.table.CommitListener;
 import io.tidemark.broker.sync.table.RowNames;
 import io.tidemark.broker.wire.AdminCommand;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -246,6 +247,12 @@ final class Clients {
                 }
             }
         }
+        // A topic's deletion renews the stamps of all rows.
+        int deletion = Collections.max(broker.tables.twin(Position.ALL.get(0)).resets());
+        Position.GROUPS.stream()
+                .map(Position::ofRetries)
+                .forEach(retries -> broker.tables.twin.put(
+                        retries, broker.tables.twin(retries).after(List.of(deletion))));
         if (!world.setup.restartsQueues() || (broker.plugin != null && !broker.observes)) {
             rows.forEach(broker.tables.own::remove);
         }

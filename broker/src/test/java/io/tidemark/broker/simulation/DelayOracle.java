@@ -25,6 +25,9 @@ final class DelayOracle {
     /** The values of {@link Delays#putBack} that a broker has started to deliver from. */
     private final Set<Integer> followed = new HashSet<>(Set.of(0));
 
+    /** The logical time at which an operator last restored Tidemark, which brings back the offsets from before a file was put back. */
+    int restoredAt;
+
     DelayOracle(World world) {
         this.world = world;
     }
@@ -74,7 +77,7 @@ final class DelayOracle {
         long floor = oracle.floor(Position.DELAYS, queue, oracle.protection.owed(broker, Position.DELAYS));
         for (int at = 0; at < queue.size(); at++) {
             boolean delivered = isDelivered(queue.get(at), broker.store);
-            boolean putBack = !followed.contains(table.putBack());
+            boolean putBack = !followed.contains(table.putBack()) && table.putBack() > restoredAt;
             if (at >= start.twin() && at < start.own() && (putBack || !delivered)) {
                 Exemption exemption = passed.get(queue.get(at));
                 if (putBack || exemption == null) {

@@ -81,6 +81,7 @@ final class Doubts {
     /** Whether a broker's table and Tidemark's offsets may differ by more than the progress of one of them. */
     boolean hasForked(SimulatedBroker broker) {
         return broker.tables.ancestry.mergedAt < forkedAt
+                || Position.ALL.stream().anyMatch(position -> broker.tables.isBeyondQueue(position, broker.store))
                 || (!precedes(broker) && world.oracle.hasSeenRewind())
                 || broker.tables.twin.values().stream()
                         .anyMatch(move -> !storedResets.containsAll(move.resets()) || !broker.store.has(move.passed()));

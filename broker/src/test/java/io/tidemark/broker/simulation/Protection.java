@@ -65,6 +65,9 @@ final class Protection {
     /** The logical time at which a master last could decline all of Tidemark's offsets. */
     int declinedAt;
 
+    /** The {@link Duty#rank} of the last master that must have merged. */
+    private int mergedRank;
+
     private boolean mayLackClaim;
     private boolean clashes;
     private boolean clashesInBackup;
@@ -109,6 +112,7 @@ final class Protection {
                                         < doubts.contestedAt.values().stream().reduce(0, Math::max)
                                 || file.ancestry.adopted))
                 || file.ancestry.era != era
+                || (!broker.isSlave() && file.ancestry.mergedAt < duty.id)
                 || file.ancestry.relatedAt < declinedAt) {
             return false;
         }
@@ -313,7 +317,7 @@ final class Protection {
             duty.claimMillis = Math.max(duty.claimMillis, broker.contactMillis + CLAIM_EXPIRY_MILLIS);
         }
         boolean fenced =
-                whyNotPublishing(broker) == Exemption.DEPOSED && !holders.containsKey(Holder.of(broker)) && published;
+                published && duty.rank < mergedRank && world.slaveHosts.contains(broker.host) && broker.isMaster();
         if (broker.host.jar == Host.Jar.NONE
                 || broker.paused
                 || broker.host.cutOff
@@ -439,6 +443,7 @@ final class Protection {
         if (!duty.merged) {
             world.trace(() -> "oracle: " + master.host.name + " must have merged; obstacle=" + duty.obstacle);
             duty.merged = true;
+            mergedRank = duty.rank;
             published = true;
             mayLackClaim = false;
             master.tables.ancestry.era = era;

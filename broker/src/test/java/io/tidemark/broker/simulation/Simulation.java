@@ -93,6 +93,7 @@ final class Simulation {
             }
             case RESTORE_TIDEMARK -> {
                 tidemark.restore();
+                world.oracle.delays.restoredAt = world.newId();
                 protection.dataReplaced(true);
             }
             case FORGET_BROKER -> {
@@ -229,7 +230,9 @@ final class Simulation {
         Tables file = store.file.copy();
         Position.ofGroup(group).forEach(position -> file.putOwn(position, share(store, position, percent), store));
         // An edit that changes nothing, or that undoes an earlier one, is no reset.
-        if (file.digest() != store.file.digest() && file.digest() != store.savedDigest) {
+        if (file.digest() != store.file.digest()
+                && file.digest() != store.savedDigest
+                && !store.record.contains(" file=" + file.digest() + " ")) {
             store.replaced = true;
             Position.ofGroup(group)
                     .forEach(position -> world.oracle.reset(file, store, position, share(store, position, percent)));

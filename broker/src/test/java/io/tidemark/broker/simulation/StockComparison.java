@@ -111,7 +111,8 @@ final class StockComparison {
         if (isStray(start)) {
             return Exemption.OFFSET_OUTLIVED_LOG;
         }
-        if (start.offset() == null && laterMoves(start).anyMatch(move -> move.offset() == null)) {
+        if ((start.offset() == null && laterMoves(start).anyMatch(move -> move.offset() == null))
+                || (state.reset != 0 && world.oracle.resets.lacksDelete(start.position(), twin))) {
             return Exemption.TWIN_LOST_REWIND;
         }
         if (spared.contains(twin.id())) {

@@ -149,7 +149,9 @@ final class TidemarkResets {
         Duty duty = broker.duty;
         return !broker.isSlave()
                 && (duty.inStepMillis >= reset.millis + ARRIVAL_MILLIS
-                        || (reset.move.id() < duty.id && world.oracle.protection.hasLoaded(broker)));
+                        || (reset.move.id() < duty.id
+                                && world.millis >= duty.claimMillis
+                                && world.oracle.protection.hasLoaded(broker)));
     }
 
     /**
