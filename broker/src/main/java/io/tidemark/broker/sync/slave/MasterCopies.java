@@ -113,7 +113,8 @@ final class MasterCopies {
         }
         rows.keySet().retainAll(context.offsets.rows().keySet());
         changedRows.retainAll(new HashSet<>(untouched));
-        if (!changedRows.isEmpty()) {
+        if (!changedRows.isEmpty()
+                || (context.mark.read().isLost() && untouched.stream().anyMatch(RowNames::isReplicated))) {
             // The copied mark does not cover a row that the master lacks.
             context.mark.setChangedOnSlave();
         }
