@@ -82,7 +82,10 @@ class AuthoredChangesTest {
                 fields + " operation=77 reason=回滚\n\"x\"",
                 offsets("orders billing 0 1").encode()));
 
-        assertThat(served.store.lastAuthor()).isEqualTo(new Author(kind, "ops", "127.0.0.1", "回滚\n\"x\"", 77, 0));
+        String event =
+                code == RequestCode.CLAIM_BROKER ? "claim: " : code == RequestCode.FORGET_BROKER ? "forget: " : "";
+        assertThat(served.store.lastAuthor())
+                .isEqualTo(new Author(kind, "ops", "127.0.0.1", event + "回滚\n\"x\"", 77, 0));
         await().pollDelay(Duration.ZERO)
                 .pollInterval(Duration.ofMillis(2))
                 .until(() -> !log.lines().isEmpty());
