@@ -81,6 +81,7 @@ public final class ServedOffsets {
     /** Puts an offset from Tidemark into the table. */
     public void take(String row, int queueId, long offset) {
         Invariant.PASSIVE_OBSERVER.check(!context.observes);
+        remove(row, queueId);
         avoided.add(Repeats.between(context.log, row, queueId, context.ownOffset(row, queueId), offset));
         context.offsets.commit(row, queueId, offset);
         lower(row, queueId, offset, Long.MAX_VALUE);
@@ -110,11 +111,20 @@ public final class ServedOffsets {
         Substitute substitute;
         synchronized (this) {
             substitute = positions(row).get(queueId);
-            if (substitute != null && !Objects.equals(context.ownOffset(row, queueId), substitute.own)) {
+            if (substitute != null && recordIfMoved(row, queueId, substitute)) {
                 remove(row, queueId);
             }
         }
         return substitute != null && holds(row, queueId, substitute) ? substitute.served : null;
+    }
+
+    /** Returns whether a position has moved. A merge could not tell, once progress has brought it back to its old offset. */
+    private boolean recordIfMoved(String row, int queueId, Substitute substitute) {
+        boolean moved = !Objects.equals(context.ownOffset(row, queueId), substitute.own);
+        if (moved) {
+            context.touched.add(row, queueId);
+        }
+        return moved;
     }
 
     private boolean holds(String row, int queueId, Substitute substitute) {
@@ -159,9 +169,8 @@ public final class ServedOffsets {
     /** Forgets the positions that have moved, which could otherwise return to the same offset by progress. */
     public synchronized void prune() {
         for (Map<String, Map<Integer, Substitute>> rows : groups.values()) {
-            rows.forEach((row, positions) -> positions
-                    .entrySet()
-                    .removeIf(at -> !Objects.equals(context.ownOffset(row, at.getKey()), at.getValue().own)));
+            rows.forEach((row, positions) ->
+                    positions.entrySet().removeIf(at -> recordIfMoved(row, at.getKey(), at.getValue())));
             rows.values().removeIf(Map::isEmpty);
         }
         groups.values().removeIf(Map::isEmpty);
