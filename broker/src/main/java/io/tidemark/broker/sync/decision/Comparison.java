@@ -84,6 +84,11 @@ public final class Comparison {
         }
     }
 
+    /** Whether the table keeps any offset that may lie on the other side of a reset. */
+    public boolean isContested() {
+        return !contested.isEmpty();
+    }
+
     /** Returns the stamps of the table as it replaces Tidemark's. A contested bucket must not agree with Tidemark's. */
     public Stamps mergedStamps() {
 

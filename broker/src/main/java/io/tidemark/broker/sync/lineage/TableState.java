@@ -47,6 +47,11 @@ public final class TableState {
         return new TableState(new Version(later.branch, later.mark - 1), true, store, seen, 0, stamps, later);
     }
 
+    /** Whether the version may come from {@link #preceding}. It then includes the table, but the table need not include it. */
+    public boolean mayOnlyPrecede() {
+        return lastReset.branch == version.branch && lastReset.mark == version.mark + 1;
+    }
+
     public TableState with(long otherStore, long otherSeen, Stamps otherStamps) {
         return new TableState(version, merged, otherStore, otherSeen, flags, otherStamps, lastReset);
     }

@@ -404,8 +404,9 @@ public final class MasterTerm implements Term {
         branched = true;
         // On a log that lacks messages, consumers move back although no operator asked for it. A broker that has the
         // messages must not take that for progress.
-        List<Version> ancestors =
-                lowered ? Collections.emptyList() : evidence.ancestors(latest, merge.includesStored());
+        List<Version> ancestors = lowered || merge.mayLackOwnVersion()
+                ? Collections.emptyList()
+                : evidence.ancestors(latest, merge.includesStored());
         publisher = new Publisher(
                 context,
                 tidemark,

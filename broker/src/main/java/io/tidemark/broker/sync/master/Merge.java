@@ -88,6 +88,11 @@ public final class Merge {
         return includesStored;
     }
 
+    /** Whether the merged table may lack a reset that its own version has, so that it descends from no version. */
+    boolean mayLackOwnVersion() {
+        return !includesStored && comparison.isContested() && origin.state.mayOnlyPrecede();
+    }
+
     public Stamps stamps() {
         return comparison.mergedStamps();
     }
