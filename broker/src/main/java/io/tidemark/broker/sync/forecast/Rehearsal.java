@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.forecast;
 
 import io.tidemark.broker.sync.decision.Comparison;
+import io.tidemark.broker.sync.decision.Decision;
 import io.tidemark.broker.sync.decision.Difference;
 import io.tidemark.broker.sync.decision.Evidence;
 import io.tidemark.broker.sync.decision.Witness;
@@ -59,7 +60,8 @@ public final class Rehearsal {
         if (!evidence.hasLineage()) {
             add(Risk.NO_LINEAGE);
         } else if (!evidence.isComplete() || !evidence.isTrusted()) {
-            add(Risk.of(evidence));
+            // A new slave has no log to compare yet.
+            add(evidence.log == Decision.Log.OTHER && log.end() == 0 ? Risk.LAGGING : Risk.of(evidence));
         }
     }
 

@@ -37,7 +37,7 @@ public enum Risk {
             "Check the permissions and the free space of the broker's store."),
     LAGGING(
             "The broker's log lacks messages that Tidemark's offsets depend on",
-            "Let the slave catch up. If this lasts, check its replication from the master."),
+            "Let a slave catch up. If this lasts, check its replication, and that the broker has the right store."),
     OTHER_LOG(
             "Tidemark's offsets refer to a message log that the broker does not have",
             "Check that the broker has the right store, and that a slave replicates from its master."),

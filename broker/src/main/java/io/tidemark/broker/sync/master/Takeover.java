@@ -33,7 +33,11 @@ final class Takeover {
         String outcome = merge.objected ? "kept" : late ? "late" : "protected";
         String text = merge.objected
                 ? "did not take all of Tidemark's offsets, because " + reason(evidence)
-                : late ? "served its own offsets before it had loaded Tidemark's" : "resumed from Tidemark's offsets";
+                : late
+                        ? "served consumers before it had loaded Tidemark's newest offsets"
+                        : evidence.isUpToDate() && consumed == 0
+                                ? "its own offsets were at least as new as Tidemark's"
+                                : "resumed from Tidemark's offsets";
         return delayed -> {
             if (!facts.isEmpty()) {
                 context.notices.record(

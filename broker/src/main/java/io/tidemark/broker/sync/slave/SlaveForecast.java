@@ -1,6 +1,7 @@
 package io.tidemark.broker.sync.slave;
 
 import io.tidemark.broker.sync.decision.StoredState;
+import io.tidemark.broker.sync.decision.Witness;
 import io.tidemark.broker.sync.forecast.Rehearsal;
 import io.tidemark.broker.sync.forecast.Risk;
 import io.tidemark.broker.sync.term.Context;
@@ -35,8 +36,10 @@ final class SlaveForecast {
                         context.evidence(newest), standby.witness, context::ownOffset, Collections.emptyList());
             } else if (state != null) {
                 rehearsal.setBehindMillis(behindMillis);
-                rehearsal.compare(
-                        context.evidence(state.claim), standby.witness, context::ownOffset, state.rows.values());
+                // Without epochs, an operator promotes a slave by restarting it, and it then forgets what it has
+                // witnessed.
+                Witness witness = newest.epoch == 0 ? new Witness() : standby.witness;
+                rehearsal.compare(context.evidence(state.claim), witness, context::ownOffset, state.rows.values());
                 standby.unprovenRows()
                         .forEach(row -> rehearsal.countUnproven(context::ownOffset, state.rows.get(row.key()), row));
             }
