@@ -470,7 +470,7 @@ final class Protection {
     void copiedLate(SimulatedBroker from, SimulatedBroker master) {
         // RocketMQ has saved the copy before the plug-in could trust it.
         Objects.requireNonNull(master.store.file).ancestry.era = Ancestry.UNCONFIRMED;
-        if (!from.duty.merged && master.tables.ancestry.era != Ancestry.FOREIGN) {
+        if (!from.duty.merged) {
             master.tables.ancestry.era = Ancestry.UNCONFIRMED;
             master.duty.obstacle = Exemption.UNCONFIRMED_COPY;
         }

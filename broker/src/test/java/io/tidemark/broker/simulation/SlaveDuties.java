@@ -33,7 +33,11 @@ final class SlaveDuties {
                                 Math.max(duty.steadyMillis, slave.contactMillis) + Protection.CLAIM_EXPIRY_MILLIS)
                         <= sentMillis) {
             Duty.Unsent sent = duty.unsent.remove(0);
-            if (!duty.unconfirmedRows.contains(sent.position().row())
+            // A slave cannot tell which topic was deleted, so it distrusts all older messages.
+            boolean mayBeOld =
+                    slave.store.deletesTopicFrom(0) && !sent.position().topic().equals(Position.TOPIC);
+            if (!mayBeOld
+                    && !duty.unconfirmedRows.contains(sent.position().row())
                     && !sent.move().rewinds()) {
                 protection.store(sent.position(), sent.move());
             }
