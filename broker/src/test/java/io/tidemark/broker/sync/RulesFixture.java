@@ -32,7 +32,8 @@ abstract class RulesFixture extends TermFixture {
                 List.of(checkpoints),
                 versions,
                 DelayOffsets.NONE,
-                new Stamps(bucket -> stamp));
+                new Stamps(bucket -> stamp),
+                0);
     }
 
     static Claim claim(long token, long mark, String lineage) {

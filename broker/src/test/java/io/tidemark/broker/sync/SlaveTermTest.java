@@ -7,6 +7,7 @@ import io.tidemark.broker.sync.slave.SlaveTerm;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SlaveTermTest extends TermFixture {
@@ -64,6 +65,17 @@ class SlaveTermTest extends TermFixture {
         slave.run(3);
         assertThat(result.text).isEqualTo("durable");
         assertThat(start(master.broker.saved()).broker.offset(ROW, 0)).isEqualTo(300);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 300", "101, 100"})
+    void commitsThatPassMessagesFromBeforeATopicsDeletionAreNotPassedOn(long deletedAt, long stored) {
+        master.context.store.recordTopicDeleted(deletedAt);
+        master.run(2);
+        slave.run(1);
+        slave.commitAndWait(ROW, 300);
+        slave.run(5);
+        assertThat(tidemark.offset(ROW, 0)).isEqualTo(stored);
     }
 
     @Test

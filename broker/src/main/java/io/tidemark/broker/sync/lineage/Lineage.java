@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 public final class Lineage {
     /** Proves nothing. Stands for text that this plug-in cannot read. */
     public static final Lineage EMPTY = new Lineage(
-            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), DelayOffsets.NONE, Stamps.NONE);
+            "", 0, 0, 0, false, Collections.emptyList(), Collections.emptyList(), DelayOffsets.NONE, Stamps.NONE, 0);
 
     private static final int LENGTH_MAX = 1_024;
     private static final int VERSIONS_MAX = 6;
@@ -29,7 +29,8 @@ public final class Lineage {
     private static final String PAIRS = "((?:" + NUMBER + ":" + NUMBER + ",){0,16})";
     private static final Pattern TEXT = Pattern.compile("1 cluster=(\\S*) store=(" + NUMBER + "):(" + NUMBER
             + ") seen=(" + NUMBER + ") pop=([01]) log=" + PAIRS + " table=" + PAIRS + "(?: delay=((?:[0-9a-z]{1,4}:"
-            + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: .*)?");
+            + NUMBER + ",)*+))?" + "(?: stamps=((?:[0-9a-v]:" + NUMBER + ",){0,32}))?(?: deleted=(" + NUMBER
+            + "))?(?: .*)?");
 
     /** The {@code brokerClusterName}, as {@link #clusterName} writes it. */
     public final String cluster;
@@ -51,6 +52,8 @@ public final class Lineage {
 
     /** The text has them only if they fit after the delay offsets. */
     public final Stamps stamps;
+    /** The end of the log when a master last deleted a topic, or 0. */
+    public final long topicDeletedPosition;
 
     public Lineage(
             String cluster,
@@ -61,7 +64,9 @@ public final class Lineage {
             List<Checkpoint> checkpoints,
             List<Version> versions,
             DelayOffsets delays,
-            Stamps stamps) {
+            Stamps stamps,
+            long topicDeletedPosition) {
+        this.topicDeletedPosition = topicDeletedPosition;
         this.stamps = stamps;
         this.delays = delays;
         this.cluster = cluster;
@@ -74,11 +79,22 @@ public final class Lineage {
     }
 
     public Lineage withCheckpoints(List<Checkpoint> others) {
-        return new Lineage(cluster, store, saves, seen, localPopRecords, others, versions, delays, stamps);
+        return new Lineage(
+                cluster, store, saves, seen, localPopRecords, others, versions, delays, stamps, topicDeletedPosition);
     }
 
     public Lineage withVersions(List<Version> others) {
-        return new Lineage(cluster, store, saves, seen, localPopRecords, checkpoints, others, delays, stamps);
+        return new Lineage(
+                cluster,
+                store,
+                saves,
+                seen,
+                localPopRecords,
+                checkpoints,
+                others,
+                delays,
+                stamps,
+                topicDeletedPosition);
     }
 
     /** Returns a cluster's name in printable ASCII without blanks. */
@@ -111,7 +127,8 @@ public final class Lineage {
                 pairs(fields.group(6), Checkpoint::new),
                 pairs(fields.group(7), Version::new),
                 new DelayOffsets(delays),
-                fields.group(9) == null ? Stamps.NONE : parseStamps(fields.group(9)));
+                fields.group(9) == null ? Stamps.NONE : parseStamps(fields.group(9)),
+                fields.group(10) == null ? 0 : Long.parseLong(fields.group(10), RADIX));
     }
 
     private static Stamps parseStamps(String text) {
@@ -139,11 +156,13 @@ public final class Lineage {
         text.append(" table=");
         versions.forEach(
                 version -> appendPair(text, version.branch, version.mark).append(','));
+        String deleted = topicDeletedPosition == 0 ? "" : " deleted=" + Long.toString(topicDeletedPosition, RADIX);
+        int lengthMax = LENGTH_MAX - deleted.length();
         String separator = " delay=";
         for (Map.Entry<Integer, Long> level : delays.byLevel.entrySet()) {
             StringBuilder item = appendPair(new StringBuilder(separator), level.getKey(), level.getValue())
                     .append(',');
-            if (text.length() + item.length() > LENGTH_MAX) {
+            if (text.length() + item.length() > lengthMax) {
                 break;
             }
             text.append(item);
@@ -151,7 +170,7 @@ public final class Lineage {
         }
         int withoutStamps = text.length();
         appendStamps(text);
-        return text.substring(0, text.length() > LENGTH_MAX ? withoutStamps : text.length());
+        return text.substring(0, text.length() > lengthMax ? withoutStamps : text.length()) + deleted;
     }
 
     /** Appends each bucket whose stamp differs from the previous bucket's. */

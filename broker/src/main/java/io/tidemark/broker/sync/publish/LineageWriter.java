@@ -24,6 +24,7 @@ public final class LineageWriter {
     private final Context context;
     private final String cluster;
     private final long branch;
+    private final long inheritedDeletion;
     private final List<Version> ancestors;
     /** Newest first. */
     private final List<Checkpoint> older = new ArrayList<>();
@@ -49,6 +50,7 @@ public final class LineageWriter {
         this.context = context;
         this.cluster = Lineage.clusterName(context.broker.cluster());
         this.branch = branch;
+        this.inheritedDeletion = Math.min(evidence.lineage.topicDeletedPosition, evidence.provenPosition);
         this.ancestors = ancestors;
         this.durable = claim.lineage;
         this.ownsAll = evidence.log == Decision.Log.SAME;
@@ -95,7 +97,8 @@ public final class LineageWriter {
                         checkpoints,
                         mark == 0 ? versions : versionsAt(mark),
                         delays,
-                        stamps)
+                        stamps,
+                        Math.max(inheritedDeletion, context.store.topicDeletedPosition()))
                 .format();
     }
 

@@ -259,6 +259,9 @@ public final class SlaveTerm implements Term {
             commits.clear();
             failWaiters("this broker is a slave, and Tidemark has no offsets that refer to its log");
         }
+        if (evidence.lineage.topicDeletedPosition > 0) {
+            dropCommitsOfOldMessages(evidence.lineage.topicDeletedPosition);
+        }
         if (context.log.end() == logEndAtClaim) {
             // Nothing has come from the claim's holder, whose log may have other messages after its checkpoint.
             commits.forEach((row, positions) -> positions.replaceAll((queueId, offset) ->
@@ -287,6 +290,24 @@ public final class SlaveTerm implements Term {
             }
         }
         waiters.clear();
+    }
+
+    /**
+     * Drops the commits that pass a message from before a topic's deletion. A slave can keep a deleted topic's queues, and its offsets
+     * would then skip the messages of the master's new topic. The lineage does not say which topic that was.
+     */
+    private void dropCommitsOfOldMessages(long deletedPosition) throws IOException {
+        for (String row : new ArrayList<>(commits.keySet())) {
+            Map<Integer, Long> stored = storedRow(row);
+            commits.computeIfPresent(row, (name, positions) -> {
+                positions
+                        .entrySet()
+                        .removeIf(commit -> context.log.clamp(
+                                        RowNames.topic(row), commit.getKey(), commit.getValue(), deletedPosition)
+                                > stored.getOrDefault(commit.getKey(), 0L));
+                return positions.isEmpty() ? null : positions;
+            });
+        }
     }
 
     private SortedMap<Integer, Long> storedRow(String row) throws IOException {
