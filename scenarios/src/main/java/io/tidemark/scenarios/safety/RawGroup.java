@@ -141,6 +141,16 @@ public final class RawGroup {
         }
     }
 
+    /** Like {@link #commit}, but goes on after an error, as a consumer with oneway commits does. */
+    void tryCommit(Broker broker, long offset) throws IOException {
+        for (int queueId = 0; queueId < Traffic.QUEUES; queueId++) {
+            Map<String, ?> fields =
+                    Map.of("topic", topic, "consumerGroup", name, "queueId", queueId, "commitOffset", offset);
+            new SingleRequest(LanguageCode.JAVA, RequestCode.UPDATE_CONSUMER_OFFSET, fields)
+                    .send(broker, QUERY_TIMEOUT);
+        }
+    }
+
     /** Consumes the rest of a broker's log, and returns all that the group has received from any broker. */
     public Received drain(Broker broker) throws IOException {
         consumeUpTo(broker, Long.MAX_VALUE);

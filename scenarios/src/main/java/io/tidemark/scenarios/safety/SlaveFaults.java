@@ -11,6 +11,7 @@ import io.tidemark.scenarios.rocketmq.Broker;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.rocketmq.JavaRuntime;
 import io.tidemark.scenarios.run.Side;
+import io.tidemark.scenarios.traffic.Traffic;
 import java.util.List;
 
 /** A master and its slave change roles, stall, or differ in whether they have the plug-in. */
@@ -20,6 +21,11 @@ final class SlaveFaults {
 
     static List<SafetyScenario> all() {
         return List.of(
+                new SafetyScenario(
+                        "recreated-on-master",
+                        "a topic is created again on the master only; the group reads the slave's old queues",
+                        AT_MOST_STOCK,
+                        SlaveFaults::recreatedOnMaster),
                 new SafetyScenario(
                         "roles-swapped", "master and slave are swapped, and swapped back", NONE, SlaveFaults::swapped),
                 new SafetyScenario(
@@ -78,5 +84,29 @@ final class SlaveFaults {
                         () -> slave.admin().offsets(side.topic(), side.group()).equals(RawGroup.allAt(LATE)));
         pair.awaitReplicated();
         return trial.finish(pair.failOver());
+    }
+
+    private static Received recreatedOnMaster(Trial trial) throws Exception {
+        Pair pair = Pair.install(trial.side());
+        // Without it, RocketMQ 5.3 fails to delete a topic.
+        pair.master().set("timerWheelEnable", true);
+        pair.begin(trial, EARLY);
+        pair.master().admin().deleteTopic(trial.side().topic());
+        trial.side().createTopicAndGroup(pair.master());
+        trial.group().send(pair.master(), 30);
+        trial.advance(pair.master(), 10);
+        pair.awaitReplicated();
+        pair.master().stop();
+        trial.report()
+                .require(
+                        trial.side().name() + ": the slave still has the old queues",
+                        pair.slave()
+                                        .admin()
+                                        .ends(trial.side().topic(), Traffic.QUEUES)
+                                        .getOrDefault(0, 0L)
+                                >= Trial.MESSAGES);
+        trial.group().tryCommit(pair.slave(), Trial.MESSAGES);
+        pair.master().start();
+        return trial.finish(pair.master());
     }
 }
