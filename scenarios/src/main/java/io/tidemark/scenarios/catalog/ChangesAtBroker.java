@@ -42,11 +42,8 @@ record ChangesAtBroker(Side side, Broker broker, Platform platform) {
     private void rejectedPosition() throws Exception {
         IdleGroup group = group(side.topic(), "partly-rejected").createAt(1);
         int queueId = PositionKey.QUEUE_ID_MAX + 1;
-        try {
-            broker.admin().commit(side.topic(), group.name(), queueId, 0);
-        } catch (IOException e) {
-            side.stage().report().note("the commit for queue " + queueId + " gets an error: " + e.getMessage());
-        }
+        side.stage().allow("skipped-positions");
+        broker.admin().commit(side.topic(), group.name(), queueId, 0);
         group.commitAll(2);
         group.awaitInTidemark(allAt(2));
         Tidemark.awaitValue(
