@@ -5,20 +5,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The parts of a page of the manual that tests compare. */
 record MarkdownPage(String text) {
 
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```[a-z]*\n(.*?)^ *```");
+    private static final Pattern DIAGRAM = Pattern.compile("(?ms)^```mermaid\n.*?^```");
 
     static MarkdownPage read(Path file) throws IOException {
         return new MarkdownPage(Files.readString(file));
     }
 
-    /** Returns the lines of the code blocks, without their comments. */
+    /** Returns the lines of the code blocks, without their comments and the labels of diagrams. */
     List<String> commands() {
-        return matches(CODE_BLOCK, text).stream()
+        String withoutLabels = DIAGRAM.matcher(text)
+                .replaceAll(diagram -> Matcher.quoteReplacement(diagram.group().replaceAll("\"[^\"]*\"", "")));
+        return matches(CODE_BLOCK, withoutLabels).stream()
                 .flatMap(String::lines)
                 .map(line -> line.replaceFirst(" +# .*", "").strip())
                 .toList();
