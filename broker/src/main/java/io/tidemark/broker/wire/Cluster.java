@@ -55,8 +55,10 @@ final class Cluster {
     /** Three times the duration of the last small read, within the bounds, so that a slow cluster gets no extra load. */
     private long staggerNanos = STAGGER_NANOS_MIN;
 
-    /** Whether the last write succeeded quickly. */
+    /** Whether the last write succeeded quickly, at a node that did not slow its brokers down. */
     private boolean wasQuick;
+
+    private long pauseMillis;
 
     // Guarded by this.
     private final LeaderSearch search;
@@ -94,7 +96,15 @@ final class Cluster {
                 request,
                 (long) settings.requestTimeoutMillis() + waitMillis,
                 (long) POLL_SILENCE_MILLIS + waitMillis,
-                decoder);
+                response -> {
+                    pauseMillis = response.pauseMillis();
+                    return decoder.decode(response);
+                });
+    }
+
+    /** See {@link Tidemark#pauseMillis}. */
+    long pauseMillis() {
+        return pauseMillis;
     }
 
     /** Makes a small read, which further nodes get too while the current node is silent. */
@@ -117,7 +127,9 @@ final class Cluster {
                 Math.min(settings.requestTimeoutMillis(), atLeader ? LEADER_TIMEOUT_MILLIS : Integer.MAX_VALUE);
         try {
             return exchange(request, timeoutMillis, timeoutMillis, response -> {
-                wasQuick = System.nanoTime() - startNanos <= QUICK_NANOS;
+                pauseMillis = response.pauseMillis();
+                wasQuick = Math.max(System.nanoTime() - startNanos, TimeUnit.MILLISECONDS.toNanos(pauseMillis))
+                        <= QUICK_NANOS;
                 if (response.isFromFollower()) {
                     startSearch();
                 }

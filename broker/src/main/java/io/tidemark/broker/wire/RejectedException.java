@@ -7,10 +7,21 @@ public final class RejectedException extends IOException {
     private static final long serialVersionUID = 1L;
 
     private final String errorKind;
+    private final long postponedMillis;
 
     public RejectedException(String errorKind, String remark) {
+        this(errorKind, remark, 0);
+    }
+
+    public RejectedException(String errorKind, String remark, long postponedMillis) {
         super(errorKind + ": " + remark);
         this.errorKind = errorKind;
+        this.postponedMillis = postponedMillis;
+    }
+
+    /** Returns for how long a busy node has postponed a write that may wait; 0 for any other rejection. */
+    public long postponedMillis() {
+        return postponedMillis;
     }
 
     /** Returns the response's {@code errorKind}, as listed in docs/reference/protocol.md. */

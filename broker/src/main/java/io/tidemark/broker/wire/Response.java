@@ -12,6 +12,9 @@ final class Response {
     private static final int FIELDS_MAX = 1_024;
     private static final int RESPONSE_FLAG = 1;
 
+    /** A master must write more often than every 2 s, whatever a node asks for. */
+    private static final long PAUSE_MILLIS_MAX = 1_000;
+
     private final int code;
     private final String remark;
     private final Map<String, String> fields = new HashMap<>();
@@ -50,7 +53,7 @@ final class Response {
     }
 
     /** @throws RejectedException if this is an error response; its message names {@code server} */
-    void requireSuccess(String server) throws RejectedException {
+    void requireSuccess(String server) throws RejectedException, ProtocolException {
         if (code == 0) {
             return;
         }
@@ -60,7 +63,7 @@ final class Response {
                         + "tidemarkServers"
                 : "";
         // The message goes to the broker's log, where a line break would start a new record.
-        throw new RejectedException(kind, server + ": " + remark.replaceAll("\\p{Cntrl}", " ") + hint);
+        throw new RejectedException(kind, server + ": " + remark.replaceAll("\\p{Cntrl}", " ") + hint, pauseMillis());
     }
 
     /** Names the error of a server that sends no {@code errorKind}, such as a RocketMQ broker. */
@@ -100,6 +103,11 @@ final class Response {
 
     boolean flag(String name) {
         return "true".equals(fields.get(name));
+    }
+
+    /** Returns the pause that the node asks for, or 0. */
+    long pauseMillis() throws ProtocolException {
+        return fields.containsKey("pauseMillis") ? Math.max(0, Math.min(number("pauseMillis"), PAUSE_MILLIS_MAX)) : 0;
     }
 
     boolean isFromFollower() {

@@ -48,6 +48,14 @@ public interface Tidemark extends Closeable {
     /** Reports the broker's queues as its master. Writes nothing to Tidemark's log. */
     void report(long token, long sequence, QueueReport report) throws IOException;
 
+    /**
+     * Returns the pause that the last write or {@link #follow} was asked to make, in milliseconds; 0 for none. Between writes that
+     * may wait, it counts from start to start.
+     */
+    default long pauseMillis() {
+        return 0;
+    }
+
     /** Aborts the call in flight and makes all later calls fail. Thread-safe. */
     @Override
     void close();

@@ -161,6 +161,11 @@ public final class TidemarkConnection implements Tidemark, MemberSink {
     }
 
     @Override
+    public long pauseMillis() {
+        return cluster.pauseMillis();
+    }
+
+    @Override
     public void close() {
         cluster.close();
     }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.core.protocol.ExtFields;
+import io.tidemark.core.protocol.RejectionsBody;
 import io.tidemark.core.protocol.RemotingCommand;
 import io.tidemark.core.protocol.RemotingFrameCodec;
 import io.tidemark.core.protocol.RequestSigner;
@@ -54,6 +55,24 @@ class TidemarkConnectionTest {
             tidemark.describeClaim();
 
             assertThat(node.connections).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pauseMillis, 120, 120", "pauseMillis, 99999, 1000", "pauseMillis, -1, 0", "revision, 7, 0"})
+    void readsANodesPauseWithinBounds(String field, String value, long millis) throws IOException {
+        Write write = new Write(1, 1, 0, 0, 0, 0, "", List.of(), true);
+        ExtFields fields = ExtFields.of(field, value);
+        try (Tidemark tidemark = MockNode.connect(node.address())) {
+            node.script = request -> RemotingFrameCodec.encode(
+                    RemotingCommand.response(request, 0, null, fields, new RejectionsBody(List.of()).encode()));
+            tidemark.write(write);
+            assertThat(tidemark.pauseMillis()).isEqualTo(millis);
+
+            node.script = request -> RemotingFrameCodec.encode(RemotingCommand.response(request, 2, "busy", fields));
+            assertThatExceptionOfType(RejectedException.class)
+                    .isThrownBy(() -> tidemark.write(write))
+                    .matches(e -> e.postponedMillis() == millis);
         }
     }
 

@@ -11,6 +11,7 @@ import io.tidemark.broker.sync.table.TableCopy;
 import io.tidemark.broker.sync.term.Context;
 import io.tidemark.broker.sync.term.SkippedPositions;
 import io.tidemark.broker.wire.Claim;
+import io.tidemark.broker.wire.RejectedException;
 import io.tidemark.broker.wire.Rejection;
 import io.tidemark.broker.wire.Row;
 import io.tidemark.broker.wire.RowPage;
@@ -107,6 +108,9 @@ public final class Publisher {
     private long retriedNanos;
     private long writtenNanos;
 
+    /** Until when a busy node has postponed the writes that may wait. */
+    private long postponedNanos;
+
     /** The changes of one scan that are not durable yet. */
     private static final class Batch {
         final Map<String, Row> rows;
@@ -169,6 +173,7 @@ public final class Publisher {
         this.dormant = dormant;
         this.retriedNanos = context.nanos();
         this.writtenNanos = retriedNanos;
+        this.postponedNanos = retriedNanos;
     }
 
     /** Whether Tidemark still has this publisher's claim and writes. It lacks writes if it was restored from a backup. */
@@ -262,6 +267,23 @@ public final class Publisher {
 
     /** Scans if a scan is due, and sends at most one write. Returns whether a write became durable. */
     public boolean step() throws IOException {
+        if (context.nanos() - postponedNanos < 0 && !context.commits.isAwaited()) {
+            return false;
+        }
+        postponedNanos = context.nanos();
+        try {
+            return scanAndSend();
+        } catch (RejectedException e) {
+            if (e.postponedMillis() == 0) {
+                throw e;
+            }
+            // Reconnecting, as after other failures, would add to the node's load.
+            postponedNanos = context.nanos() + e.postponedMillis() * MILLIS;
+            return false;
+        }
+    }
+
+    private boolean scanAndSend() throws IOException {
         long now = context.nanos();
         if (batch == null && !isDormant()) {
             batch = scan(now);
@@ -310,7 +332,7 @@ public final class Publisher {
 
     private @Nullable Batch scan(long now) {
         if (context.mark.sendable() == scannedMark
-                && now - scannedNanos < SCAN_NANOS_MIN
+                && now - scannedNanos < Math.max(SCAN_NANOS_MIN, tidemark.pauseMillis() * MILLIS)
                 && !context.commits.isAwaited()) {
             return null;
         }

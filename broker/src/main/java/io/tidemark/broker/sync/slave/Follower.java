@@ -66,7 +66,7 @@ final class Follower {
             followOrList();
             failure = "";
             followedNanos = context.nanos();
-            return PAUSE_MILLIS;
+            return Math.max(PAUSE_MILLIS, tidemark.pauseMillis());
         } catch (IOException e) {
             failure = String.valueOf(e.getMessage());
             return RETRY_MILLIS;
