@@ -1,17 +1,10 @@
 package io.tidemark.broker.simulation;
 
-import io.tidemark.broker.wire.Claim;
-import io.tidemark.broker.wire.FeedPage;
-import io.tidemark.broker.wire.QueueReport;
+import static io.tidemark.broker.wire.TableConnection.BROKER;
+
 import io.tidemark.broker.wire.RejectedException;
-import io.tidemark.broker.wire.Rejection;
-import io.tidemark.broker.wire.Row;
-import io.tidemark.broker.wire.RowPage;
+import io.tidemark.broker.wire.TableConnection;
 import io.tidemark.broker.wire.Tidemark;
-import io.tidemark.broker.wire.Write;
-import io.tidemark.core.command.AdvanceBrokerOffsets;
-import io.tidemark.core.command.BrokerCommand;
-import io.tidemark.core.command.ClaimBroker;
 import io.tidemark.core.command.Command;
 import io.tidemark.core.command.CommandCodec;
 import io.tidemark.core.command.CommandFormatException;
@@ -20,11 +13,6 @@ import io.tidemark.core.command.DeleteOffsets;
 import io.tidemark.core.command.ForgetBroker;
 import io.tidemark.core.command.NoteBroker;
 import io.tidemark.core.command.ResetOffsets;
-import io.tidemark.core.command.WriteBrokerOffsets;
-import io.tidemark.core.offset.BrokerChanges;
-import io.tidemark.core.offset.BrokerRows;
-import io.tidemark.core.offset.BrokerWrite;
-import io.tidemark.core.offset.Claimant;
 import io.tidemark.core.offset.FormatLevel;
 import io.tidemark.core.offset.Notice;
 import io.tidemark.core.offset.OffsetTable;
@@ -33,16 +21,13 @@ import io.tidemark.core.offset.RowKey;
 import io.tidemark.core.offset.RowSelection;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tidemark's real table, commands and log codec, behind a network that can fail. */
 final class SimulatedTidemark {
-    private static final String BROKER = "broker-a";
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /** All rows that can exist. Reading them is much faster than a scan of the table. */
@@ -182,52 +167,43 @@ final class SimulatedTidemark {
         return new Connection(broker);
     }
 
-    private static BrokerRows encode(List<Row> rows) {
-        BrokerRows.Builder encoded = new BrokerRows.Builder(BROKER);
-        for (Row row : rows) {
-            encoded.row(row.key(), row.replace());
-            for (int i = 0; i < row.size(); i++) {
-                encoded.put(row.queueId(i), row.offset(i));
-            }
-        }
-        return encoded.build();
-    }
-
-    private static List<Row> decode(BrokerRows rows, boolean withReplace) {
-        List<Row> decoded = new ArrayList<>();
-        for (int row = 0; row < rows.rows(); row++) {
-            int start = rows.start(row);
-            int size = rows.end(row) - start;
-            int[] queueIds = new int[size];
-            long[] offsets = new long[size];
-            boolean[] held = new boolean[size];
-            for (int i = 0; i < size; i++) {
-                queueIds[i] = rows.queueId(start + i);
-                offsets[i] = rows.offset(start + i);
-                held[i] = rows.held(start + i);
-            }
-            String key = RowKey.topicAtGroup(rows.key(row));
-            decoded.add(new Row(key, withReplace && rows.replaces(row), queueIds, offsets, held));
-        }
-        return decoded;
-    }
-
-    private final class Connection implements Tidemark {
+    private final class Connection extends TableConnection {
         private final SimulatedBroker broker;
 
-        private boolean closed;
         private int restartsSeen = restarts;
 
-        /** The rows at the revision of the last response of the feed, by name. */
-        private Map<String, Row> followedRows = Map.of();
-
-        private long followedRevision = FeedPage.NO_REVISION;
-
         Connection(SimulatedBroker broker) {
+            super(millis);
             this.broker = broker;
         }
 
-        private void reach(@Nullable Command command) throws IOException {
+        @Override
+        protected OffsetTable table() {
+            return table;
+        }
+
+        @Override
+        protected List<String> rowKeys() {
+            return ROW_KEYS;
+        }
+
+        @Override
+        protected void apply(Command command) {
+            SimulatedTidemark.this.apply(command);
+        }
+
+        @Override
+        protected boolean keepsLineages() {
+            return level >= FormatLevel.LINEAGE;
+        }
+
+        @Override
+        protected boolean hasFeed() {
+            return nodes == Setup.Nodes.CURRENT;
+        }
+
+        @Override
+        protected void reach(@Nullable Command command) throws IOException {
             if (closed) {
                 throw new IOException("closed");
             }
@@ -237,7 +213,7 @@ final class SimulatedTidemark {
             }
             if (restartsSeen != restarts) {
                 restartsSeen = restarts;
-                followedRevision = FeedPage.NO_REVISION;
+                restartFeed();
                 throw new IOException("connection reset");
             }
             if (state == State.UP || requestsLeft-- > 0) {
@@ -250,64 +226,9 @@ final class SimulatedTidemark {
             throw new IOException("Tidemark is " + state);
         }
 
-        private void propose(BrokerCommand command) throws IOException {
-            reach(command);
-            if (table.read(command::rejection) != null) {
-                throw new RejectedException("FENCED", "fenced");
-            }
-            apply(command);
-        }
-
         @Override
-        public Claim describeClaim() throws IOException {
-            reach(null);
-            var claim = table.read(view -> view.claim(BROKER));
-            if (claim == null) {
-                return new Claim(0, 0, 0, 0, 0, 0, 0, 0, 0, "", false, "");
-            }
-            return new Claim(
-                    claim.token(),
-                    claim.claimant().epoch(),
-                    claim.claimant().session(),
-                    claim.sequence(),
-                    claim.idleMillis(millis.getAsLong()),
-                    claim.progress().mark(),
-                    claim.progress().markEpoch(),
-                    claim.progress().logPosition(),
-                    claim.progress().skipped(),
-                    claim.claimant().owner(),
-                    claim.claimant().acting(),
-                    forgetsBranches ? claim.lineage().replaceFirst("table=\\w+:", "table=0:") : claim.lineage());
-        }
-
-        @Override
-        public void claim(long previous, long epoch, String owner, long session, boolean acting) throws IOException {
-            propose(new ClaimBroker(millis.getAsLong(), BROKER, previous, new Claimant(epoch, owner, session, acting)));
-        }
-
-        @Override
-        public List<Rejection> write(Write write) throws IOException {
-            boolean byAdmin = write.command != null && level >= FormatLevel.LINEAGE;
-            propose(new WriteBrokerOffsets(
-                    millis.getAsLong(),
-                    new BrokerWrite(
-                            write.token,
-                            write.sequence,
-                            write.seen,
-                            write.logPosition,
-                            write.mark == 0 ? BrokerWrite.NO_MARK : write.mark,
-                            write.skipped,
-                            encode(write.rows),
-                            level < FormatLevel.LINEAGE ? "" : write.lineage),
-                    byAdmin ? encode(write.previous) : null));
-
-            return List.of();
-        }
-
-        @Override
-        public List<Rejection> advance(long token, long sequence, List<Row> rows) throws IOException {
-            propose(new AdvanceBrokerOffsets(millis.getAsLong(), token, sequence, encode(rows)));
-            return List.of();
+        protected String describeLineage(String stored) {
+            return forgetsBranches ? stored.replaceFirst("table=\\w+:", "table=0:") : stored;
         }
 
         @Override
@@ -323,68 +244,6 @@ final class SimulatedTidemark {
                 propose(new NoteBroker(BROKER, new Notice(kind, text, millis.getAsLong())));
                 broker.hasSentNotice = true;
             }
-        }
-
-        @Override
-        public RowPage list(String after) throws IOException {
-            reach(null);
-            return new RowPage(revision(), readAll(), false, false);
-        }
-
-        private List<Row> readAll() {
-            List<Row> rows = new ArrayList<>();
-            ROW_KEYS.forEach(key -> rows.addAll(read(key)));
-            return rows;
-        }
-
-        @Override
-        public RowPage row(String key) throws IOException {
-            reach(null);
-            return new RowPage(revision(), read(RowKey.of(BROKER, key)), false, false);
-        }
-
-        private List<Row> read(String key) {
-            return decode(table.read(view -> view.row(key)), false);
-        }
-
-        @Override
-        public RowPage watch(long since, int waitMillis) throws IOException {
-            reach(null);
-            BrokerChanges unseen = table.read(view -> view.changes(BROKER, since));
-            return new RowPage(revision(), decode(unseen.rows(), true), false, unseen.relist());
-        }
-
-        @Override
-        public FeedPage follow(long since, int waitMillis) throws IOException {
-            Claim claim = describeClaim();
-            if (nodes != Setup.Nodes.CURRENT) {
-                throw new RejectedException("UNSUPPORTED", "unknown request");
-            }
-            boolean relist = since == FeedPage.NO_REVISION || since != followedRevision;
-            List<Row> changed = new ArrayList<>();
-            if (relist || since != revision()) {
-                Map<String, Row> gone = new HashMap<>(followedRows);
-                followedRows = new HashMap<>();
-                for (Row row : readAll()) {
-                    followedRows.put(row.key(), row);
-                    if (!row.equals(gone.remove(row.key()))) {
-                        changed.add(row);
-                    }
-                }
-                gone.keySet().forEach(name -> changed.add(new Row(name, true, new int[0], new long[0])));
-            }
-            followedRevision = revision();
-            return new FeedPage(revision(), claim, relist ? List.of() : changed, relist);
-        }
-
-        @Override
-        public void report(long token, long sequence, QueueReport report) {
-            throw new AssertionError("a term must not report queues");
-        }
-
-        @Override
-        public void close() {
-            closed = true;
         }
     }
 }

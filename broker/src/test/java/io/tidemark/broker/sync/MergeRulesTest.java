@@ -107,7 +107,7 @@ class MergeRulesTest extends RulesFixture {
     }
 
     private void store(@Nullable Long offset, String how) throws IOException {
-        if (how.contains("unseen") || how.contains("clone")) {
+        if (how.contains("unseen") || how.contains("clone") || how.contains("overflow")) {
             tidemark.connect().claim(0, 0, broker.address, 1, false);
         }
         if (offset != null && how.contains("clone")) {
