@@ -180,6 +180,9 @@ final class FakeTidemark {
 
         @Override
         protected void reach(@Nullable Command command) throws IOException {
+            if (closed) {
+                throw new IOException("closed");
+            }
             if (down) {
                 throw new IOException("connection refused");
             }
