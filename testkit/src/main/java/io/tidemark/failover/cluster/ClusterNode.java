@@ -11,6 +11,10 @@ import io.tidemark.core.protocol.NodeStatusBody;
 import io.tidemark.core.snapshot.OffsetSnapshotLoader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +41,9 @@ public final class ClusterNode {
     public static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A refusal on this machine is immediate. */
+    private static final int PROBE_TIMEOUT_MILLIS = 10;
 
     /** Longer than the 3 s within which a node responds to every request. */
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
@@ -371,6 +378,17 @@ public final class ClusterNode {
     /** Opens a connection to the client address. The caller closes it. */
     public TidemarkConnection connect() throws UnavailableException {
         return TidemarkConnection.open(entrance, RESPONSE_TIMEOUT);
+    }
+
+    /** Returns whether the client address refuses connections. Unlike {@link #connect}, it creates no event loop. */
+    public boolean refusesConnections() {
+        ServerAddress probed = entrance;
+        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+            socket.connect(new InetSocketAddress(probed.host(), probed.port()), PROBE_TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException e) {
+            return e instanceof ConnectException;
+        }
     }
 
     /** Routes new client connections through a relay. Status requests still go directly to the node. */

@@ -3,7 +3,9 @@ package io.tidemark.failover.load;
 import io.tidemark.client.TidemarkConnection;
 import io.tidemark.client.UnavailableException;
 import io.tidemark.failover.cluster.ClusterNode;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +15,10 @@ public final class RoamingConnection implements AutoCloseable {
 
     private final Supplier<List<ClusterNode>> nodes;
     private final Random random;
+
+    /** The failure of each node whose last connection attempt failed. */
+    private final Map<ClusterNode, UnavailableException> failures = new HashMap<>();
+
     private ClusterNode node;
     private @Nullable TidemarkConnection connection;
 
@@ -30,13 +36,23 @@ public final class RoamingConnection implements AutoCloseable {
             return present;
         }
         try {
-            TidemarkConnection opened = node.connect();
+            TidemarkConnection opened = connect();
             connection = opened;
             return opened;
         } catch (UnavailableException e) {
+            failures.put(node, e);
             leave();
             throw e;
         }
+    }
+
+    /** Probes a node that was down first: an event loop for each retry would take CPU time from the nodes that start. */
+    private TidemarkConnection connect() throws UnavailableException {
+        UnavailableException last = failures.remove(node);
+        if (last != null && node.refusesConnections()) {
+            throw last;
+        }
+        return node.connect();
     }
 
     /** Closes the connection; the next one goes to any node. */
