@@ -114,6 +114,9 @@ final class RunCommand implements Callable<Integer> {
             description = "JVM heap size of each node (default: ${DEFAULT-VALUE}).")
     private String heap = "";
 
+    @Option(names = "--tree", paramLabel = "DIR", description = "Run the nodes of this built tree (default: this one).")
+    private Path tree = Machine.tree();
+
     @Mixin
     private final DirectoryOption directory = new DirectoryOption();
 
@@ -126,12 +129,16 @@ final class RunCommand implements Callable<Integer> {
         if (jobs < 1) {
             throw wrong("--jobs=" + jobs + ", expected at least 1");
         }
+        if (!Files.isExecutable(tree.resolve("scripts/server")) && !tree.equals(Machine.tree())) {
+            throw wrong("--tree=" + tree + ", expected a built tree of Tidemark");
+        }
         List<Fault> faults = faults();
         RunPlan plan = plan();
         Files.createDirectories(directory.path());
-        ScriptLauncher launcher = new ScriptLauncher(Machine.tree(), heap, quick || crowded ? SHORT_LIVED : List.of());
+        ScriptLauncher launcher = new ScriptLauncher(tree, heap, quick || crowded ? SHORT_LIVED : List.of());
         out.printf("failover: %d faults, seed %d, results in %s%n", faults.size(), plan.seed(), directory.path());
-        RunResults results = RunResults.begun(command(plan), Machine.commit(), Machine.description(), plan.seed());
+        String command = command(plan) + (tree.equals(Machine.tree()) ? "" : " --tree " + tree);
+        RunResults results = RunResults.begun(command, Machine.commit(), Machine.description(), plan.seed());
         results = run(faults, plan, launcher, results);
         Path page = new ReportPage(results).write(directory.path());
         out.printf("failover: %s, report in %s%n", results.isGood() ? "nothing failed" : "FAILED", page);
