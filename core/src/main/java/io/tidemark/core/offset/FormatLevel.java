@@ -38,6 +38,18 @@ public final class FormatLevel {
         return ofNames(RowKey.topic(row), RowKey.group(row));
     }
 
+    /** Returns whether these bytes are a valid {@code topic@group} that every level can store. */
+    static boolean isOldestRow(byte[] text, int length) {
+        int topicLength = NameRules.plainEnd(text, 0, length);
+        int groupLength = length - topicLength - 1;
+        return topicLength > 0
+                && topicLength <= Math.min(NameRules.TOPIC_LENGTH_MAX, OLDEST_TOPIC_LENGTH_MAX)
+                && groupLength > 0
+                && groupLength <= OLDEST_GROUP_LENGTH_MAX
+                && text[topicLength] == '@'
+                && NameRules.plainEnd(text, topicLength + 1, length) == length;
+    }
+
     /** Returns the lowest level that can store the given topic and group. Each name must be valid or empty. */
     public static int ofNames(String topic, String group) {
         boolean extended = topic.length() > OLDEST_TOPIC_LENGTH_MAX

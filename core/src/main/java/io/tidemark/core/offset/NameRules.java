@@ -60,6 +60,15 @@ final class NameRules {
         require(Field.BROKER, text, from, to, BROKER_LENGTH_MAX, PLAIN | DOT);
     }
 
+    /** Returns the index of the first byte in a range that some kind of name cannot contain, or {@code to}. */
+    static int plainEnd(byte[] text, int from, int to) {
+        int at = from;
+        while (at < to && CLASSES[text[at] & 0xff] == PLAIN) {
+            at++;
+        }
+        return at;
+    }
+
     /** Checks the length first, so that a huge name is rejected without a scan. */
     private static void require(Field field, String text, int from, int to, int lengthMax, int allowed) {
         int length = to - from;

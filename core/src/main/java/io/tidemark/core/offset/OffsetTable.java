@@ -1,6 +1,8 @@
 package io.tidemark.core.offset;
 
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -219,6 +221,10 @@ public final class OffsetTable {
     public static final class Builder {
 
         private final TableContent table = new TableContent();
+
+        /** The rows that were added whole, and have no moved times yet. A file lists the times in this order. */
+        private final Queue<StoredRow> withoutTimes = new ArrayDeque<>();
+
         private boolean built;
 
         /** Row key of the last put, which has already been validated. */
@@ -247,20 +253,35 @@ public final class OffsetTable {
          * @return the row's key, or null if the row exists or a name is invalid. Nothing is changed in these cases
          */
         public @Nullable String addRow(String broker, String topicAtGroup, long[] offsets, int size) {
-            if (size < 1 || size > PositionKey.QUEUE_ID_MAX + 1) {
-                throw new IllegalArgumentException("row=" + topicAtGroup + " size=" + size);
-            }
             String key;
             try {
                 key = RowKey.of(broker, topicAtGroup);
             } catch (InvalidPositionException e) {
                 return null;
             }
-            RowDirectory content = requireUnbuilt();
-            if (content.formatLevel() < FormatLevel.EXTENDED_NAMES) {
-                content.raiseFormatLevel(FormatLevel.ofRow(key));
+            String added = addValidRow(key, TableHash.rowHash(key), offsets, size);
+            if (requireUnbuilt().formatLevel() < FormatLevel.EXTENDED_NAMES) {
+                raiseFormatLevel(FormatLevel.ofRow(key));
             }
-            return content.load(new StoredRow(key, offsets, size)) ? key : null;
+            return added;
+        }
+
+        @Nullable
+        String addValidRow(String key, long hash, long[] offsets, int size) {
+            if (size < 1 || size > PositionKey.QUEUE_ID_MAX + 1) {
+                throw new IllegalArgumentException("row=" + key + " size=" + size);
+            }
+            StoredRow row = new StoredRow(key, hash, offsets, size);
+            if (!requireUnbuilt().load(row)) {
+                return null;
+            }
+            withoutTimes.add(row);
+            return key;
+        }
+
+        /** Sizes the table for about this many rows, so that it grows less often while they are added. */
+        public void expectRows(int rows) {
+            requireUnbuilt().reserve(rows);
         }
 
         /**
@@ -314,7 +335,10 @@ public final class OffsetTable {
          */
         public void moved(String row, long[] seconds) {
             raiseFormatLevel(FormatLevel.HISTORY);
-            requireUnbuilt().loadMoved(row, seconds);
+            StoredRow next = withoutTimes.peek();
+            boolean isNext = next != null && next.key().equals(row);
+            RowDirectory.loadMoved(
+                    row, isNext ? withoutTimes.remove() : requireUnbuilt().find(row), seconds);
         }
 
         /**

@@ -225,15 +225,22 @@ final class RowDirectory {
         return added;
     }
 
-    /** See {@link OffsetTable.Builder#moved}. */
-    void loadMoved(String key, long[] seconds) {
-        StoredRow stored = find(key);
-        if (stored == null || (seconds.length != 1 && seconds.length != stored.size())) {
-            throw new IllegalArgumentException("row=%s has %d positions, but %d times"
-                    .formatted(key, stored == null ? 0 : stored.size(), seconds.length));
+    /** Sizes the segments for this many rows. */
+    void reserve(int rows) {
+        int rowsOfSegment = rows >> SEGMENT_BITS;
+        for (int at = 0; rowsOfSegment > 0 && at < segments.length; at++) {
+            writableSegment(at).reserve(rowsOfSegment);
         }
-        StoredRow row = writable(key, stored.hash());
-        for (int i = 0; i < row.size(); i++) {
+    }
+
+    /** See {@link OffsetTable.Builder#moved}. A builder has no frozen view, so the row is changed in place. */
+    static void loadMoved(String key, @Nullable StoredRow row, long[] seconds) {
+        int size = row == null ? 0 : row.size();
+        if (row == null || (seconds.length != 1 && seconds.length != size)) {
+            throw new IllegalArgumentException(
+                    "row=%s has %d positions, but %d times".formatted(key, size, seconds.length));
+        }
+        for (int i = 0; i < size; i++) {
             long time = seconds[seconds.length == 1 ? 0 : i];
             if (time < 0 || time > SECONDS_MAX) {
                 throw new IllegalArgumentException(

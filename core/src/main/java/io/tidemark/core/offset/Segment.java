@@ -96,6 +96,17 @@ final class Segment {
         return row;
     }
 
+    /** Grows the slot array, if necessary, so that this many rows fit. */
+    void reserve(int expectedRows) {
+        int length = slots.length;
+        while (expectedRows * 4L > length * 3L) {
+            length *= 2;
+        }
+        if (length > slots.length) {
+            rebuild(length, Set.of());
+        }
+    }
+
     /** Adds a new row, unless one with its key exists. */
     boolean addIfAbsent(StoredRow row) {
         int slot = slotOf(row.key(), row.hash());

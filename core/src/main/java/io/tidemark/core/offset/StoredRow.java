@@ -60,9 +60,9 @@ final class StoredRow implements OffsetRow {
     }
 
     /** Creates a row with the first {@code size} offsets, at least one, for the queue ids 0 to size - 1. */
-    StoredRow(String key, long[] offsets, int size) {
+    StoredRow(String key, long hash, long[] offsets, int size) {
         this.key = key;
-        hash = TableHash.rowHash(key);
+        this.hash = hash;
         words = new long[size <= EXACT_MAX ? size : size + 1];
         System.arraycopy(offsets, 0, words, 0, size);
         if (size > EXACT_MAX) {

@@ -53,6 +53,15 @@ public final class TableHash {
         return mix(hash);
     }
 
+    /** Returns the {@link #rowHash(String)} of the first {@code length} bytes, which are ASCII. */
+    static long rowHash(byte[] row, int length) {
+        long hash = FNV_BASIS;
+        for (int i = 0; i < length; i++) {
+            hash = (hash ^ row[i]) * FNV_PRIME;
+        }
+        return mix(hash);
+    }
+
     /** Returns one position's contribution to the table hash. */
     public static long positionHash(long rowHash, int queueId, long offset, boolean held) {
         return wordHash(rowHash, queueId, StoredRow.word(offset, held));

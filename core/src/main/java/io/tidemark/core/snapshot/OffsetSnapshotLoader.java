@@ -1,6 +1,7 @@
 package io.tidemark.core.snapshot;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
@@ -26,7 +27,7 @@ public final class OffsetSnapshotLoader {
     public LoadedSnapshot load(Path file) throws IOException {
         new SnapshotChecksum(file, CORRUPT).verify();
         try (OffsetJsonReader json = OffsetJsonReader.strict(file, CORRUPT)) {
-            return new SnapshotText(json).read();
+            return new SnapshotText(json).expectBytes(Files.size(file)).read();
         } catch (SnapshotFormatException e) {
             // A newer format may fail to parse before its format number is reached. Report that as unsupported, not
             // corrupt.

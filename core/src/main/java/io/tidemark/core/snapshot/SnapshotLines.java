@@ -1,11 +1,13 @@
 package io.tidemark.core.snapshot;
 
+import io.tidemark.core.offset.InvalidPositionException;
 import io.tidemark.core.offset.OffsetTable;
+import io.tidemark.core.offset.RowLoader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot's bytes, for Jackson, with a shortcut for the lines that make up nearly all of the file: rows and their ages.
@@ -86,24 +88,41 @@ final class SnapshotLines extends InputStream {
 
     /** Adds the following rows of a broker to a table, and their keys to {@code keys}. */
     void readRows(String broker, OffsetTable.Builder table, List<String> keys) throws IOException {
-        while (beginLine() && skip('"')) {
-            int name = at;
-            while (buffer[at] != '"' && buffer[at] != 0) {
-                at++;
-            }
-            int nameLength = at - name;
-            int size = skip('"') && skip(':') ? scanOffsets() : 0;
-            if (size == 0 || !endsLine() || buffer[at + 1] != '"') {
-                return;
-            }
-            String topicAtGroup = new String(buffer, name, nameLength, StandardCharsets.ISO_8859_1);
-            String key = table.addRow(broker, topicAtGroup, numbers, size);
-            if (key == null) {
-                return;
-            }
+        RowLoader rows;
+        try {
+            rows = new RowLoader(table, broker);
+        } catch (InvalidPositionException e) {
+            return; // the name fails again when Jackson has parsed a row, and the error then names its place
+        }
+        for (String key = readRow(rows); key != null; key = readRow(rows)) {
             keys.add(key);
             takeLine();
         }
+    }
+
+    /** Adds the next line's row and returns its key, or returns null. The JVM compiles a method sooner than a loop. */
+    private @Nullable String readRow(RowLoader rows) throws IOException {
+        if (!beginLine() || !skip('"')) {
+            return null;
+        }
+        int name = at;
+        int nameLength = scanName();
+        int size = skip('"') && skip(':') ? scanOffsets() : 0;
+        return size > 0 && endsLine() && buffer[at + 1] == '"'
+                ? rows.add(buffer, name, nameLength, numbers, size)
+                : null;
+    }
+
+    /** Scans up to the next quotation mark, and returns the length. */
+    private int scanName() {
+        byte[] text = buffer;
+        int first = at;
+        int next = first;
+        while (text[next] != '"' && text[next] != 0) {
+            next++;
+        }
+        at = next;
+        return next - first;
     }
 
     /** Scans the offsets of the queues 0, 1, 2 and so on. Returns their number, or 0 for any other text. */
@@ -122,20 +141,24 @@ final class SnapshotLines extends InputStream {
     /** Sets the moved times of the first of these rows from the following elements, and returns for how many. */
     int readAges(List<String> keys, long timeMillis, OffsetTable.Builder table) throws IOException {
         int done = 0;
-        while (done < keys.size() && beginLine()) {
-            int size = scanTimes(timeMillis);
-            if (size == 0 || !endsLine() || !(buffer[at + 1] == '[' || isDigit(buffer[at + 1]))) {
-                break;
-            }
-            try {
-                table.moved(keys.get(done), Arrays.copyOf(numbers, size));
-            } catch (IllegalArgumentException e) {
-                break; // the line fails again when Jackson has parsed it, and the error then names its place
-            }
+        while (done < keys.size() && readAge(keys.get(done), timeMillis, table)) {
             done++;
             takeLine();
         }
         return done;
+    }
+
+    private boolean readAge(String key, long timeMillis, OffsetTable.Builder table) throws IOException {
+        int size = beginLine() ? scanTimes(timeMillis) : 0;
+        if (size == 0 || !endsLine() || !(buffer[at + 1] == '[' || isDigit(buffer[at + 1]))) {
+            return false;
+        }
+        try {
+            table.moved(key, Arrays.copyOf(numbers, size));
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false; // the line fails again when Jackson has parsed it, and the error then names its place
+        }
     }
 
     /** Scans an age or an array of ages, and converts them to times. Returns their number, or 0 for any other text. */

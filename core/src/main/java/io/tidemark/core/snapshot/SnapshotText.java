@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SnapshotText {
 
+    /** The length of a usual row in the file: 8 queues take less, and 16 take more. */
+    private static final int ROW_BYTES = 200;
+
     private final OffsetJsonReader json;
     private final OffsetTable.Builder positions = new OffsetTable.Builder();
 
@@ -35,6 +38,12 @@ final class SnapshotText {
 
     SnapshotText(OffsetJsonReader json) {
         this.json = json;
+    }
+
+    /** Sizes the table for a file of this length. */
+    SnapshotText expectBytes(long fileBytes) {
+        positions.expectRows((int) Math.min(fileBytes / ROW_BYTES, Integer.MAX_VALUE));
+        return this;
     }
 
     /** Reads only the format number, skipping everything else. Returns empty if there is none. */
