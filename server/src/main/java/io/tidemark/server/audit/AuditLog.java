@@ -39,8 +39,6 @@ public final class AuditLog implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
     private static final Logger OWN_LOG = LoggerFactory.getLogger(AuditLog.class);
 
-    private static final JsonMapper JSON = JsonMapper.builder().build();
-
     /** Most distinct no-change events per minute that get their own line. Further ones share one line. */
     private static final int DIFFERENT_MAX = 100;
 
@@ -186,7 +184,7 @@ public final class AuditLog implements AutoCloseable {
         }
         line.putAll(event.response());
         try {
-            LOG.info("{}", JSON.writeValueAsString(line));
+            LOG.info("{}", Json.MAPPER.writeValueAsString(line));
         } catch (JacksonException e) {
             OWN_LOG.error("an event cannot be written as JSON: {}", line, e);
         }
@@ -207,5 +205,10 @@ public final class AuditLog implements AutoCloseable {
         } finally {
             thread.shutdownNow();
         }
+    }
+
+    /** Creates the mapper for the first line, because that would slow the node's startup. */
+    private static final class Json {
+        static final JsonMapper MAPPER = JsonMapper.builder().build();
     }
 }

@@ -11,9 +11,13 @@ import io.tidemark.server.remoting.RequestObserver;
 import io.tidemark.server.request.BrokerNames;
 import io.tidemark.server.verdict.BrokerMembers;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,17 +36,11 @@ public final class NodeMetrics implements AutoCloseable {
     private final StoreMeters storeMeters;
     private final RequestMeters requestMeters;
 
-    /** Null until {@link #watch} is called. */
-    private @Nullable NodeGauges gauges;
+    /** Each registers gauges and returns their sampler. They wait for a scrape, to keep them out of the node's startup. */
+    private final ArrayDeque<Supplier<Runnable>> unregistered = new ArrayDeque<>();
 
-    /** Null until {@link #watch} is called. */
-    private @Nullable HistoryGauges history;
-
-    /** Null until {@link #watchBrokers} is called. */
-    private @Nullable BrokerGauges brokers;
-
-    /** Null until {@link #watchVerdicts} is called. */
-    private @Nullable VerdictMeters verdicts;
+    /** Each takes a new sample for some gauges. */
+    private final List<Runnable> samplers = new ArrayList<>();
 
     /** Has no name for the default broker until {@link #watchBrokers} is called. */
     private BrokerNames brokerNames = new BrokerNames("");
@@ -72,19 +70,19 @@ public final class NodeMetrics implements AutoCloseable {
      * @param connections supplies the number of client connections
      */
     public synchronized void watch(OffsetStore store, BooleanSupplier ready, IntSupplier connections) {
-        gauges = new NodeGauges(registry, store, ready, connections);
-        history = new HistoryGauges(registry, () -> store.history().status());
+        unregistered.add(() -> new NodeGauges(registry, store, ready, connections)::refresh);
+        unregistered.add(() -> new HistoryGauges(registry, () -> store.history().status())::refresh);
     }
 
     /** Registers the gauges of the brokers that have a claim in the store. Call once. */
     public synchronized void watchBrokers(OffsetStore store, BrokerNames names) {
         brokerNames = names;
-        brokers = new BrokerGauges(registry, store, names);
+        unregistered.add(() -> new BrokerGauges(registry, store, names)::refresh);
     }
 
     /** Registers the meters of the brokers' verdicts and takeovers. Call once. */
     public synchronized void watchVerdicts(BrokerMembers members) {
-        verdicts = new VerdictMeters(registry, members);
+        unregistered.add(() -> new VerdictMeters(registry, members)::refresh);
     }
 
     /** Adds the lag and status of consumer groups. Call once. */
@@ -134,18 +132,11 @@ public final class NodeMetrics implements AutoCloseable {
         if (jvm == null) {
             jvm = new JvmMeters(registry);
         }
-        if (gauges != null) {
-            gauges.refresh();
+        while (!unregistered.isEmpty()) {
+            samplers.add(unregistered.element().get());
+            unregistered.remove();
         }
-        if (history != null) {
-            history.refresh();
-        }
-        if (brokers != null) {
-            brokers.refresh();
-        }
-        if (verdicts != null) {
-            verdicts.refresh();
-        }
+        samplers.forEach(Runnable::run);
         return registry.scrape();
     }
 
