@@ -18,6 +18,7 @@ import io.tidemark.raft.cluster.Leadership;
 import io.tidemark.raft.history.History;
 import io.tidemark.raft.identity.BootstrapFile;
 import io.tidemark.raft.identity.BootstrapRecord;
+import io.tidemark.raft.identity.NodeStorage;
 import io.tidemark.raft.read.PendingRead;
 import io.tidemark.raft.read.ReadIndexGate;
 import io.tidemark.raft.read.SmallRead;
@@ -25,6 +26,7 @@ import io.tidemark.raft.read.TakeOverRead;
 import io.tidemark.raft.read.Watches;
 import io.tidemark.raft.snapshot.NodeSnapshots;
 import io.tidemark.raft.start.StoreStartException;
+import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.thread.ResourceStack;
 import io.tidemark.raft.write.FormatGate;
 import io.tidemark.raft.write.OffsetCommitBatcher;
@@ -94,9 +96,19 @@ public final class ReplicatedOffsetStore implements OffsetStore, AutoCloseable {
      */
     public static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host)
             throws StoreStartException, IOException {
+        return open(settings, host, new NodeStorage(new DataDirectory(settings.rootDir(), settings.logPath())));
+    }
+
+    /**
+     * Opens a store, as {@link #open(StoreSettings, StoreHost)} does.
+     *
+     * @param storage the directory of these settings, whose inspection may have started; the store closes it
+     */
+    public static ReplicatedOffsetStore open(StoreSettings settings, StoreHost host, NodeStorage storage)
+            throws StoreStartException, IOException {
         ResourceStack resources = new ResourceStack();
         try {
-            StoreAssembly parts = new StoreAssembly(settings, host, resources);
+            StoreAssembly parts = new StoreAssembly(settings, host, storage, resources);
             parts.start();
             return new ReplicatedOffsetStore(parts);
         } catch (Throwable e) {

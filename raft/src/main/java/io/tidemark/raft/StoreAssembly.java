@@ -30,6 +30,7 @@ import io.tidemark.raft.identity.AddressRecord;
 import io.tidemark.raft.identity.EstablishedIdentity;
 import io.tidemark.raft.identity.IdentitySettings;
 import io.tidemark.raft.identity.NodeIdentity;
+import io.tidemark.raft.identity.NodeStorage;
 import io.tidemark.raft.node.NodeState;
 import io.tidemark.raft.node.RaftOptionsFactory;
 import io.tidemark.raft.node.Replica;
@@ -51,9 +52,7 @@ import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.StartFault;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.storage.DataDirectory;
-import io.tidemark.raft.storage.DirectoryLock;
 import io.tidemark.raft.storage.DiskSpace;
-import io.tidemark.raft.storage.SnapshotTables;
 import io.tidemark.raft.thread.ResourceStack;
 import io.tidemark.raft.thread.Threads;
 import io.tidemark.raft.write.CommitBatchBuilder;
@@ -118,14 +117,14 @@ final class StoreAssembly {
     private final StoreHost host;
     private final DeferredFaults faults;
     private final StartFault startFault = new StartFault();
-    private final SnapshotTables snapshotTables = new SnapshotTables();
+    private final NodeStorage storage;
     private final RaftRpc rpc;
     private final NodeIdentity nodeIdentity;
     private final AddressRecord addressRecord;
     private final String groupId;
 
     /** Locks the data directory, opens the Raft port and establishes the node's identity, which can block. */
-    StoreAssembly(StoreSettings settings, StoreHost host, ResourceStack resources)
+    StoreAssembly(StoreSettings settings, StoreHost host, NodeStorage storage, ResourceStack resources)
             throws StoreStartException, IOException {
         this.settings = settings;
         this.host = host;
@@ -136,14 +135,15 @@ final class StoreAssembly {
                 "the log's disk has less than logFreeBytesMin=" + settings.logFreeBytesMin() + " bytes free at "
                         + settings.logPath() + ", nothing was proposed; free some space");
 
-        directory = new DataDirectory(settings.rootDir(), settings.logPath());
-        resources.add(DirectoryLock.acquire(directory));
+        this.storage = resources.add(storage);
+        directory = storage.directory();
+        storage.lock();
         members = new Members(settings);
         PeerTls tls = PeerTls.of(settings, host.troubles());
         BindAddress listenAddress = new ListenAddress(settings).await(host.troubles());
         rpc = resources.add(new RaftRpc(members.self().getEndpoint(), listenAddress, tls));
-        nodeIdentity = resources.add(new NodeIdentity(
-                IdentitySettings.of(settings), directory, snapshotTables, rpc, host.troubles(), host.bootstrap()));
+        nodeIdentity = resources.add(
+                new NodeIdentity(IdentitySettings.of(settings), storage, rpc, host.troubles(), host.bootstrap()));
         rpc.admit(new AdmittedNodes(members, leadership, nodeIdentity::membersTold, System::nanoTime));
         rpc.start();
         identity = nodeIdentity.establish();
@@ -187,7 +187,7 @@ final class StoreAssembly {
                 settings,
                 identity,
                 directory,
-                snapshotTables,
+                storage.tables(),
                 table,
                 replica.node(),
                 host.troubles(),
@@ -248,6 +248,7 @@ final class StoreAssembly {
         servePeers(electionTimer);
         members.follow(snapshots.serviceFactory().configurations()::latest);
 
+        snapshots.serviceFactory().reuse(storage.log());
         resources.add(replica);
         // Closed before the replica, because JRaft's client throws once the node is shut down.
         PeerConnections connections = resources.add(new PeerConnections(others, CONNECT_INTERVAL));
@@ -268,7 +269,7 @@ final class StoreAssembly {
         connections.start();
         history.start();
 
-        snapshotTables.forget();
+        storage.tables().forget();
         nodeIdentity.respondWith(replica::confirmedMembership, members::addresses);
         resources
                 .add(new MembershipWatch(

@@ -2,23 +2,10 @@ package io.tidemark.server;
 
 import ch.qos.logback.classic.LoggerContext;
 import io.tidemark.core.version.BuildVersion;
-import io.tidemark.raft.ReplicatedOffsetStore;
-import io.tidemark.raft.StoreHost;
-import io.tidemark.raft.StoreSettings;
-import io.tidemark.raft.start.DirectoryFailedException;
-import io.tidemark.raft.start.DirectoryInUseException;
-import io.tidemark.raft.start.NodeWipedException;
-import io.tidemark.raft.start.StartCancelledException;
-import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.thread.Threads;
-import io.tidemark.server.audit.AuditLog;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.security.Security;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The entry point of a node: {@value CommandLine#USAGE}. {@link NodeExitCode} lists the exit codes. */
@@ -30,8 +17,6 @@ public final class Main {
     /** Shutdown timeout after a store fault. There is nothing to save, and a quick exit allows a quick restart. */
     private static final Duration BROKEN_LIMIT = Duration.ofSeconds(2);
 
-    private static final Logger LOG = LoggerFactory.getLogger(Main.class);
-
     private Main() {}
 
     public static void main(String[] arguments) {
@@ -39,7 +24,7 @@ public final class Main {
             System.out.println("tidemark " + BuildVersion.CURRENT);
             return;
         }
-        exit(Main::openStore, arguments);
+        exit(new ReplicatedStoreFactory(), arguments);
     }
 
     /** Runs a node with a store from this factory, then exits the process. */
@@ -62,42 +47,5 @@ public final class Main {
     private static void disableDnsCache() {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
-    }
-
-    private static StoreFactory.OpenStore openStore(StoreSettings settings, StoreHost host)
-            throws NodeStartException, InterruptedException {
-        try {
-            ReplicatedOffsetStore store = ReplicatedOffsetStore.open(settings, host);
-            auditBootstrap(store, new LogFileWatch(host.troubles()));
-            return new StoreFactory.OpenStore(store, Optional.of(store.peers()), store::close);
-        } catch (StartCancelledException e) {
-            throw new InterruptedException(e.getMessage());
-        } catch (NodeWipedException e) {
-            throw new NodeStartException(NodeExitCode.WIPED, String.valueOf(e.getMessage()), e);
-        } catch (DirectoryFailedException | DirectoryInUseException e) {
-            throw new NodeStartException(NodeExitCode.RESOURCE_MISSING, String.valueOf(e.getMessage()), e);
-        } catch (StoreStartException e) {
-            throw new NodeStartException(NodeExitCode.DATA_REFUSED, String.valueOf(e.getMessage()), e);
-        } catch (IOException e) {
-            throw new NodeStartException(NodeExitCode.RESOURCE_MISSING, String.valueOf(e.getMessage()), e);
-        }
-    }
-
-    /**
-     * Writes an offline bootstrap of this node's cluster to the audit log, before any client is served. If the file
-     * cannot be written, the node still serves, and the next start retries.
-     */
-    private static void auditBootstrap(ReplicatedOffsetStore store, LogFileWatch logFiles) {
-        try {
-            store.reportBootstrap(bootstrap -> {
-                LOG.info("the cluster was bootstrapped while this node was stopped: {}", bootstrap);
-                try (AuditLog audit = new AuditLog(store)) {
-                    audit.reportBootstrap(bootstrap);
-                }
-                logFiles.requireWritten(AuditLog.LOGGER);
-            });
-        } catch (UncheckedIOException e) {
-            LOG.error("cannot record the cluster's bootstrap in the audit log; the next start will retry", e);
-        }
     }
 }

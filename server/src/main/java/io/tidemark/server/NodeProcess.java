@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The ports are bound before the store is opened, so a node that clients cannot reach does not join its cluster.
  * Until the store is open, clients get a "node is starting" error, and the health endpoint reports what the node is
- * waiting for.
+ * waiting for. The stored data is loaded while the ports are being bound.
  */
 final class NodeProcess {
 
@@ -117,6 +117,7 @@ final class NodeProcess {
         LOG.info("node={} is starting, version={}", settings.store().nodeId(), BuildVersion.CURRENT);
         Troubles troubles = new Troubles();
         AccessControl access = access(settings, troubles);
+        storeFactory.prepare(settings.store());
         ScheduledExecutorService timer = Threads.scheduler("tidemark-timer");
         StartingStore store = new StartingStore(settings.store().nodeId(), troubles, task -> {
             Future<?> unused = timer.schedule(task, StartingStore.REJECTION_DELAY.toMillis(), TimeUnit.MILLISECONDS);
@@ -186,6 +187,7 @@ final class NodeProcess {
             return code;
         } finally {
             timer.shutdownNow();
+            storeFactory.abandon();
         }
     }
 

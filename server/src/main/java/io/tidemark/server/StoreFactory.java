@@ -18,6 +18,12 @@ interface StoreFactory {
      */
     OpenStore open(StoreSettings settings, StoreHost host) throws NodeStartException, InterruptedException;
 
+    /** Begins the part of {@link #open} that needs no port, in the background. Errors are left to {@link #open}. */
+    default void prepare(StoreSettings settings) {}
+
+    /** Releases what {@link #prepare} has acquired, unless {@link #open} was called. */
+    default void abandon() {}
+
     /**
      * An open store.
      *

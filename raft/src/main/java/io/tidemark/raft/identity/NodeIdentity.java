@@ -17,7 +17,6 @@ import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.start.WrongNodeException;
 import io.tidemark.raft.storage.DataDirectory;
 import io.tidemark.raft.storage.NewStorage;
-import io.tidemark.raft.storage.SnapshotTables;
 import io.tidemark.raft.storage.StorageInspection;
 import io.tidemark.raft.thread.Threads;
 import java.io.IOException;
@@ -65,7 +64,7 @@ public final class NodeIdentity implements AutoCloseable {
     private final BootstrapGate bootstrap;
     private final IdentityFile identityFile;
     private final IncarnationFile incarnationFile;
-    private final SnapshotTables snapshotTables;
+    private final NodeStorage storage;
     private final HelloResponder responder;
     private final PeerPoll peers;
     private final ExecutorService hellos;
@@ -73,21 +72,15 @@ public final class NodeIdentity implements AutoCloseable {
     /**
      * Registers the handler for hello requests, which responds as soon as the port is open.
      *
-     * @param directory locked by the caller
-     * @param snapshotTables caches the newest snapshot's table, which is loaded for verification
+     * @param storage locked by the caller
      * @param rpc not started yet; the caller must start it before {@link #establish}
      */
     public NodeIdentity(
-            IdentitySettings settings,
-            DataDirectory directory,
-            SnapshotTables snapshotTables,
-            RaftRpc rpc,
-            Troubles troubles,
-            BootstrapGate bootstrap) {
+            IdentitySettings settings, NodeStorage storage, RaftRpc rpc, Troubles troubles, BootstrapGate bootstrap) {
         this.bootstrap = bootstrap;
-        this.snapshotTables = snapshotTables;
+        this.storage = storage;
         this.settings = settings;
-        this.directory = directory;
+        this.directory = storage.directory();
         this.troubles = troubles;
         this.identityFile = new IdentityFile(directory);
         this.incarnationFile = new IncarnationFile(directory);
@@ -184,7 +177,7 @@ public final class NodeIdentity implements AutoCloseable {
         }
         StorageInspection.Finding found;
         try {
-            found = StorageInspection.inspect(directory, snapshotTables);
+            found = storage.inspect();
         } catch (DamagedStorageException corruption) {
             return replaceCorrupt(known, corruption);
         }
@@ -201,6 +194,7 @@ public final class NodeIdentity implements AutoCloseable {
     }
 
     private StoredIdentity firstStart() throws StoreStartException {
+        storage.discardInspected();
         String incarnation = incarnationFile.readOrCreate();
         if (settings.waitWhenEmpty()) {
             return awaitCluster(incarnation);
@@ -274,6 +268,7 @@ public final class NodeIdentity implements AutoCloseable {
 
     /** Stops reporting a cluster to other nodes, and rules out a bootstrap over the remains of one. */
     private void storageLost(Optional<StoredIdentity> known) {
+        storage.discardInspected();
         responder.waiting();
         if (known.isEmpty()) {
             bootstrap.reject("node=" + settings.nodeId() + " is not empty: " + directory.root()

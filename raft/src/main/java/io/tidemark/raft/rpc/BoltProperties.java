@@ -4,11 +4,12 @@ package io.tidemark.raft.rpc;
  * Sets system properties for bolt and JRaft. Must run before their classes are loaded, because they read the properties
  * only once. Values from the command line take precedence.
  */
-final class BoltProperties {
+public final class BoltProperties {
 
     private BoltProperties() {}
 
-    static void set() {
+    /** Sets the properties that have no value yet. */
+    public static void set() {
         // Larger than JRaft's largest message (maxBodySize, maxByteCountPerRpc). With a limit of 512 KiB, a busy but
         // healthy connection counts as overflowing, and JRaft stops sending on it.
         setDefault("bolt.channel_write_buf_low_water_mark", "4194304");

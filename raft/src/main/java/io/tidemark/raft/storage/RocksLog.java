@@ -178,6 +178,11 @@ final class RocksLog implements AutoCloseable {
                         new BlockBasedTableConfig().setBlockCache(cache).setBlockSize(16 * 1024));
     }
 
+    /** Sets whether every write is fsynced. Call before other threads use the log. */
+    void syncWrites(boolean sync) {
+        writes.setSync(sync);
+    }
+
     Path directory() {
         return directory;
     }

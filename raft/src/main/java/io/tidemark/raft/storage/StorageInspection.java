@@ -52,6 +52,18 @@ public final class StorageInspection {
      */
     public static Finding inspect(DataDirectory directory, SnapshotTables tables)
             throws DamagedStorageException, DirectoryFailedException {
+        try (InspectedLog log = new InspectedLog()) {
+            return inspect(directory, tables, log);
+        }
+    }
+
+    /**
+     * Inspects the whole storage, as {@link #inspect(DataDirectory, SnapshotTables)} does.
+     *
+     * @param inspected receives the open log, if it is intact
+     */
+    public static Finding inspect(DataDirectory directory, SnapshotTables tables, InspectedLog inspected)
+            throws DamagedStorageException, DirectoryFailedException {
         List<Path> missing = new ArrayList<>();
         // Load the snapshot to verify it. JRaft would report only that it could not start.
         long snapshotIndex =
@@ -69,22 +81,42 @@ public final class StorageInspection {
         } else {
             missing.add(directory.logEndFile());
         }
-        if (RocksLog.exists(directory.log())) {
-            try (RocksLog log = RocksLog.open(directory.log(), true)) {
-                // An unfinished log means an interrupted first start, which creates the log again.
-                if (recorded.index() == 0 && log.isUnfinished()) {
-                    missing.add(directory.log());
-                } else {
-                    VerifiedLog.Extent extent = verify(log, recorded, directory, snapshotIndex, configuration -> {});
-                    used |= extent.end() > 0;
-                }
-            } catch (RocksDBException e) {
-                throw unreadable(directory.log(), e);
-            }
+        Optional<InspectedLog.Verified> log = openLog(directory, recorded, snapshotIndex);
+        if (log.isPresent()) {
+            inspected.keep(log.get());
+            used |= log.get().extent().end() > 0;
         } else {
             missing.add(directory.log());
         }
         return new Finding(missing.isEmpty() ? "" : "there is no " + missing.get(0), used);
+    }
+
+    /** Opens and verifies the log, which the caller must close; empty when there is none. */
+    private static Optional<InspectedLog.Verified> openLog(
+            DataDirectory directory, LogEnd.Place recorded, long snapshotIndex)
+            throws DamagedStorageException, DirectoryFailedException {
+        if (!RocksLog.exists(directory.log())) {
+            return Optional.empty();
+        }
+        RocksLog log = RocksLog.open(directory.log(), true);
+        InspectedLog.Verified verified = null;
+        try {
+            // An unfinished log means an interrupted first start, which creates the log again.
+            if (recorded.index() != 0 || !log.isUnfinished()) {
+                List<ConfigurationEntry> configurations = new ArrayList<>();
+                LogTail tail = LogTail.after(snapshotIndex);
+                VerifiedLog.Extent extent = VerifiedLog.verify(log, recorded, configurations::add, tail);
+                requireNoGap(extent, directory, snapshotIndex);
+                verified = new InspectedLog.Verified(log, extent, configurations, tail);
+            }
+            return Optional.ofNullable(verified);
+        } catch (RocksDBException e) {
+            throw unreadable(directory.log(), e);
+        } finally {
+            if (verified == null) {
+                log.close();
+            }
+        }
     }
 
     static RaftMetaFile.Promise readPromise(DataDirectory directory)
@@ -123,7 +155,13 @@ public final class StorageInspection {
             long snapshotIndex,
             Consumer<ConfigurationEntry> configurations)
             throws DamagedStorageException {
-        VerifiedLog.Extent extent = VerifiedLog.verify(log, recorded, configurations);
+        VerifiedLog.Extent extent = VerifiedLog.verify(log, recorded, configurations, LogTail.none());
+        requireNoGap(extent, directory, snapshotIndex);
+        return extent;
+    }
+
+    private static void requireNoGap(VerifiedLog.Extent extent, DataDirectory directory, long snapshotIndex)
+            throws DamagedStorageException {
         if (snapshotIndex < extent.firstIndex() - 1) {
             throw new DamagedStorageException(
                     directory.snapshots(),
@@ -131,7 +169,6 @@ public final class StorageInspection {
                             + snapshotIndex,
                     REMEDY);
         }
-        return extent;
     }
 
     /**

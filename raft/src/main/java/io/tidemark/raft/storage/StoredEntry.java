@@ -41,7 +41,7 @@ record StoredEntry(@Nullable LogEntry entry, String problem) {
             return new StoredEntry(null, "cannot be read");
         }
         boolean whole = ByteBuffer.wrap(stored).getInt(length) == checksum(stored, length);
-        LogEntry entry = decodeAt(index, Arrays.copyOf(stored, length));
+        LogEntry entry = decodeAt(index, stored, length);
         if (!whole) {
             return new StoredEntry(entry, "fails its checksum");
         }
@@ -59,9 +59,10 @@ record StoredEntry(@Nullable LogEntry entry, String problem) {
      * Returns the entry, or null if the bytes are invalid or belong to another index. Uses the version 2 decoder
      * directly: JRaft's factory could parse corrupt bytes as version 1, which allocates lists of unchecked length.
      */
-    private static @Nullable LogEntry decodeAt(long index, byte[] encoded) {
+    private static @Nullable LogEntry decodeAt(long index, byte[] stored, int length) {
         try {
-            LogEntry entry = V2Decoder.INSTANCE.decode(encoded);
+            LogEntry data = DataEntryDecoder.decode(stored, length);
+            LogEntry entry = data != null ? data : V2Decoder.INSTANCE.decode(Arrays.copyOf(stored, length));
             if (entry == null || entry.getId().getIndex() != index) {
                 return null;
             }

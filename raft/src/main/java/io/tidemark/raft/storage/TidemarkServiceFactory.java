@@ -29,6 +29,7 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
     private final ConfigurationHistory configurations = new ConfigurationHistory();
 
     private volatile @Nullable VerifiedLogStorage log;
+    private volatile InspectedLog inspected = new InspectedLog();
 
     /**
      * Creates the factory.
@@ -47,6 +48,11 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
         this.fault = fault;
         this.logged = logged;
         this.onCorruptLog = onCorruptLog;
+    }
+
+    /** Makes the log storage use the log that an inspection has left open. Call before JRaft starts. */
+    public void reuse(InspectedLog inspected) {
+        this.inspected = inspected;
     }
 
     /** The directory whose parts are {@code logUri}, {@code raftMetaUri} and {@code snapshotUri}. */
@@ -81,8 +87,8 @@ public final class TidemarkServiceFactory implements JRaftServiceFactory {
     @Override
     public LogStorage createLogStorage(String uri, RaftOptions raftOptions) {
         requireArgument(uri.equals(directory.log().toString()), "logUri=" + uri + ", expected " + directory.log());
-        VerifiedLogStorage created =
-                new VerifiedLogStorage(directory, raftOptions.isSync(), fault, configurations, logged, onCorruptLog);
+        VerifiedLogStorage created = new VerifiedLogStorage(
+                directory, inspected, raftOptions.isSync(), fault, configurations, logged, onCorruptLog);
         log = created;
         return created;
     }

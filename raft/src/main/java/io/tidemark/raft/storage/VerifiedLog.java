@@ -32,15 +32,17 @@ final class VerifiedLog {
     private final RocksLog log;
     private final LogEnd.Place recorded;
     private final Consumer<ConfigurationEntry> configurations;
+    private final LogTail tail;
     private final long firstIndex;
 
     private LogEnd.Place last = LogEnd.Place.NONE;
 
-    private VerifiedLog(RocksLog log, LogEnd.Place recorded, Consumer<ConfigurationEntry> configurations)
+    private VerifiedLog(RocksLog log, LogEnd.Place recorded, Consumer<ConfigurationEntry> configurations, LogTail tail)
             throws DamagedStorageException, RocksDBException {
         this.log = log;
         this.recorded = recorded;
         this.configurations = configurations;
+        this.tail = tail;
         Long first = log.firstIndex();
         if (first == null || first < 1) {
             throw corruption("its first index is not recorded");
@@ -53,13 +55,14 @@ final class VerifiedLog {
      *
      * @param recorded the recorded end, which the log must reach
      * @param configurations receives the configurations in the log
+     * @param tail is offered every verified entry
      * @throws DamagedStorageException if an entry is missing or corrupt, a term decreases, or the log ends before the
      *     record
      */
-    static Extent verify(RocksLog log, LogEnd.Place recorded, Consumer<ConfigurationEntry> configurations)
+    static Extent verify(RocksLog log, LogEnd.Place recorded, Consumer<ConfigurationEntry> configurations, LogTail tail)
             throws DamagedStorageException {
         try {
-            VerifiedLog verified = new VerifiedLog(log, recorded, configurations);
+            VerifiedLog verified = new VerifiedLog(log, recorded, configurations, tail);
             log.forEachFrom(verified.firstIndex, verified::take);
             Extent extent = new Extent(verified.firstIndex, verified.last);
             verified.requireReaches(extent);
@@ -88,6 +91,7 @@ final class VerifiedLog {
         if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
             configurations.accept(configurationOf(entry));
         }
+        tail.offer(expected, value);
         return true;
     }
 

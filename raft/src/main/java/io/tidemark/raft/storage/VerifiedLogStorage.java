@@ -50,6 +50,7 @@ final class VerifiedLogStorage implements LogStorage {
     private static final int REMOVED_AFTER_SECONDS = 10;
 
     private final DataDirectory directory;
+    private final InspectedLog inspected;
     private final boolean sync;
     private final StartFault fault;
     private final ConfigurationHistory configurations;
@@ -67,6 +68,7 @@ final class VerifiedLogStorage implements LogStorage {
 
     private @Nullable RocksLog log;
     private @Nullable LogEnd end;
+    private LogTail tail = LogTail.none();
 
     private volatile long firstIndex = 1;
 
@@ -81,18 +83,21 @@ final class VerifiedLogStorage implements LogStorage {
     /**
      * Creates the storage.
      *
+     * @param inspected supplies the log if it is already open and verified
      * @param sync whether an append is fsynced before it returns
      * @param logged receives the duration of each append, in nanoseconds
      * @param onCorruption called when an entry has become unreadable; the node must then stop
      */
     VerifiedLogStorage(
             DataDirectory directory,
+            InspectedLog inspected,
             boolean sync,
             StartFault fault,
             ConfigurationHistory configurations,
             LongConsumer logged,
             Consumer<RuntimeException> onCorruption) {
         this.directory = directory;
+        this.inspected = inspected;
         this.sync = sync;
         this.fault = fault;
         this.configurations = configurations;
@@ -109,14 +114,15 @@ final class VerifiedLogStorage implements LogStorage {
             }
             LogEnd openedEnd = StorageInspection.readLogEnd(directory);
             openedEnd.settle();
-            RocksLog openedLog = RocksLog.open(directory.log(), sync);
+            InspectedLog.Verified verified = openVerified(openedEnd.recorded());
+            for (ConfigurationEntry entry : verified.configurations()) {
+                options.getConfigurationManager().add(entry);
+                configurations.appended(entry);
+            }
             try {
-                adopt(openedLog, openedEnd, entry -> {
-                    options.getConfigurationManager().add(entry);
-                    configurations.appended(entry);
-                });
-            } catch (StoreStartException | IOException e) {
-                openedLog.close();
+                adopt(verified, openedEnd);
+            } catch (IOException e) {
+                verified.log().close();
                 throw e;
             }
             return true;
@@ -133,16 +139,34 @@ final class VerifiedLogStorage implements LogStorage {
         }
     }
 
-    private void adopt(RocksLog openedLog, LogEnd openedEnd, Consumer<ConfigurationEntry> configuration)
-            throws StoreStartException, IOException {
-        VerifiedLog.Extent extent = VerifiedLog.verify(openedLog, openedEnd.recorded(), configuration);
+    private InspectedLog.Verified openVerified(LogEnd.Place recorded) throws StoreStartException {
+        InspectedLog.Verified kept = inspected.take();
+        if (kept != null) {
+            kept.log().syncWrites(sync);
+            return kept;
+        }
+        RocksLog opened = RocksLog.open(directory.log(), sync);
+        try {
+            List<ConfigurationEntry> found = new ArrayList<>();
+            LogTail none = LogTail.none();
+            return new InspectedLog.Verified(
+                    opened, VerifiedLog.verify(opened, recorded, found::add, none), found, none);
+        } catch (StoreStartException e) {
+            opened.close();
+            throw e;
+        }
+    }
+
+    private void adopt(InspectedLog.Verified verified, LogEnd openedEnd) throws IOException {
+        VerifiedLog.Extent extent = verified.extent();
         firstIndex = extent.firstIndex();
         lastIndex = extent.last().index();
         if (extent.end() > 0) {
             openedEnd.reached(
                     extent.last().index() == extent.end() ? extent.last() : new LogEnd.Place(extent.end(), 0));
         }
-        log = openedLog;
+        log = verified.log();
+        tail = verified.tail();
         end = openedEnd;
         LOG.info("verified the log: first={} last={} directory={}", firstIndex, extent.last(), directory.log());
     }
@@ -202,7 +226,8 @@ final class VerifiedLogStorage implements LogStorage {
             if (log == null || index < 1) {
                 return null;
             }
-            byte[] bytes = log.entry(index);
+            byte[] kept = tail.take(index);
+            byte[] bytes = kept != null ? kept : log.entry(index);
             if (bytes == null) {
                 return null;
             }
@@ -268,6 +293,7 @@ final class VerifiedLogStorage implements LogStorage {
         if (encoded.isEmpty()) {
             return;
         }
+        tail.dropFrom(first);
         long begunNanos = System.nanoTime();
         openLog.append(first + covered, encoded);
         logged.accept(System.nanoTime() - begunNanos);
@@ -286,6 +312,7 @@ final class VerifiedLogStorage implements LogStorage {
             if (firstIndexKept <= firstIndex) {
                 return;
             }
+            tail.logBeginsAt(firstIndexKept);
             openLog.beginAt(firstIndexKept);
             firstIndex = firstIndexKept;
             if (lastIndex < firstIndexKept) {
@@ -318,6 +345,7 @@ final class VerifiedLogStorage implements LogStorage {
                 return;
             }
             openEnd.lowerTo(place(lastIndexKept));
+            tail.dropFrom(lastIndexKept + 1);
             openLog.delete(lastIndexKept + 1, lastIndex + 1, firstIndex);
             configurations.suffixDropped(lastIndexKept);
             lastIndex = lastIndexKept < firstIndex ? 0 : lastIndexKept;
@@ -328,6 +356,7 @@ final class VerifiedLogStorage implements LogStorage {
     public boolean reset(long nextLogIndex) {
         return change("empty the log", (openLog, openEnd) -> {
             openEnd.lowerTo(new LogEnd.Place(nextLogIndex - 1, 0));
+            tail.dropFrom(1);
             openLog.delete(1, Math.max(lastIndex, firstIndex - 1) + 1, nextLogIndex);
             configurations.suffixDropped(nextLogIndex - 1);
             firstIndex = nextLogIndex;

@@ -7,8 +7,6 @@ import io.tidemark.raft.rpc.RaftRpc;
 import io.tidemark.raft.start.StoreStartException;
 import io.tidemark.raft.start.Troubles;
 import io.tidemark.raft.storage.DataDirectory;
-import io.tidemark.raft.storage.DirectoryLock;
-import io.tidemark.raft.storage.SnapshotTables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,16 +24,16 @@ final class TestNode implements AutoCloseable {
     final Troubles troubles = new Troubles();
     final CompletableFuture<EstablishedIdentity> established = new CompletableFuture<>();
 
-    private final DirectoryLock lock;
+    private final NodeStorage storage;
     private final RaftRpc rpc;
     private final NodeIdentity identity;
 
     private TestNode(IdentitySettings settings, Path root) throws IOException, StoreStartException {
         this.directory = DataDirectory.at(root);
-        this.lock = DirectoryLock.acquire(directory);
+        this.storage = new NodeStorage(directory);
+        storage.lock();
         this.rpc = new RaftRpc(settings.address());
-        this.identity = new NodeIdentity(
-                settings, directory, new SnapshotTables(), rpc, troubles, new BootstrapGate(System::nanoTime));
+        this.identity = new NodeIdentity(settings, storage, rpc, troubles, new BootstrapGate(System::nanoTime));
         rpc.start();
     }
 
@@ -84,6 +82,6 @@ final class TestNode implements AutoCloseable {
         identity.close();
         rpc.close();
         Ports.awaitFree(rpc.address());
-        lock.close();
+        storage.close();
     }
 }

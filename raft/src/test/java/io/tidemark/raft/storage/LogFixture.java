@@ -46,8 +46,22 @@ final class LogFixture {
     }
 
     VerifiedLogStorage open() {
+        return open(new InspectedLog());
+    }
+
+    /** Opens the log as a restarting node does. */
+    VerifiedLogStorage inspectAndOpen() throws Exception {
+        try (InspectedLog inspected = new InspectedLog()) {
+            assertThat(StorageInspection.inspect(directory, new SnapshotTables(), inspected)
+                            .complete())
+                    .isTrue();
+            return open(inspected);
+        }
+    }
+
+    private VerifiedLogStorage open(InspectedLog inspected) {
         VerifiedLogStorage log = new VerifiedLogStorage(
-                directory, true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);
+                directory, inspected, true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);
         assertThat(log.init(options())).as("init, fault=%s", fault.reason()).isTrue();
         return log;
     }
@@ -55,7 +69,7 @@ final class LogFixture {
     /** Opens a log that must be rejected, and returns the error. */
     DamagedStorageException openRejected() {
         VerifiedLogStorage log = new VerifiedLogStorage(
-                directory, true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);
+                directory, new InspectedLog(), true, fault, new ConfigurationHistory(), nanos -> {}, corruptions::add);
         assertThat(log.init(options())).as("init of a damaged log").isFalse();
         assertThat(fault.reason()).containsInstanceOf(DamagedStorageException.class);
         return (DamagedStorageException) fault.reason().orElseThrow();
