@@ -30,6 +30,7 @@
                 <include>lib/java.sh</include>
                 <include>lib/start-cache.sh</include>
                 <include>lib/*.classlist</include>
+                <include>lib/server.compiler</include>
             </includes>
             <fileMode>0644</fileMode>
             <directoryMode>0755</directoryMode>
