@@ -53,8 +53,7 @@
         <jraft.version>1.4.1</jraft.version>
         <!-- The version that jraft-core depends on. It names the package's trimmed copy; PackageTest compares the two. -->
         <rocksdb.version>8.8.1</rocksdb.version>
-        <!-- 4.1.138 to 4.1.140 lack the native jars that their netty-all depends on. -->
-        <netty.version>4.1.137.Final</netty.version>
+        <netty.version>4.1.141.Final</netty.version>
         <jackson.version>2.22.4</jackson.version>
         <!-- The oldest versions that the client supports: those of Spring Boot 2.7.18. OldestLibrariesTest runs them. -->
         <netty.oldest.version>4.1.101.Final</netty.oldest.version>
