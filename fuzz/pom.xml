@@ -32,6 +32,11 @@
         </dependency>
         <dependency>
             <groupId>io.tidemark</groupId>
+            <artifactId>tidemark-cli</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.tidemark</groupId>
             <artifactId>tidemark-raft</artifactId>
             <scope>test</scope>
         </dependency>
