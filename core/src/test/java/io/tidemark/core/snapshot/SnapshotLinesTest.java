@@ -67,13 +67,13 @@ class SnapshotLinesTest {
         for (int at = 0; at < text.length(); at++) {
             for (String replacement : List.of("", "0", "9", ",", "\"", "\n", "}", "]", "@")) {
                 String changed = text.substring(0, at) + replacement + text.substring(at + 1);
-                String outcome = load(Files.writeString(file, changed, ISO_8859_1));
+                String outcome = load(replace(file, changed));
 
                 // The shortcut takes no line that ends with a space.
                 String spaced = changed.replace(",\n", ", \n");
                 assertThat(withoutColumn(outcome))
                         .as("%s at %d", replacement, at)
-                        .isEqualTo(withoutColumn(load(Files.writeString(file, spaced, ISO_8859_1))));
+                        .isEqualTo(withoutColumn(load(replace(file, spaced))));
             }
         }
     }
@@ -96,6 +96,12 @@ class SnapshotLinesTest {
         buffer.drain();
 
         assertThat(out.toString(ISO_8859_1)).isEqualTo(expected.toString());
+    }
+
+    /** Deletes the file first, because ext4 flushes a file that is truncated and rewritten. */
+    private static Path replace(Path file, String text) throws IOException {
+        Files.deleteIfExists(file);
+        return Files.writeString(file, text, ISO_8859_1);
     }
 
     private static String withoutColumn(String outcome) {

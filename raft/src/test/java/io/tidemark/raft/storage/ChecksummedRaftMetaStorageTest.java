@@ -8,6 +8,7 @@ import io.tidemark.raft.start.DamagedStorageException;
 import io.tidemark.raft.start.StartFault;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,7 +53,8 @@ class ChecksummedRaftMetaStorageTest {
             for (int bit = 0; bit < 8; bit++) {
                 byte[] corrupted = whole.clone();
                 corrupted[position] ^= (byte) (1 << bit);
-                Files.write(file, corrupted);
+                // In place, because ext4 flushes a file that is truncated and rewritten.
+                Files.write(file, corrupted, StandardOpenOption.WRITE);
                 assertRejected("position=" + position + " bit=" + bit);
             }
         }
