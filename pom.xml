@@ -60,7 +60,8 @@
         <jackson.oldest.version>2.13.5</jackson.oldest.version>
         <slf4j.oldest.version>1.7.36</slf4j.oldest.version>
         <hessian.version>3.5.6</hessian.version>
-        <!-- The version that generated jraft-core's classes. Later 3.25.x releases warn about them at every start. -->
+        <!-- jraft-core's generated classes have CVE-2022-3171, which no runtime fixes (SECURITY.md). Later 3.25.x releases
+             reject those classes, or warn about them at every start. -->
         <protobuf.version>3.25.5</protobuf.version>
         <!-- Newer than jraft-core requires. Matches RocketMQ, which shares a class path with it in the tests. -->
         <guava.version>32.0.1-jre</guava.version>
@@ -68,6 +69,7 @@
         <slf4j.version>2.0.20</slf4j.version>
         <micrometer.version>1.18.0</micrometer.version>
         <logback.version>1.5.38</logback.version>
+        <!-- Has CVE-2024-21489 (SECURITY.md). Take 1.6.31 or newer once its WebJar resolves. -->
         <uplot.version>1.6.30</uplot.version>
         <picocli.version>4.7.7</picocli.version>
         <jspecify.version>1.0.1</jspecify.version>
@@ -102,12 +104,6 @@
         <error-prone.version>2.42.0</error-prone.version>
         <nullaway.version>0.14.3</nullaway.version>
         <palantir-java-format.version>2.103.0</palantir-java-format.version>
-
-        <!-- The release that scripts/test upgrades a cluster from. -->
-        <previous-release.commit>31196eac7ddeee2844804f61f2ee07d73f679031</previous-release.commit>
-        <!-- The releases whose broker plug-in and nodes must work together with today's. -->
-        <release2.commit>eb55283e9f4726e6c732abb5732597ede546b54b</release2.commit>
-        <release3.commit>8eec206c959ec80b40800386ac763d8d6f9b1d09</release3.commit>
 
         <!-- Supplied by the publisher; see docs/internals/publishing.md. -->
         <publish.url/>
@@ -463,28 +459,11 @@
                 <configuration>
                     <showWarnings>true</showWarnings>
                     <compilerArgs>
-                        <arg>-Xlint:all</arg>
-                        <arg>-Werror</arg>
                         <arg>-parameters</arg>
                         <!-- Otherwise the JVM generates classes on first use of each string concatenation, which
                              slows startup and leadership transfer. -->
                         <arg>-XDstringConcat=inline</arg>
-                        <arg>-XDcompilePolicy=simple</arg>
-                        <arg>--should-stop=ifError=FLOW</arg>
-                        <arg>-Xplugin:ErrorProne ${error-prone.options}</arg>
                     </compilerArgs>
-                    <annotationProcessorPaths>
-                        <path>
-                            <groupId>com.google.errorprone</groupId>
-                            <artifactId>error_prone_core</artifactId>
-                            <version>${error-prone.version}</version>
-                        </path>
-                        <path>
-                            <groupId>com.uber.nullaway</groupId>
-                            <artifactId>nullaway</artifactId>
-                            <version>${nullaway.version}</version>
-                        </path>
-                    </annotationProcessorPaths>
                 </configuration>
             </plugin>
             <plugin>
@@ -502,15 +481,6 @@
                         <endWithNewline/>
                     </java>
                 </configuration>
-                <executions>
-                    <execution>
-                        <id>format-check</id>
-                        <phase>process-sources</phase>
-                        <goals>
-                            <goal>check</goal>
-                        </goals>
-                    </execution>
-                </executions>
             </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
@@ -542,9 +512,66 @@
             </activation>
             <properties>
                 <maven.test.skip>true</maven.test.skip>
-                <spotless.check.skip>true</spotless.check.skip>
-                <error-prone.options>-XepDisableAllChecks</error-prone.options>
             </properties>
+        </profile>
+        <!-- The static checks. They use javac's internals, and each JDK adds warnings, so a user's build leaves them out. -->
+        <profile>
+            <id>lint</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <compilerArgs combine.children="append">
+                                <arg>-Xlint:all</arg>
+                                <arg>-Werror</arg>
+                                <arg>-XDcompilePolicy=simple</arg>
+                                <arg>--should-stop=ifError=FLOW</arg>
+                                <arg>-Xplugin:ErrorProne ${error-prone.options}</arg>
+                            </compilerArgs>
+                            <annotationProcessorPaths>
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${error-prone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                    </plugin>
+                    <plugin>
+                        <groupId>com.diffplug.spotless</groupId>
+                        <artifactId>spotless-maven-plugin</artifactId>
+                        <executions>
+                            <execution>
+                                <id>format-check</id>
+                                <phase>process-sources</phase>
+                                <goals>
+                                    <goal>check</goal>
+                                </goals>
+                            </execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+            </build>
+        </profile>
+        <!-- Lets scripts/test run the static checks beside the tests. It also keeps Maven from skipping the checks because
+             a build without them has already compiled the sources. -->
+        <profile>
+            <id>lint-directory</id>
+            <build>
+                <directory>${project.basedir}/target/lint</directory>
+            </build>
         </profile>
         <!-- What a public Maven repository requires; see docs/internals/publishing.md. -->
         <profile>

@@ -79,6 +79,22 @@
                 </property>
             </activation>
             <dependencies>
+                <dependency>
+                    <groupId>io.tidemark</groupId>
+                    <artifactId>tidemark-testkit</artifactId>
+                    <scope>test</scope>
+                </dependency>
+            </dependencies>
+        </profile>
+        <!-- For the tests tagged "slow". Without this profile, the module need not wait for the server's tests. -->
+        <profile>
+            <id>with-nodes</id>
+            <activation>
+                <property>
+                    <name>!withoutTests</name>
+                </property>
+            </activation>
+            <dependencies>
                 <!-- Needed only to start real nodes from its build output; no code here compiles against it. -->
                 <dependency>
                     <groupId>io.tidemark</groupId>
@@ -91,11 +107,6 @@
                             <artifactId>*</artifactId>
                         </exclusion>
                     </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>io.tidemark</groupId>
-                    <artifactId>tidemark-testkit</artifactId>
-                    <scope>test</scope>
                 </dependency>
             </dependencies>
         </profile>

@@ -163,14 +163,14 @@
                     </execution>
                 </executions>
             </plugin>
-            <!-- Tests the package, so it runs after packaging. -->
+            <!-- The tests need the package, so they run after packaging. -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-compiler-plugin</artifactId>
                 <executions>
                     <execution>
                         <id>package-test-compile</id>
-                        <phase>pre-integration-test</phase>
+                        <phase>test-compile</phase>
                         <goals>
                             <goal>testCompile</goal>
                         </goals>

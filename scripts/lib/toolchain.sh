@@ -35,6 +35,28 @@ need_unpacked() { # PROGRAM PACKAGE DIRECTORY of what is unpacked
     rm -f "$log"
 }
 
+# Installs a package from conda-forge into an empty directory. Returns 1 if it cannot.
+install_from_conda() { # PACKAGE DIRECTORY
+    command -v micromamba >/dev/null || return 1
+    printf 'Installing %s (from conda-forge, into %s) ...\n' "$1" "$2"
+    rm -rf "$2"
+    mkdir -p "${2%/*}"
+    (logged "$2.log" micromamba create -y -p "$2" -c conda-forge "$1") || {
+        rm -rf "$2"
+        return 1
+    }
+}
+
+# Puts PROGRAM on the PATH. Returns 1 if it cannot.
+need_from_conda() { # PROGRAM PACKAGE DIRECTORY
+    export PATH=$PATH:$3/bin
+    command -v "$1" >/dev/null || install_from_conda "$2" "$3"
+}
+
+checksums() { # FILE...
+    if command -v sha256sum >/dev/null; then sha256sum "$@"; else shasum -a 256 "$@"; fi
+}
+
 # Runs a command silently. If it fails, prints its last lines and exits.
 logged() { # LOG COMMAND...
     local log=$1

@@ -7,11 +7,13 @@ import org.apache.rocketmq.client.consumer.DefaultLitePullConsumer;
 import org.apache.rocketmq.client.consumer.store.OffsetStore;
 import org.apache.rocketmq.common.message.MessageQueue;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Everyday scenarios on a real broker, each run with RocketMQ's own store and with Tidemark's. */
 @ExtendWith(Deployment.Shared.class)
+@Tag("system")
 class DifferentialTest {
 
     @Test

@@ -6,10 +6,12 @@ import io.tidemark.failover.cluster.JavaProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exit codes of real processes. */
+@Tag("system")
 class MainTest {
 
     @TempDir

@@ -36,6 +36,11 @@ class PortableScriptsTest {
             strings = {
                 "quickstart",
                 "package",
+                "build",
+                "test",
+                "examples",
+                "failover",
+                "fuzz",
                 "cluster",
                 "server",
                 "tidemark",

@@ -19,10 +19,12 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real scripts in a package whose command line is one small class. */
+@Tag("system")
 class StartCacheTest {
 
     private static final String MAIN = "io/tidemark/cli/TidemarkMain";

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The disk of the snapshots is full, for several cycles: a tmpfs of one megabyte. */
+@Tag("system")
 class FullDiskTest {
 
     @TempDir

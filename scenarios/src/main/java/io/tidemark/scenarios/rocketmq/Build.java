@@ -1,6 +1,7 @@
 package io.tidemark.scenarios.rocketmq;
 
 import io.tidemark.failover.report.Machine;
+import io.tidemark.testkit.Release;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -20,27 +21,21 @@ public record Build(Path tree) {
     }
 
     /**
-     * Returns the release that the root pom.xml pins as {@code release2.commit}.
+     * Returns a release that {@code releases.txt} lists.
      *
      * @throws MissingToolException if it has not been built
      */
-    public static Build release2() {
-        return released("release2", "TIDEMARK_RELEASE_TREE");
-    }
-
-    /** As {@link #release2}, for {@code release3.commit}. */
-    public static Build release3() {
-        return released("release3", "TIDEMARK_RELEASE3_TREE");
-    }
-
-    private static Build released(String name, String variable) {
-        Path tree = pathIn(variable).orElse(Machine.tree().resolve("target/" + name));
-        if (!Files.isDirectory(tree.resolve("server/target/lib"))
-                || !Files.isDirectory(tree.resolve("broker/target"))) {
-            throw new MissingToolException("needs the released server and plug-in in " + tree
-                    + "; build them with scripts/test --all, or set " + variable);
+    public static Build released(String version) {
+        Release release = Release.of(version);
+        if (!release.isBuilt()) {
+            throw new MissingToolException(release.requirement());
         }
-        return new Build(tree);
+        return new Build(release.tree());
+    }
+
+    /** Returns the tree that TIDEMARK_RELEASE_TREE names, or else release 0.2.0. */
+    public static Build released() {
+        return pathIn("TIDEMARK_RELEASE_TREE").map(Build::new).orElseGet(() -> released("0.2.0"));
     }
 
     /** Returns the jar that TIDEMARK_PLUGIN_JAR names, or else the current tree's. */

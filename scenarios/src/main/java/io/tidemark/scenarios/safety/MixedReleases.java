@@ -10,8 +10,10 @@ import io.tidemark.scenarios.rocketmq.Build;
 import io.tidemark.scenarios.rocketmq.Distribution;
 import io.tidemark.scenarios.run.Scenario;
 import io.tidemark.scenarios.run.Stage;
+import io.tidemark.testkit.Release;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -22,66 +24,78 @@ final class MixedReleases {
     private MixedReleases() {}
 
     static List<Scenario> all() {
+        List<Scenario> all = new ArrayList<>(withoutLineages());
+        Release.since("0.3.0").forEach(release -> all.addAll(with(release.version())));
+        return all;
+    }
+
+    private static List<Scenario> withoutLineages() {
         return List.of(
                 new SafetyScenario(
                         "released-jar",
                         "the 0.2.0 jar with today's nodes; the broker is killed",
                         NONE,
-                        stage -> startWith(Build.release2(), stage),
-                        trial -> releasedJar(trial, Build.release2())),
+                        stage -> startWith(Build.released(), stage),
+                        trial -> releasedJar(trial, Build.released())),
                 new SafetyScenario(
                         "released-nodes",
                         "today's jar with 0.2.0 nodes; the broker is killed",
                         NONE,
-                        stage -> stage.start(Build.release2(), 1, Distribution.V5_5, Map.of()),
+                        stage -> stage.start(Build.released(), 1, Distribution.V5_5, Map.of()),
                         trial -> restart(trial, trial.install("broker"))),
                 new SafetyScenario(
                         "released-master",
                         "a master with the 0.2.0 jar is killed, and a slave with today's is promoted",
                         NONE,
-                        stage -> startWith(Build.release2(), stage),
+                        stage -> startWith(Build.released(), stage),
                         trial -> failOver(trial, Pair::master)),
                 new SafetyScenario(
                         "released-slave",
                         "a master with today's jar is killed, and a slave with the 0.2.0 jar is promoted",
                         NONE,
-                        stage -> startWith(Build.release2(), stage),
-                        trial -> failOver(trial, Pair::slave)),
-                new SafetyScenario(
-                        "jar-0.3.0",
-                        "the 0.3.0 jar with today's nodes; the broker is killed",
-                        NONE,
-                        stage -> startWith(Build.release3(), stage),
-                        trial -> releasedJar(trial, Build.release3())),
-                new SafetyScenario(
-                        "nodes-0.3.0",
-                        "today's jar with 0.3.0 nodes; the broker is killed",
-                        NONE,
-                        stage -> stage.start(Build.release3(), 1, Distribution.V5_5, Map.of()),
-                        trial -> restart(trial, trial.install("broker"))),
-                new ElectionScenario(
-                        "pair-nodes-0.3.0",
-                        "a failover and back, with today's jars and 0.3.0 nodes",
-                        NONE,
-                        Distribution.V5_3,
-                        Build::release3,
-                        1,
-                        MixedReleases::overAndBack),
-                mixedPair("master", ElectedPair::first),
-                mixedPair("slave", ElectedPair::second));
+                        stage -> startWith(Build.released(), stage),
+                        trial -> failOver(trial, Pair::slave)));
     }
 
-    private static Scenario mixedPair(String role, Function<ElectedPair, Broker> withReleasedJar) {
+    private static List<Scenario> with(String version) {
+        return List.of(
+                new SafetyScenario(
+                        "jar-" + version,
+                        "the " + version + " jar with today's nodes; the broker is killed",
+                        NONE,
+                        stage -> startWith(Build.released(version), stage),
+                        trial -> releasedJar(trial, Build.released(version))),
+                new SafetyScenario(
+                        "nodes-" + version,
+                        "today's jar with " + version + " nodes; the broker is killed",
+                        NONE,
+                        stage -> stage.start(Build.released(version), 1, Distribution.V5_5, Map.of()),
+                        trial -> restart(trial, trial.install("broker"))),
+                new ElectionScenario(
+                        "pair-nodes-" + version,
+                        "a failover and back, with today's jars and " + version + " nodes",
+                        NONE,
+                        Distribution.V5_3,
+                        () -> Build.released(version),
+                        1,
+                        MixedReleases::overAndBack),
+                mixedPair(version, "master", ElectedPair::first),
+                mixedPair(version, "slave", ElectedPair::second));
+    }
+
+    private static Scenario mixedPair(String version, String role, Function<ElectedPair, Broker> withReleasedJar) {
         return new ElectionScenario(
-                role + "-0.3.0",
-                "a failover and back; the first " + role + " has the 0.3.0 jar",
+                role + "-" + version,
+                "a failover and back; the first " + role + " has the " + version + " jar",
                 NONE,
                 Distribution.V5_3,
                 (trial, pair) -> {
-                    Path jar = Build.release3().plugin();
+                    Path jar = Build.released(version).plugin();
                     trial.withPlugin(() -> withReleasedJar.apply(pair).installPlugin(jar));
-                    // 0.3.0 can raise it when a healthy slave joins.
-                    trial.allow("stalled-slave");
+                    if (version.equals("0.3.0")) {
+                        // That release can raise it when a healthy slave joins.
+                        trial.allow("stalled-slave");
+                    }
                     return overAndBack(trial, pair);
                 });
     }
@@ -121,7 +135,7 @@ final class MixedReleases {
     private static Received failOver(Trial trial, Function<Pair, Broker> withReleasedJar) throws Exception {
         Pair pair = Pair.install(trial.side());
         trial.withPlugin(
-                () -> withReleasedJar.apply(pair).installPlugin(Build.release2().plugin()));
+                () -> withReleasedJar.apply(pair).installPlugin(Build.released().plugin()));
         pair.begin(trial, EARLY);
         commitLast(trial, pair.master());
         return trial.finish(pair.failOver());

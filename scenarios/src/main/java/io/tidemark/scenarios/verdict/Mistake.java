@@ -48,7 +48,7 @@ enum Mistake {
                 slave.set("tidmarkServers", tidemark.servers());
             }
             case OBSERVE_MODE -> slave.set("tidemarkMode", "observe");
-            case OLD_JAR -> slave.installPlugin(Build.release3().plugin());
+            case OLD_JAR -> slave.installPlugin(Build.released("0.3.0").plugin());
         }
     }
 

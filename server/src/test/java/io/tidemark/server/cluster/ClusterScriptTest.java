@@ -11,10 +11,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code scripts/cluster} against a stand-in for a node. */
+@Tag("system")
 class ClusterScriptTest {
 
     private static final String LOOPBACK = "127.0.0.1";

@@ -24,9 +24,8 @@ import io.tidemark.core.protocol.WriteBrokerRequestHeader;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.JavaProcess;
 import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ScriptLauncher;
-import io.tidemark.failover.cluster.ServerLauncher;
 import io.tidemark.failover.wire.RawClient;
+import io.tidemark.testkit.Release;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetSocketAddress;
@@ -39,20 +38,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Upgrades a cluster of the release with format level 4, rolls one node back, and raises the level to 5. The system
- * property names a built tree of that release.
- */
+/** Upgrades a cluster of the release with format level 4, rolls one node back, and raises the level to 5. */
 @Tag("slow")
-@EnabledIfSystemProperty(named = LevelFiveUpgradeTest.RELEASE, matches = ".+")
 class LevelFiveUpgradeTest {
 
-    static final String RELEASE = "tidemark.test.release2";
+    private static final Release RELEASE = Release.of("0.2.0");
 
     private static final String BROKER = "broker-b";
     private static final PositionKey OPERATED = PositionKey.of("", "orders", "billing", 0);
@@ -73,7 +67,7 @@ class LevelFiveUpgradeTest {
 
     @Test
     void aClusterOfLevel4IsUpgradedRolledBackAndRaised() throws Exception {
-        LocalCluster cluster = clusters.create(directory, 3, launcher());
+        LocalCluster cluster = clusters.create(directory, 3, MixedBuilds.launcher(RELEASE, directory, upgraded));
         ClusterNode first = cluster.form();
         try (TidemarkClient client = cluster.client()) {
             client.operation("before the upgrade").reset(List.of(new Position(OPERATED, 3)));
@@ -145,16 +139,6 @@ class LevelFiveUpgradeTest {
         Path current = directory.resolve("current.json");
         run(cluster, "backup " + current);
         assertThat(current).content().contains("\"format\":6", "\"lineage\"", "\"noticeKind\"");
-    }
-
-    private ServerLauncher launcher() {
-        ServerLauncher released = new ScriptLauncher(
-                Path.of(System.getProperty(RELEASE)), "256m", List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        ServerLauncher current = NodeJvm.prepared();
-        return (logs, temporary, options) -> {
-            boolean isUpgraded = upgraded.stream().anyMatch(name -> logs.startsWith(directory.resolve(name)));
-            return (isUpgraded ? current : released).command(logs, temporary, options);
-        };
     }
 
     private void restart(LocalCluster cluster, ClusterNode node, boolean newBuild) {
@@ -261,11 +245,7 @@ class LevelFiveUpgradeTest {
     /** Runs the released command line, and returns its output. */
     private String runReleased(LocalCluster cluster, String words) throws Exception {
         List<String> command = arguments(cluster, words);
-        command.add(
-                0,
-                Path.of(System.getProperty(RELEASE), "scripts", "tidemark")
-                        .toAbsolutePath()
-                        .toString());
+        command.add(0, RELEASE.tree().resolve("scripts/tidemark").toString());
         try (JavaProcess process = JavaProcess.start(directory.resolve("released"), new ProcessBuilder(command))) {
             int code = process.awaitExit();
             String output = String.join("\n", process.printed());

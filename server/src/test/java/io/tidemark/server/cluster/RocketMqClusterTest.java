@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests RocketMQ's own client against real nodes. Every node, leader or not, serves every request. */
+@Tag("system")
 class RocketMqClusterTest {
 
     /** The node's exit code for settings that it cannot use. */

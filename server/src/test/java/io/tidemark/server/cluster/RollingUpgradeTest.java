@@ -21,8 +21,7 @@ import io.tidemark.core.offset.PositionKey;
 import io.tidemark.core.protocol.Consistency;
 import io.tidemark.failover.cluster.ClusterNode;
 import io.tidemark.failover.cluster.LocalCluster;
-import io.tidemark.failover.cluster.ScriptLauncher;
-import io.tidemark.failover.cluster.ServerLauncher;
+import io.tidemark.testkit.Release;
 import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -36,20 +35,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Upgrades a cluster of the previous release node by node under load, rolls one node back, and raises the format level.
- * {@code scripts/test --all} builds that release and passes its directory in a system property.
- */
+/** Upgrades a cluster of an earlier release node by node under load, rolls one node back, and raises the format level. */
 @Tag("slow")
-@EnabledIfSystemProperty(named = RollingUpgradeTest.PREVIOUS_RELEASE, matches = ".+")
 class RollingUpgradeTest {
 
-    static final String PREVIOUS_RELEASE = "tidemark.test.previousRelease";
+    private static final Release FIRST = Release.of("0.1.0");
 
     private static final int COMMITS_PER_STEP = 50;
     private static final int DATA_REFUSED = 4;
@@ -67,12 +63,33 @@ class RollingUpgradeTest {
     @RegisterExtension
     final LocalClusters clusters = new LocalClusters();
 
-    /** The names of the nodes that start from this build; all others start from the previous release. */
+    /** The names of the nodes that start from this build; all others start from the earlier release. */
     private final Set<String> upgraded = ConcurrentHashMap.newKeySet();
 
+    @ParameterizedTest
+    @MethodSource("io.tidemark.testkit.Release#all")
+    void everyReleaseLeadsFollowsAndSharesItsDataWithThisBuild(Release release) throws Exception {
+        LocalCluster cluster = clusters.create(directory, 3, MixedBuilds.launcher(release, directory, upgraded));
+        ClusterNode first = cluster.form();
+        try (CheckedLoad load = CheckedLoad.start(cluster, new Random(TestSeed.next(RollingUpgradeTest.class)))) {
+            load.awaitAcknowledged(COMMITS_PER_STEP);
+            restart(cluster, first, true, load);
+            cluster.makeLeader(first);
+            load.awaitAcknowledged(COMMITS_PER_STEP);
+            for (ClusterNode node : cluster.others(first)) {
+                restart(cluster, node, true, load);
+            }
+            restart(cluster, first, false, load);
+            cluster.makeLeader(first);
+            load.awaitAcknowledged(COMMITS_PER_STEP);
+            restart(cluster, first, true, load);
+            load.finishWithoutReadYourWrites();
+        }
+    }
+
     @Test
-    void clusterOfThePreviousReleaseIsUpgradedRolledBackAndFinalized() throws Exception {
-        LocalCluster cluster = clusters.create(directory, 3, launcher());
+    void clusterOfTheFirstReleaseIsUpgradedRolledBackAndFinalized() throws Exception {
+        LocalCluster cluster = clusters.create(directory, 3, MixedBuilds.launcher(FIRST, directory, upgraded));
         cluster.form();
         ClusterNode first = cluster.node("n1");
         try (CheckedLoad load = CheckedLoad.start(cluster, new Random(TestSeed.next(RollingUpgradeTest.class)));
@@ -143,8 +160,8 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void clusterWithOneBootstrapMemberOfThePreviousReleaseStartsAtItsLevel() {
-        LocalCluster cluster = clusters.create(directory, 3, launcher());
+    void clusterWithOneBootstrapMemberOfTheFirstReleaseStartsAtItsLevel() {
+        LocalCluster cluster = clusters.create(directory, 3, MixedBuilds.launcher(FIRST, directory, upgraded));
         upgraded.addAll(List.of("n1", "n2"));
         cluster.form();
 
@@ -153,18 +170,6 @@ class RollingUpgradeTest {
                     .ignoreException(UnavailableException.class)
                     .until(() -> level(cluster.node(name)) == 1);
         }
-    }
-
-    private ServerLauncher launcher() {
-        ServerLauncher previous = new ScriptLauncher(
-                Path.of(System.getProperty(PREVIOUS_RELEASE)),
-                "256m",
-                List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-        ServerLauncher current = NodeJvm.prepared();
-        return (logs, temporary, options) -> {
-            boolean isUpgraded = upgraded.stream().anyMatch(name -> logs.startsWith(directory.resolve(name)));
-            return (isUpgraded ? current : previous).command(logs, temporary, options);
-        };
     }
 
     private void restart(LocalCluster cluster, ClusterNode node, boolean newBuild, CheckedLoad load) {

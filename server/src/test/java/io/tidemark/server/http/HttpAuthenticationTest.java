@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -229,6 +230,7 @@ class HttpAuthenticationTest {
     }
 
     @Test
+    @Tag("system")
     void pageOpensAGroupByNameForAnAccountThatMayNotListGroups() throws Exception {
         assumeTrue(Browser.isInstalled(), Browser.NOT_INSTALLED);
         try (Browser browser = Browser.open()) {

@@ -12,9 +12,11 @@ import io.tidemark.raft.StoreFailure;
 import io.tidemark.raft.TableChange;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The web page in a browser, with one store in this process behind it. */
+@Tag("system")
 class WebPageTest extends PageInBrowser {
 
     @Test

@@ -27,6 +27,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,6 +192,7 @@ class MonitoringFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {", namespace=\"a\"", ""})
+    @Tag("system")
     void noAlertEndsBecauseDataIsMissing(String namespace, @TempDir Path directory) throws Exception {
         assumePromtool();
         Files.copy(MONITORING.resolve("alerts.yml"), directory.resolve("alerts.yml"));
@@ -210,6 +212,7 @@ class MonitoringFilesTest {
     }
 
     @Test
+    @Tag("system")
     void prometheusAcceptsTheAlertsAndTheExample() throws Exception {
         assumePromtool();
 

@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The client with the oldest supported Netty, Jackson and SLF4J. An application's versions replace the client's. */
+@Tag("system")
 class OldestLibrariesTest {
 
     private static final Path LIBRARIES = Path.of("target", "oldest-libraries");

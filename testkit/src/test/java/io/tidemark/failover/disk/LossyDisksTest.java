@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On processes that do nothing but write, fsync, and count on another disk what was confirmed. */
+@Tag("system")
 class LossyDisksTest {
 
     private static final int CUTS = 10;
