@@ -1,0 +1,73 @@
+name: Nightly
+on:
+  schedule:
+    - cron: "23 1 * * *"
+  workflow_dispatch:
+permissions:
+  contents: read
+jobs:
+  all:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 350
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [tests, faults, scenarios-1, scenarios-2, scenarios-3, scenarios-4]
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+          fetch-depth: 0
+      - uses: ./.github/actions/tools
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/test --strict --seed "$GITHUB_RUN_NUMBER" --all ${{ matrix.part }}
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs-${{ matrix.part }}
+          path: |
+            target/*.log
+            target/failover/report.md
+            target/failover/**/*.log
+            target/scenarios/**/*.log
+            fuzz/target/crash-*
+
+  chaos:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/build
+      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" scripts/scenarios chaos --seed "$GITHUB_RUN_NUMBER"
+      - if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: logs-chaos
+          path: |
+            target/*.log
+            target/failover/report.md
+            target/failover/**/*.log
+            target/scenarios/**/*.log
+            fuzz/target/crash-*
+
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: scripts/test-image
+
+  scan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: scripts/scan
